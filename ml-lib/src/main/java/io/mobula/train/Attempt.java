@@ -11,7 +11,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.PlacementException;
 import io.mobula.api.resource.PlacementGroup;
-import io.mobula.train.WorkerActor.Whereabouts;
+import io.mobula.train.WorkerActor.RankPosition;
 import io.mobula.train.collective.Endpoint;
 import io.mobula.train.collective.Token;
 import io.mobula.train.core.Failure;
@@ -185,7 +185,7 @@ final class Attempt<R extends @Nullable Object> {
             ObjectRef<R> end = workers.get(rank).call(worker -> worker.run(assignment, loop));
             callbacks.on(end, outcome -> ended(self, outcome));
         }
-        calls = new DeadlockCheck(callbacks, names(), this::askWhereabouts);
+        calls = new DeadlockCheck(callbacks, names(), this::askPositions);
         takeReports();
     }
 
@@ -270,23 +270,23 @@ final class Attempt<R extends @Nullable Object> {
 
     /** Asks all ranks where they are, and uses the answers that come within two seconds. */
     HangReport hang() {
-        SortedMap<Integer, ObjectRef<Whereabouts>> asked = askWhereabouts();
-        List<ObjectRef<Whereabouts>> answered =
+        SortedMap<Integer, ObjectRef<RankPosition>> asked = askPositions();
+        List<ObjectRef<RankPosition>> answered =
                 mobula.await(asked.values(), asked.size(), WHEREABOUTS).ready();
-        SortedMap<Integer, Whereabouts> answers = new TreeMap<>();
+        SortedMap<Integer, RankPosition> answers = new TreeMap<>();
         asked.forEach((rank, ref) -> {
-            if (answered.contains(ref) && ref.outcome() instanceof Outcome.Success<Whereabouts>(Whereabouts where))
+            if (answered.contains(ref) && ref.outcome() instanceof Outcome.Success<RankPosition>(RankPosition where))
                 answers.put(rank, where);
         });
         return new HangReport(names(), answers);
     }
 
-    private SortedMap<Integer, ObjectRef<Whereabouts>> askWhereabouts() {
-        SortedMap<Integer, ObjectRef<Whereabouts>> asked = new TreeMap<>();
+    private SortedMap<Integer, ObjectRef<RankPosition>> askPositions() {
+        SortedMap<Integer, ObjectRef<RankPosition>> asked = new TreeMap<>();
         for (int rank = 0; rank < workers.size(); rank++) {
             ActorHandle<WorkerActor> worker = workers.get(rank);
             int self = rank;
-            quietly(() -> asked.put(self, worker.withGroup(WorkerActor.CONTROL).call(WorkerActor::whereabouts)));
+            quietly(() -> asked.put(self, worker.withGroup(WorkerActor.CONTROL).call(WorkerActor::rankPosition)));
         }
         return asked;
     }

@@ -2,7 +2,7 @@ package io.mobula.train;
 
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Outcome;
-import io.mobula.train.WorkerActor.Whereabouts;
+import io.mobula.train.WorkerActor.RankPosition;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,7 +25,7 @@ final class DeadlockCheck {
 
     private final RefCallbacks callbacks;
     private final List<String> names;
-    private final Supplier<SortedMap<Integer, ObjectRef<Whereabouts>>> ask;
+    private final Supplier<SortedMap<Integer, ObjectRef<RankPosition>>> ask;
 
     /** The report that some ranks wait in; 0 if none waits. */
     private long step;
@@ -37,12 +37,12 @@ final class DeadlockCheck {
 
     /** The answers of all ranks to one round of questions. */
     private static final class Look {
-        private final SortedMap<Integer, Whereabouts> answers = new TreeMap<>();
+        private final SortedMap<Integer, RankPosition> answers = new TreeMap<>();
         private int missing;
     }
 
     DeadlockCheck(
-            RefCallbacks callbacks, List<String> names, Supplier<SortedMap<Integer, ObjectRef<Whereabouts>>> ask) {
+            RefCallbacks callbacks, List<String> names, Supplier<SortedMap<Integer, ObjectRef<RankPosition>>> ask) {
         this.callbacks = callbacks;
         this.names = names;
         this.ask = ask;
@@ -79,11 +79,11 @@ final class DeadlockCheck {
 
     private void ask(long nowNanos) {
         Look look = new Look();
-        SortedMap<Integer, ObjectRef<Whereabouts>> asked = ask.get();
+        SortedMap<Integer, ObjectRef<RankPosition>> asked = ask.get();
         look.missing = asked.size();
         asked.forEach((rank, ref) -> callbacks.on(ref, outcome -> {
             look.missing--;
-            if (outcome instanceof Outcome.Success<Whereabouts>(Whereabouts where)) look.answers.put(rank, where);
+            if (outcome instanceof Outcome.Success<RankPosition>(RankPosition where)) look.answers.put(rank, where);
         }));
         current = look;
         dueNanos = nowNanos + pauseNanos;

@@ -1,6 +1,6 @@
 package io.mobula.train;
 
-import io.mobula.train.WorkerActor.Whereabouts;
+import io.mobula.train.WorkerActor.RankPosition;
 import io.mobula.train.collective.Position;
 import io.mobula.train.collective.Position.Inside;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * @param names the names of the ranks, {@code rank 1 (node-2)}
  * @param answers the answers by rank; a rank that did not answer is missing
  */
-record HangReport(List<String> names, SortedMap<Integer, Whereabouts> answers) {
+record HangReport(List<String> names, SortedMap<Integer, RankPosition> answers) {
     /**
      * Names the ranks that the others wait for:
      * {@code rank 1 (node-2) did not arrive at all-reduce 7 (…) within 60 s; rank 0 (node-1) did. …}. Empty if all
@@ -46,10 +46,10 @@ record HangReport(List<String> names, SortedMap<Integer, Whereabouts> answers) {
     Optional<String> unevenCalls(HangReport earlier) {
         for (int caller : answers.keySet()) {
             Optional<Position> call = answers.get(caller).position().filter(at -> at.inside() == Inside.CALL);
-            Whereabouts before = earlier.answers.get(caller);
+            RankPosition before = earlier.answers.get(caller);
             if (call.isEmpty() || before == null || !before.position().equals(call)) continue;
             for (int reporter : answers.keySet()) {
-                Whereabouts report = answers.get(reporter);
+                RankPosition report = answers.get(reporter);
                 long made = report.position().map(Position::sequence).orElse(0L);
                 if (report.waiting().isEmpty() || made >= call.get().sequence()) continue;
                 return Optional.of(names.get(caller) + " waits in " + call.get().call() + at(caller) + ", but "
@@ -69,7 +69,7 @@ record HangReport(List<String> names, SortedMap<Integer, Whereabouts> answers) {
     }
 
     private boolean isAt(int rank, Position front) {
-        Whereabouts answer = answers.get(rank);
+        RankPosition answer = answers.get(rank);
         return answer != null
                 && answer.position()
                         .filter(position -> position.sequence() == front.sequence())
@@ -89,7 +89,7 @@ record HangReport(List<String> names, SortedMap<Integer, Whereabouts> answers) {
     }
 
     private boolean isReporting(int rank) {
-        Whereabouts answer = answers.get(rank);
+        RankPosition answer = answers.get(rank);
         return answer != null && answer.waiting().isPresent();
     }
 
@@ -98,7 +98,7 @@ record HangReport(List<String> names, SortedMap<Integer, Whereabouts> answers) {
     }
 
     private String where(int rank) {
-        Whereabouts answer = answers.get(rank);
+        RankPosition answer = answers.get(rank);
         if (answer == null) return names.get(rank) + " does not answer.";
         String after = answer.position()
                 .filter(position -> position.sequence() > 0)

@@ -54,7 +54,7 @@ final class TrainRun<R extends @Nullable Object> {
     private SortedMap<Integer, Throwable> lastErrors = new TreeMap<>();
 
     /** Where the ranks were that did not come to a report, when the last attempt failed. */
-    private String whereabouts = "";
+    private String positionsOfRanks = "";
 
     private @Nullable Result<R> result;
 
@@ -127,7 +127,7 @@ final class TrainRun<R extends @Nullable Object> {
     private void perform(TrainEffect effect, TrainState state) {
         switch (effect) {
             case TrainEffect.ReserveGroup(int number) -> {
-                whereabouts = "";
+                positionsOfRanks = "";
                 attempt = new Attempt<>(mobula, name, number, settings, events::add);
                 attempt.reserve();
             }
@@ -186,12 +186,12 @@ final class TrainRun<R extends @Nullable Object> {
     private void abort(Failure failure) {
         // If a rank was late in a collective call, the text of the failure already says where it was.
         boolean atReport = failure.kind() == Failure.Kind.LATE && failure.rank().isEmpty();
-        whereabouts = atReport ? ". " + current().hang().detail() : "";
+        positionsOfRanks = atReport ? ". " + current().hang().detail() : "";
         current().abort(failure);
     }
 
     private void tellFailure(int number, Failure failure) {
-        String cause = failure.text() + whereabouts;
+        String cause = failure.text() + positionsOfRanks;
         LOG.warn("Attempt {} of training run {} ended: {}", number, name, cause);
         var failed = new Progress.AttemptFailed(number, cause);
         if (journal != null) journal.attemptFailed(failed);
@@ -210,7 +210,7 @@ final class TrainRun<R extends @Nullable Object> {
     }
 
     private TrainException givenUp(Failure failure, int restarts) {
-        String cause = failure.text() + whereabouts;
+        String cause = failure.text() + positionsOfRanks;
         boolean spent = failure.remedy() == Failure.Remedy.RESTART;
         String allowed = restarts + " of " + settings.retry().times() + " restarts";
         String remedy = spent

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The actor that runs one rank in one attempt.
  *
  * <p>Concurrency: {@link #run} occupies the default concurrency group while the loop runs. {@link #abort} and
- * {@link #whereabouts} use the group {@value #CONTROL} at the same time.
+ * {@link #rankPosition} use the group {@value #CONTROL} at the same time.
  */
 class WorkerActor implements AutoCloseable {
     static final String CONTROL = "control";
@@ -122,13 +122,13 @@ class WorkerActor implements AutoCloseable {
      * @param waiting the report that the loop waits in
      * @param stack the frames of the user's code, innermost first
      */
-    record Whereabouts(Optional<Position> position, OptionalLong waiting, List<String> stack) {}
+    record RankPosition(Optional<Position> position, OptionalLong waiting, List<String> stack) {}
 
-    synchronized Whereabouts whereabouts() {
+    synchronized RankPosition rankPosition() {
         Thread thread = runner;
         List<String> stack = thread == null ? List.of() : LoopStack.frames(thread.getStackTrace());
         RankWorker rank = worker;
-        return new Whereabouts(
+        return new RankPosition(
                 Optional.ofNullable(membership).map(Membership::position),
                 rank == null ? OptionalLong.empty() : rank.waiting(),
                 stack);

@@ -15,10 +15,10 @@ import java.util.List;
  */
 final class Watcher<C, M> {
     /** How long to wait for a stopped sweep to end its trials and its report inbox. Otherwise the session would end them and warn about unfinished tasks. */
-    private static final Duration FAREWELL = Duration.ofSeconds(3);
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(3);
 
     /** How long the end of the program is delayed to save the results so far. */
-    private static final Duration RESCUE = Duration.ofSeconds(5);
+    private static final Duration SAVE_LIMIT = Duration.ofSeconds(5);
 
     private final WatchedSweep<C, M> sweep;
     private final SweepView view;
@@ -34,7 +34,7 @@ final class Watcher<C, M> {
     static <C, M> Results<C, M> watch(WatchedSweep<C, M> sweep, Display display, Duration redraw) {
         Watcher<C, M> watcher = new Watcher<>(sweep, display.view());
         if (display == Display.NONE) return watcher.watch(redraw);
-        try (var _ = ShutdownTask.register("sweep-results", RESCUE, watcher::interrupted)) {
+        try (var _ = ShutdownTask.register("sweep-results", SAVE_LIMIT, watcher::interrupted)) {
             return watcher.watch(redraw);
         }
     }
@@ -43,7 +43,7 @@ final class Watcher<C, M> {
         try {
             while (!sweep.await(redraw)) show();
         } catch (WaitInterruptedException e) {
-            sweep.abandon(FAREWELL);
+            sweep.abandon(STOP_LIMIT);
             throw e;
         }
         finish();

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A handle of one execution of a workflow. Dropping it, or ending the program, does not cancel the run.
  *
- * <p>Delivery: a method that changes the run returns when its request is on disk; the run obeys a moment later.
+ * <p>Delivery: a method that changes the run returns when its request is on disk; the run applies it a moment later.
  *
  * <p>Failure: {@link WorkflowException}, with {@code RUN_UNKNOWN} if the run was deleted, and
  * {@code RUN_IN_OTHER_STATE} if its state does not allow the request.

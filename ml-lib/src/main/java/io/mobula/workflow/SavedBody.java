@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param inputs the ends of the nodes whose {@link Out}s the body captures
  */
 record SavedBody(
-        BodyCode code, List<Value> captured, Map<String, Ending> inputs, List<Value> arguments, String occasion)
+        BodyCode code, List<Value> captured, Map<String, Ending> inputs, List<Value> arguments, String effectId)
         implements StepBody {
     /** Keeps the code of a program resolved for as long as one of its classes is loaded. */
     private static final ClassValue<BodyLoader> LOADERS = new ClassValue<>() {
@@ -37,7 +37,7 @@ record SavedBody(
         BodyLoader loader = LOADERS.get(Class.forName(code.ownerName(), false, values.classes()));
         Body body = loader.body(code, captured.stream().map(values::load).toArray());
         Body bound = inputs.isEmpty() ? body : bind(body, values);
-        Object result = new StepContext(attempt, occasion)
+        Object result = new StepContext(attempt, effectId)
                 .call(() -> bound.invoke(arguments.stream().map(values::load).toArray()));
         ForgottenCalls.checkResult(result);
         return result;
@@ -45,7 +45,7 @@ record SavedBody(
 
     @Override
     public @Nullable Object runInstead(Callable<?> other, AttemptId attempt) throws Throwable {
-        return new StepContext(attempt, occasion).call(other::call);
+        return new StepContext(attempt, effectId).call(other::call);
     }
 
     @Override

@@ -12,11 +12,11 @@ public final class StepContext {
     private static final ScopedValue<StepContext> CURRENT = ScopedValue.newInstance();
 
     private final AttemptId attempt;
-    private final String occasion;
+    private final String effectId;
 
-    StepContext(AttemptId attempt, String occasion) {
+    StepContext(AttemptId attempt, String effectId) {
         this.attempt = attempt;
-        this.occasion = occasion;
+        this.effectId = effectId;
     }
 
     /** The context of the step that runs on this thread. Throws {@link IllegalStateException} if none does. */
@@ -50,7 +50,7 @@ public final class StepContext {
      * meant to have its effect again: after its undo, or after {@link Run#retryFrom}.
      */
     public String idempotencyKey() {
-        return UUID.nameUUIDFromBytes((occasion + " " + run() + " " + path()).getBytes(UTF_8))
+        return UUID.nameUUIDFromBytes((effectId + " " + run() + " " + path()).getBytes(UTF_8))
                 .toString();
     }
 

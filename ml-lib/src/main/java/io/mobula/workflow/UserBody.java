@@ -74,7 +74,7 @@ record UserBody(Body body, Map<String, Ending> inputs, List<Value> arguments) im
     }
 
     @Override
-    public Saved save(Scope scope, String occasion) {
+    public Saved save(Scope scope, String effectId) {
         String name = "a value that step " + scope.path() + " captures";
         List<Value> captured = Arrays.stream(body.captured())
                 .map(value -> scope.save(value, name))
@@ -86,7 +86,7 @@ record UserBody(Body body, Map<String, Ending> inputs, List<Value> arguments) im
                         case Ending.Succeeded(Value value) -> value;
                         case Ending.Failed(Failure failure, var _) -> scope.save(failure.describe(), name);
                     });
-        return new Saved(new SavedBody(body.code(), captured, inputs, arguments, occasion), readable);
+        return new Saved(new SavedBody(body.code(), captured, inputs, arguments, effectId), readable);
     }
 
     /** This body as the undo of a task with that result. */

@@ -2,7 +2,7 @@ package io.mobula.train;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.train.WorkerActor.Whereabouts;
+import io.mobula.train.WorkerActor.RankPosition;
 import io.mobula.train.collective.Position;
 import io.mobula.train.collective.Position.Inside;
 import java.time.Duration;
@@ -16,11 +16,11 @@ class HangReportTest {
     private static final List<String> NAMES = List.of("rank 0 (node-1)", "rank 1 (node-2)", "rank 2 (node-3)");
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private final TreeMap<Integer, Whereabouts> answers = new TreeMap<>();
+    private final TreeMap<Integer, RankPosition> answers = new TreeMap<>();
 
     private void at(int rank, long sequence, Inside inside, String... stack) {
         var position = new Position("all-reduce " + sequence, sequence, inside);
-        answers.put(rank, new Whereabouts(Optional.of(position), OptionalLong.empty(), List.of(stack)));
+        answers.put(rank, new RankPosition(Optional.of(position), OptionalLong.empty(), List.of(stack)));
     }
 
     @Test
@@ -57,7 +57,7 @@ class HangReportTest {
         var position = new Position("all-reduce " + sequence, sequence, inside);
         answers.put(
                 rank,
-                new Whereabouts(
+                new RankPosition(
                         Optional.of(position),
                         report == 0 ? OptionalLong.empty() : OptionalLong.of(report),
                         List.of(line)));
@@ -90,7 +90,7 @@ class HangReportTest {
     @Test
     void ranksThatWaitInAReportNeedNoWords() {
         at(0, 2, Inside.OWN_CODE);
-        answers.put(1, new Whereabouts(Optional.empty(), OptionalLong.of(3), List.of()));
+        answers.put(1, new RankPosition(Optional.empty(), OptionalLong.of(3), List.of()));
         assertEquals(
                 "rank 0 (node-1) is in its own code after all-reduce 2. rank 2 (node-3) does not answer.",
                 new HangReport(NAMES, answers).detail());

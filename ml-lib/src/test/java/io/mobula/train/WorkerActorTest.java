@@ -37,7 +37,7 @@ class WorkerActorTest {
                     new Assignment.Limits(LONG, LONG),
                     mobula.start(Mailbox::new));
             Thread aborter = Thread.ofVirtual().start(() -> {
-                while (self.whereabouts().stack().isEmpty()) Thread.onSpinWait();
+                while (self.rankPosition().stack().isEmpty()) Thread.onSpinWait();
                 self.abort("rank 1 is gone");
             });
             assertThrows(CollectiveException.class, () -> self.run(assignment, worker -> 0));

@@ -93,7 +93,7 @@ class SavedSweepProcessIT {
         "detached,INT,0,The sweep goes on"
     })
     @EnabledOnOs(value = OS.LINUX, disabledReason = "env cannot restore signals elsewhere")
-    void survivesItsProgram(String kind, String signal, int repeated, String farewell) throws Exception {
+    void survivesItsProgram(String kind, String signal, int repeated, String lastOutput) throws Exception {
         Trace trace = Trace.in(folder);
         ConnectOptions options =
                 kind.equals("embedded") ? ConnectOptions.embedded().withDirectory(folder) : cluster.options();
@@ -125,7 +125,7 @@ class SavedSweepProcessIT {
             program.destroyForcibly();
         }
         String printed = Files.readString(folder.resolve("out"));
-        assertTrue(trace.count("held") == 1 && printed.contains(farewell), printed);
+        assertTrue(trace.count("held") == 1 && printed.contains(lastOutput), printed);
         try (Mobula mobula = kind.equals("embedded") ? Mobula.connect(options) : cluster.connect()) {
             Sweep<Config, Epoch> sweep = tuner(kind).start(mobula, kind, traced(4, trace, 0));
             trace.note("go");

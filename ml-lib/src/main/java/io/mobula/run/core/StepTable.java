@@ -42,7 +42,7 @@ public final class StepTable<W, R> {
     }
 
     /**
-     * Makes this token the only one that the host obeys, and drops the attempts that have not begun (STEP-4).
+     * Makes this token the only one that the host accepts, and drops the attempts that have not begun (STEP-4).
      *
      * @return the attempts that run or have ended; empty if the host knows a higher token
      */
@@ -57,12 +57,12 @@ public final class StepTable<W, R> {
         return Optional.of(held);
     }
 
-    public boolean obeys(long sender) {
+    public boolean accepts(long sender) {
         return sender == token;
     }
 
     public void handle(long sender, Order<W> order, long nowMillis) {
-        if (!obeys(sender)) return;
+        if (!accepts(sender)) return;
         Long ticket = tickets.get(order.id());
         switch (order) {
             case Order.Launch<W>(AttemptId id, W work, long patienceMillis) -> {

@@ -38,7 +38,7 @@ public final class LiveRun {
     final RunHistory history;
     final RunWriter writer;
     final SignalInbox signals;
-    /** Cancelled when the run ends here in any way. Cleanup steps obey only this. */
+    /** Cancelled when the run ends here in any way. Only this cancels cleanup steps. */
     final Cancellation life = new Cancellation();
     /** Attempts that the hosts know and whose ends are not yet in the journal. */
     final Set<AttemptId> attempts = ConcurrentHashMap.newKeySet();
@@ -74,7 +74,7 @@ public final class LiveRun {
         int restartsAhead = generation;
         for (RunCommand command : commands.all()) {
             if (command instanceof RunCommand.Restart) restartsAhead--;
-            if (restartsAhead == 0 || command instanceof RunCommand.Send) obey(command);
+            if (restartsAhead == 0 || command instanceof RunCommand.Send) apply(command);
         }
         commandsRead = commands.all().size();
     }
@@ -117,11 +117,11 @@ public final class LiveRun {
         });
     }
 
-    /** Reads and obeys the commands that are new. */
+    /** Reads and applies the commands that are new. */
     public synchronized void refresh() {
         for (RunCommand command : store.commands(id, commandsRead)) {
             commandsRead++;
-            if (!ending.get()) obey(command);
+            if (!ending.get()) apply(command);
         }
         publishState();
     }
@@ -144,7 +144,7 @@ public final class LiveRun {
         return written;
     }
 
-    private void obey(RunCommand command) {
+    private void apply(RunCommand command) {
         switch (command) {
             case RunCommand.Send signal -> signals.add(signal);
             case RunCommand.Control.PAUSE -> {

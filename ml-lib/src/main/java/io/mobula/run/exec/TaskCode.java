@@ -12,9 +12,9 @@ public interface TaskCode {
     /**
      * Saves the body for its hosts. Called only if the task has no recorded result.
      *
-     * @param occasion tells this effect of the step from those of other runs with its id, and from its earlier effects
+     * @param effectId tells this effect of the step from those of other runs with its id, and from its earlier effects
      */
-    Saved save(Scope scope, String occasion);
+    Saved save(Scope scope, String effectId);
 
     /**
      * A body that is ready to be sent.

@@ -26,7 +26,7 @@ final class HostLink {
     interface Listener {
         void claimed(HostLink host, List<AttemptId> held);
 
-        void heard(HostLink host, News news);
+        void heard(HostLink host, HostReport report);
 
         void died(HostLink host);
     }
@@ -104,9 +104,9 @@ final class HostLink {
         if (held.isEmpty()) return;
         listener.claimed(this, held.get());
         while (!detached) {
-            News news = await(host.callAsync(steps -> steps.poll(token)));
-            if (news.status() == News.Status.REPLACED) return;
-            listener.heard(this, news);
+            HostReport report = await(host.callAsync(steps -> steps.poll(token)));
+            if (report.status() == HostReport.Status.REPLACED) return;
+            listener.heard(this, report);
         }
     }
 

@@ -156,16 +156,16 @@ public final class Hosts {
         }
 
         @Override
-        public void heard(HostLink host, News news) {
+        public void heard(HostLink host, HostReport answer) {
             synchronized (Hosts.this) {
-                if (news.status() == News.Status.CLOSING) dispatcher.closing(host.name);
-                unsavedOfHost.put(host.name, news.unsaved());
-                news.running()
+                if (answer.status() == HostReport.Status.CLOSING) dispatcher.closing(host.name);
+                unsavedOfHost.put(host.name, answer.unsaved());
+                answer.running()
                         .forEach((id, text) -> observer(id).ifPresent(observer -> {
                             var _ = observer.running(host.node);
                             observer.printed(text);
                         }));
-                news.reports().forEach(report -> dispatcher.reported(host.name, report));
+                answer.reports().forEach(report -> dispatcher.reported(host.name, report));
                 dispatcher.dispatch();
             }
         }

@@ -71,7 +71,7 @@ final class StepHost implements AutoCloseable {
     private final StepTable<Work, Result> table = new StepTable<>(new Tasks());
     private final Map<Long, HostedStep> steps = new HashMap<>();
     private final Map<AttemptId, String> progress = new HashMap<>();
-    private @Nullable CompletableFuture<News> poll;
+    private @Nullable CompletableFuture<HostReport> poll;
     private long polledMillis = now();
     private boolean toldClosing;
     private Map<String, Wait> unsaved = Map.of();
@@ -87,7 +87,7 @@ final class StepHost implements AutoCloseable {
         if (held.isPresent()) {
             toldClosing = false;
             toldUnsaved = Map.of();
-            answer(News.REPLACED);
+            answer(HostReport.REPLACED);
         }
         return held;
     }
@@ -99,9 +99,9 @@ final class StepHost implements AutoCloseable {
     }
 
     /** Completes when there is news. */
-    synchronized CompletableFuture<News> poll(long token) {
-        if (!table.obeys(token)) return CompletableFuture.completedFuture(News.REPLACED);
-        var next = new CompletableFuture<News>();
+    synchronized CompletableFuture<HostReport> poll(long token) {
+        if (!table.accepts(token)) return CompletableFuture.completedFuture(HostReport.REPLACED);
+        var next = new CompletableFuture<HostReport>();
         poll = next;
         polledMillis = now();
         report();
@@ -131,15 +131,18 @@ final class StepHost implements AutoCloseable {
         if (!table.hasReports() && progress.isEmpty() && closing == toldClosing && unsaved.equals(toldUnsaved)) return;
         toldUnsaved = unsaved;
         toldClosing = closing;
-        answer(new News(
-                closing ? News.Status.CLOSING : News.Status.OPEN, Map.copyOf(progress), table.takeReports(), unsaved));
+        answer(new HostReport(
+                closing ? HostReport.Status.CLOSING : HostReport.Status.OPEN,
+                Map.copyOf(progress),
+                table.takeReports(),
+                unsaved));
         progress.clear();
     }
 
-    private void answer(News news) {
-        CompletableFuture<News> waiting = poll;
+    private void answer(HostReport report) {
+        CompletableFuture<HostReport> waiting = poll;
         poll = null;
-        if (waiting != null) waiting.complete(news);
+        if (waiting != null) waiting.complete(report);
     }
 
     private void watch() {

@@ -25,9 +25,9 @@ final class Link {
 
     private static final int HEADER_BYTES = 32;
     private static final int DATA = 0x4d4f4231;
-    private static final int FAREWELL = 0x4d4f4232;
+    private static final int LEAVE_NOTICE = 0x4d4f4232;
     private static final int END = 0x4d4f4233;
-    private static final int MAX_FAREWELL_BYTES = 2048;
+    private static final int MAX_NOTICE_BYTES = 2048;
     private static final int DETAIL_AT = 4;
     private static final int SEQUENCE_AT = 8;
     private static final int ELEMENTS_AT = 16;
@@ -87,10 +87,10 @@ final class Link {
      *
      * @param blamed the rank that caused it
      */
-    void fillFarewell(int blamed, String text) {
+    void fillLeaveNotice(int blamed, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        header(FAREWELL, blamed);
-        out.put(Arrays.copyOf(bytes, Math.min(bytes.length, MAX_FAREWELL_BYTES)));
+        header(LEAVE_NOTICE, blamed);
+        out.put(Arrays.copyOf(bytes, Math.min(bytes.length, MAX_NOTICE_BYTES)));
         seal();
     }
 
@@ -136,7 +136,7 @@ final class Link {
     private int checkedPayload() throws IOException {
         int kind = in.getInt(0);
         int count = in.getInt(PAYLOAD_AT);
-        if ((kind == DATA || kind == FAREWELL) && count <= BLOCK_BYTES) return count;
+        if ((kind == DATA || kind == LEAVE_NOTICE) && count <= BLOCK_BYTES) return count;
         throw new IOException("it sent a block that this protocol does not have: kind " + Integer.toHexString(kind)
                 + ", " + count + " bytes");
     }
@@ -146,8 +146,8 @@ final class Link {
     }
 
     /** Whether the block that {@link #poll} returned says why the other rank leaves. */
-    boolean isFarewell() {
-        return in.getInt(0) == FAREWELL;
+    boolean isLeaveNotice() {
+        return in.getInt(0) == LEAVE_NOTICE;
     }
 
     /** Whether the block that {@link #poll} returned says that the other rank makes no further calls. */
@@ -160,10 +160,10 @@ final class Link {
         return in.getLong(SEQUENCE_AT);
     }
 
-    Farewell farewell() {
+    LeaveNotice leaveNotice() {
         var bytes = new byte[in.remaining()];
         in.get(in.position(), bytes);
-        return new Farewell(in.getInt(DETAIL_AT), new String(bytes, StandardCharsets.UTF_8));
+        return new LeaveNotice(in.getInt(DETAIL_AT), new String(bytes, StandardCharsets.UTF_8));
     }
 
     /** The call that the block belongs to. */
@@ -179,5 +179,5 @@ final class Link {
      *
      * @param blamed the rank that caused it
      */
-    record Farewell(int blamed, String text) {}
+    record LeaveNotice(int blamed, String text) {}
 }

@@ -25,9 +25,9 @@ final class Mesh {
     /** How long a rank that has lost a neighbour waits for {@link #abort}, which may name the real cause. */
     private static final Duration GRACE_FOR_CAUSE = Duration.ofMillis(500);
     /** How long a leaving rank tries to tell its neighbours why. */
-    private static final Duration FAREWELL_TIME = Duration.ofMillis(200);
+    private static final Duration NOTICE_TIME = Duration.ofMillis(200);
 
-    private static final long FAREWELL_POLL_NANOS = 1_000_000;
+    private static final long NOTICE_POLL_NANOS = 1_000_000;
 
     private final Topology topology;
     private final List<String> names;
@@ -90,7 +90,7 @@ final class Mesh {
         try {
             ByteBuffer payload = link.poll();
             if (payload == null) return null;
-            if (link.isFarewell()) throw left(link, call);
+            if (link.isLeaveNotice()) throw left(link, call);
             if (link.isEnd()) throw ended(link, call);
             Call theirs = link.call();
             if (!theirs.equals(call)) throw mismatch(link, call, theirs);
@@ -174,12 +174,12 @@ final class Mesh {
     }
 
     private CollectiveException left(Link link, Call call) {
-        Link.Farewell words = link.farewell();
+        Link.LeaveNotice notice = link.leaveNotice();
         return fail(CollectiveException.blaming(
-                words.blamed(),
+                notice.blamed(),
                 Reason.PEER_LEFT,
-                call.text() + " failed at " + name(topology.rank()) + ": " + name(words.blamed()) + " "
-                        + words.text()));
+                call.text() + " failed at " + name(topology.rank()) + ": " + name(notice.blamed()) + " "
+                        + notice.text()));
     }
 
     /**
@@ -191,7 +191,7 @@ final class Mesh {
             while (true) {
                 ByteBuffer payload = link.poll();
                 if (payload == null) break;
-                if (link.isFarewell()) return left(link, call);
+                if (link.isLeaveNotice()) return left(link, call);
                 if (link.isEnd()) return ended(link, call);
                 link.consumed();
             }
@@ -235,7 +235,7 @@ final class Mesh {
         CollectiveException known = failure.get();
         int blamed = known == null ? topology.rank() : known.blamed().orElse(topology.rank());
         String text = known != null && blamed != topology.rank() ? "is to blame: " + known.getMessage() : why;
-        leave(link -> link.fillFarewell(blamed, text));
+        leave(link -> link.fillLeaveNotice(blamed, text));
     }
 
     /** Tells the neighbours that this rank makes no further calls, and closes the connections. */
@@ -244,12 +244,12 @@ final class Mesh {
         else leave(link -> link.fillEnd(calls));
     }
 
-    private void leave(Consumer<Link> lastWords) {
+    private void leave(Consumer<Link> fillNotice) {
         failure.compareAndSet(
                 null, CollectiveException.of(Reason.ABORTED, name(topology.rank()) + " has left its group"));
-        long deadline = System.nanoTime() + FAREWELL_TIME.toNanos();
+        long deadline = System.nanoTime() + NOTICE_TIME.toNanos();
         for (Link link : links.values()) {
-            sayFarewell(link, lastWords, deadline);
+            sendNotice(link, fillNotice, deadline);
             link.connection().close();
         }
         try {
@@ -259,10 +259,10 @@ final class Mesh {
         }
     }
 
-    private static void sayFarewell(Link link, Consumer<Link> lastWords, long deadlineNanos) {
+    private static void sendNotice(Link link, Consumer<Link> fillNotice, long deadlineNanos) {
         try {
             if (!flushUntil(link, deadlineNanos)) return;
-            lastWords.accept(link);
+            fillNotice.accept(link);
             flushUntil(link, deadlineNanos);
         } catch (IOException gone) {
             // The neighbour has left before, so it needs no message.
@@ -272,7 +272,7 @@ final class Mesh {
     private static boolean flushUntil(Link link, long deadlineNanos) throws IOException {
         while (!link.flush()) {
             if (System.nanoTime() - deadlineNanos > 0 || Thread.currentThread().isInterrupted()) return false;
-            LockSupport.parkNanos(FAREWELL_POLL_NANOS);
+            LockSupport.parkNanos(NOTICE_POLL_NANOS);
         }
         return true;
     }

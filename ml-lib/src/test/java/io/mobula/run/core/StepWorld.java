@@ -259,7 +259,7 @@ final class StepWorld {
             post(
                     own + " to " + name,
                     () -> Optional.ofNullable(hosts.get(name)).ifPresent(host -> {
-                        if (!host.table.obeys(own)) reached.add("late order");
+                        if (!host.table.accepts(own)) reached.add("late order");
                         host.table.handle(own, order, nowMillis);
                     }));
         }

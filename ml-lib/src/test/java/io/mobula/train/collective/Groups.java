@@ -89,14 +89,14 @@ final class Groups {
     }
 
     private static <R> R live(Membership member, Body<R> body) throws Exception {
-        String farewell = "ended its loop";
+        String reason = "ended its loop";
         try {
             return body.run(member);
         } catch (Exception e) {
-            farewell = "failed: " + e;
+            reason = "failed: " + e;
             throw e;
         } finally {
-            member.leave(farewell);
+            member.leave(reason);
         }
     }
 

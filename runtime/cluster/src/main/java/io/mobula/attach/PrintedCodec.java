@@ -31,7 +31,7 @@ final class PrintedCodec {
                 case Printed.LeftOut(long lines) -> line.setLeftOut(lines);
                 case Printed.Line(Std std, long streamNumber, String label, String text) ->
                     line.setErr(std == Std.ERR)
-                            .setVoice(streamNumber)
+                            .setStream(streamNumber)
                             .setLabel(label)
                             .setText(text);
             }
@@ -47,6 +47,6 @@ final class PrintedCodec {
 
     private static Printed line(ToDriverProto.Printed.Line line) {
         if (line.getLeftOut() > 0) return new Printed.LeftOut(line.getLeftOut());
-        return new Printed.Line(line.getErr() ? Std.ERR : Std.OUT, line.getVoice(), line.getLabel(), line.getText());
+        return new Printed.Line(line.getErr() ? Std.ERR : Std.OUT, line.getStream(), line.getLabel(), line.getText());
     }
 }

@@ -183,10 +183,7 @@ public final class NodeDaemon implements AutoCloseable {
         }
         records.heard(event);
         tasks.process().handleControlEvent(event instanceof ControlEvent.Viewed(var view) ? ofJob(view) : event);
-        if (event instanceof ControlEvent.Died died) {
-            store.unpinAllOf(died.process());
-            store.freeAllOf(died.process());
-        }
+        if (event instanceof ControlEvent.Died died) store.freeAllOf(died.process());
         jobEnds.heard(event);
     }
 

@@ -55,11 +55,11 @@ final class Inventory {
                         .thenComparingLong(object -> -object.sizeBytes)
                         .thenComparing(object -> object.key))
                 .limit(most)
-                .map(object -> held(object, state.arenaPins, now))
+                .map(object -> held(object, now))
                 .toList();
     }
 
-    private static HeldObject held(StoredObject object, ArenaPins arenaPins, long nowNanos) {
+    private static HeldObject held(StoredObject object, long nowNanos) {
         return new HeldObject(
                 object.key,
                 object.kind,
@@ -68,7 +68,7 @@ final class Inventory {
                 object.maker,
                 Duration.ofNanos(nowNanos - object.sinceNanos),
                 object.pins,
-                pinnedBy(object, arenaPins));
+                pinnedBy(object));
     }
 
     private static Place place(StoredObject object) {
@@ -80,21 +80,12 @@ final class Inventory {
         };
     }
 
-    private static String pinnedBy(StoredObject object, ArenaPins arenaPins) {
+    private static String pinnedBy(StoredObject object) {
         var readers = new ArrayList<String>();
-        int others = 0;
-        for (var reader : arenaPins.readers(object).entrySet()) {
-            others += reader.getValue();
-            readers.add(times(reader.getKey().toString(), reader.getValue()));
-        }
         int spilling = object.spilling ? 1 : 0;
-        int own = object.pins - others - spilling;
-        if (own > 0) readers.addFirst(times("this process", own));
+        int own = object.pins - spilling;
+        if (own > 0) readers.add(own == 1 ? "this process" : "this process " + own + " times");
         if (spilling > 0) readers.add("the write to disk");
         return String.join(", ", readers);
-    }
-
-    private static String times(String reader, int count) {
-        return count == 1 ? reader : reader + " " + count + " times";
     }
 }

@@ -5,7 +5,6 @@ import io.mobula.api.resource.Bytes;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.store.SpillPolicy;
-import io.mobula.store.memory.ArenaMemory.ArenaBlock;
 import io.mobula.store.memory.NativeMemory;
 import io.mobula.store.spill.SpillFiles;
 import io.mobula.store.spill.SpillRecord;
@@ -119,37 +118,6 @@ public final class ObjectStore implements AutoCloseable {
                     .filter(object -> object.state == StoredObject.State.LOST)
                     .map(object -> object.loss);
         }
-    }
-
-    /** Pins an object for another process on this machine, which reads it directly in the arena. Empty if the object is not in an arena. The reader releases the pin with {@link #unpinInArena}. */
-    public Optional<ArenaPin> pinInArena(CopyKey key, ProcessId reader) {
-        synchronized (state) {
-            Optional<StoredObject> found = state.sealed(key);
-            if (found.isEmpty() || !(found.get().block.orElse(null) instanceof ArenaBlock block))
-                return Optional.empty();
-            StoredObject object = found.get();
-            state.pin(object);
-            long number = state.arenaPins.pin(object, reader);
-            return Optional.of(new ArenaPin(number, block.extent().offset(), object.sizeBytes));
-        }
-    }
-
-    /** Releases the pin of another process. Does nothing if the pin has ended, because the process was considered dead. */
-    public void unpinInArena(ArenaPin pin, ProcessId reader) {
-        Optional<StoredObject> object;
-        synchronized (state) {
-            object = state.arenaPins.unpin(pin.number(), reader);
-        }
-        object.ifPresent(this::unpin);
-    }
-
-    /** Releases all pins of a process that has ended. */
-    public void unpinAllOf(ProcessId reader) {
-        List<StoredObject> had;
-        synchronized (state) {
-            had = state.arenaPins.unpinAll(reader);
-        }
-        had.forEach(this::unpin);
     }
 
     /** Frees an object. Its bytes stay until the last reader or its writer is done. Unknown keys are ignored. */

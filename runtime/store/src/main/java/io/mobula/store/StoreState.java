@@ -16,7 +16,6 @@ final class StoreState {
     final Optional<SpillFiles> spill;
     final Map<CopyKey, StoredObject> objects = new HashMap<>();
     final IdleObjects idle = new IdleObjects();
-    final ArenaPins arenaPins = new ArenaPins();
     final GrowthRule growth = new GrowthRule();
     long evicted;
     long restored;

@@ -252,7 +252,7 @@ class WatchProcessIT {
     }
 
     /** Finds the prefix of the node's process ids in the events. It depends on the order in which the nodes joined. */
-    private static String seat(String events, String node) {
+    private static String nodeId(String events, String node) {
         Matcher joined =
                 Pattern.compile(node + " joined as (node-\\d+)\\.\\d+ ").matcher(events);
         assertTrue(joined.find(), events);
@@ -281,9 +281,9 @@ class WatchProcessIT {
         assertTrue(Files.readString(out).contains("all ended"), Files.readString(out));
 
         String events = CommandLine.run(cluster, 0, "events");
-        String seat = seat(events, "node-3");
-        assertEquals(1, lines(events, "node-3 (" + seat + "." + before + ") died: "), events);
-        assertEquals(1, lines(events, "node-3 joined as " + seat + "." + (before + 1)), events);
+        String nodeId = nodeId(events, "node-3");
+        assertEquals(1, lines(events, "node-3 (" + nodeId + "." + before + ") died: "), events);
+        assertEquals(1, lines(events, "node-3 joined as " + nodeId + "." + (before + 1)), events);
         Matcher began = Pattern.compile("job App began: (driver-\\d+)").matcher(events);
         String driver = began.results().toList().getLast().group(1);
         assertEquals(1, lines(events, "the job of " + driver + " ended: "), events);

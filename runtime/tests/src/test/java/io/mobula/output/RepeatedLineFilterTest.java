@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 class RepeatedLineFilterTest {
     private final RepeatedLineFilter filter = new RepeatedLineFilter();
 
-    private static Printed.Line line(long voice, String text) {
-        return new Printed.Line(Std.OUT, voice, "fit a", text);
+    private static Printed.Line line(long stream, String text) {
+        return new Printed.Line(Std.OUT, stream, "fit a", text);
     }
 
-    private Optional<Integer> said(String node, long voice, String text, long now) {
-        return filter.printed(node, line(voice, text), now).map(Shown::times);
+    private Optional<Integer> said(String node, long stream, String text, long now) {
+        return filter.printed(node, line(stream, text), now).map(Shown::times);
     }
 
     @Test

@@ -387,31 +387,4 @@ class PressureTest {
         var full = assertThrows(ObjectStoreFullException.class, () -> put(store, 1, bytes(1, 9 * MIB)));
         assertTrue(full.getMessage().contains("larger than the whole object store of 8.0 MiB"), full.getMessage());
     }
-
-    @Test
-    void pinsOfAnotherProcessKeepAnObjectInTheArenaUntilThatProcessEnds() throws Exception {
-        Memory memory = arena(16L * MIB);
-        ObjectStore store = open(memory, Bytes.gibi(1), PATIENCE);
-        put(store, 1, bytes(1, 5 * MIB));
-        if (memory.shared().isEmpty()) return; // this memory cannot be shared
-        ArenaPin pinned = store.pinInArena(key(1), Samples.NODE).orElseThrow();
-        ArenaPin again = store.pinInArena(key(1), Samples.NODE).orElseThrow();
-        for (int n = 2; n < 12; n++) put(store, n, bytes(n, 5 * MIB));
-        HeldObject held = store.report(20).top().stream()
-                .filter(object -> object.key().equals(key(1)))
-                .findFirst()
-                .orElseThrow();
-        assertEquals("node-1.1 2 times", held.pinnedBy());
-        try (var scope = java.lang.foreign.Arena.ofConfined()) {
-            MemorySegment seen = memory.shared().get().map(scope).asSlice(pinned.offset(), pinned.sizeBytes());
-            assertEquals(-1, seen.mismatch(MemorySegment.ofArray(bytes(1, 5 * MIB))));
-            store.free(key(1));
-            assertEquals(-1, seen.mismatch(MemorySegment.ofArray(bytes(1, 5 * MIB))));
-        }
-        store.unpinInArena(again, Samples.NODE);
-        long used = store.stats().usedBytes();
-        store.unpinAllOf(Samples.NODE);
-        store.unpinInArena(pinned, Samples.NODE); // too late: the pin has already ended
-        assertEquals(used - 5 * MIB, store.stats().usedBytes());
-    }
 }

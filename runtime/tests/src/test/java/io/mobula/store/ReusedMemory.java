@@ -4,7 +4,6 @@ import io.mobula.core.store.Extent;
 import io.mobula.core.store.Extents;
 import io.mobula.store.memory.Block;
 import io.mobula.store.memory.Memory;
-import io.mobula.store.memory.SharedMemory;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 
@@ -76,11 +75,6 @@ final class ReusedMemory implements Memory {
 
     @Override
     public Optional<String> refusal() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Optional<SharedMemory> shared() {
         return Optional.empty();
     }
 

@@ -33,7 +33,7 @@ final class TlsConduit implements Conduit {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     /** The time that closing waits for a socket that accepts no bytes. */
-    private static final Duration FAREWELL = Duration.ofMillis(100);
+    private static final Duration CLOSE_LIMIT = Duration.ofMillis(100);
 
     private final SocketChannel socket;
     private final SSLEngine engine;
@@ -275,7 +275,7 @@ final class TlsConduit implements Conduit {
     public void close() throws IOException {
         if (!closed.compareAndSet(false, true)) return;
         try {
-            if (socket.isOpen()) farewell();
+            if (socket.isOpen()) notifyPeer();
         } finally {
             socket.close();
         }
@@ -285,23 +285,23 @@ final class TlsConduit implements Conduit {
      * Sends the closing message. On a blocking socket another thread does this, so that the caller waits only for a
      * limited time.
      */
-    private void farewell() {
+    private void notifyPeer() {
         if (!socket.isBlocking()) {
-            sayFarewell();
+            sendCloseNotify();
             return;
         }
-        Thread speaker = Thread.ofVirtual()
+        Thread sender = Thread.ofVirtual()
                 .inheritInheritableThreadLocals(false)
-                .name("tls-farewell")
-                .start(this::sayFarewell);
+                .name("tls-close")
+                .start(this::sendCloseNotify);
         try {
-            speaker.join(FAREWELL);
+            sender.join(CLOSE_LIMIT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void sayFarewell() {
+    private void sendCloseNotify() {
         if (!writing.tryLock()) return; // a writer is blocked; closing the socket frees it
         try {
             if (!flush()) return;

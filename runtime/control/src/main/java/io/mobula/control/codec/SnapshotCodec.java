@@ -30,10 +30,10 @@ public final class SnapshotCodec {
                 .setDirectory(DirectorySnapshotCodec.encode(state.directory()));
         state.cluster().ifPresent(cluster -> proto.setCluster(CommonProtos.id(cluster)));
         state.identities()
-                .forEach((name, seat) -> proto.addSeats(ControlSnapshotProto.Seat.newBuilder()
+                .forEach((name, identity) -> proto.addIdentities(ControlSnapshotProto.Identity.newBuilder()
                         .setName(name)
-                        .setNumber(seat.number())
-                        .setIncarnation(seat.incarnation())));
+                        .setNumber(identity.number())
+                        .setIncarnation(identity.incarnation())));
         state.members()
                 .values()
                 .forEach(member -> proto.addMembers(ControlSnapshotProto.Member.newBuilder()
@@ -58,9 +58,10 @@ public final class SnapshotCodec {
     }
 
     public static ControlState decode(ControlSnapshotProto proto) {
-        var seats = new TreeMap<String, NodeIdentity>();
-        proto.getSeatsList()
-                .forEach(seat -> seats.put(seat.getName(), new NodeIdentity(seat.getNumber(), seat.getIncarnation())));
+        var identities = new TreeMap<String, NodeIdentity>();
+        proto.getIdentitiesList()
+                .forEach(identity -> identities.put(
+                        identity.getName(), new NodeIdentity(identity.getNumber(), identity.getIncarnation())));
         var members = new TreeMap<ProcessId, Member>();
         proto.getMembersList().forEach(member -> {
             ClusterView.Node node = RecordCodec.listed(member.getNode());
@@ -89,7 +90,7 @@ public final class SnapshotCodec {
                 proto.hasCluster() ? Optional.of(CommonProtos.id(proto.getCluster())) : Optional.empty();
         var state = new ControlState(
                 cluster,
-                seats,
+                identities,
                 members,
                 jobs,
                 lingering,

@@ -178,10 +178,6 @@ final class ArenaFile {
         return more;
     }
 
-    SharedMemory shared() {
-        return new SharedMemory(Path.of("/proc/" + ProcessHandle.current().pid() + "/fd/" + descriptor), capacityBytes);
-    }
-
     void close() {
         synchronized (growing) {
             if (closed) return;

@@ -6,7 +6,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Memory in an {@link ArenaFile}, which other processes on this machine can map and read without a copy. Only this process allocates blocks in it. */
+/** Memory in an {@link ArenaFile}, which is mapped once and divided into blocks. */
 public final class ArenaMemory implements Memory {
     /** Pause after the system has refused memory. */
     private static final long REFUSED_NANOS = 1_000_000_000L;
@@ -117,11 +117,6 @@ public final class ArenaMemory implements Memory {
     @Override
     public Optional<String> refusal() {
         return refused ? Optional.of(folder + " is full; other programs use a part of it too") : Optional.empty();
-    }
-
-    @Override
-    public Optional<SharedMemory> shared() {
-        return Optional.of(file.shared());
     }
 
     @Override

@@ -45,9 +45,6 @@ public interface Memory {
     /** The reason why the system refuses more memory; empty if it does not. */
     Optional<String> refusal();
 
-    /** The file in which other processes can read this memory; empty if they cannot. */
-    Optional<SharedMemory> shared();
-
     /** Returns all free memory to the system, and the rest when its blocks are given back. */
     void close();
 }

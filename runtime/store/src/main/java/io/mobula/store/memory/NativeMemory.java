@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Memory of this process, which other processes cannot read. Used by drivers, embedded nodes, and nodes without an arena. */
+/** Memory that this process allocates outside the heap. Used by drivers, embedded nodes, and nodes without an arena. */
 public final class NativeMemory implements Memory {
     private final long capacityBytes;
     private final WarmBlocks warm = new WarmBlocks();
@@ -83,11 +83,6 @@ public final class NativeMemory implements Memory {
 
     @Override
     public Optional<String> refusal() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Optional<SharedMemory> shared() {
         return Optional.empty();
     }
 

@@ -1,5 +1,5 @@
 /**
- * The memory of object stores: an arena that other processes on the machine can map, or private memory of this process.
+ * The memory of object stores: an arena in a memory-mapped file, or native memory of this process.
  *
  * <p>Depends on {@code core.store}. {@link io.mobula.store.memory.Memory} is guarded by its store's lock, except for the methods that call the system.
  */

@@ -17,8 +17,8 @@ class TaskOutputCopyTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
-    private TaskOutputCopy copy(String voice, Target... nodes) {
-        return new TaskOutputCopy(job, List.of(nodes), "driver-7", voice, Console.plain(out, err));
+    private TaskOutputCopy copy(String label, Target... nodes) {
+        return new TaskOutputCopy(job, List.of(nodes), "driver-7", label, Console.plain(out, err));
     }
 
     @Test

@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.core.id.ProcessId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -16,8 +14,6 @@ import org.junit.jupiter.api.Test;
 class StorePoliciesTest {
     private static final long MIB = 1 << 20;
     private static final long SECOND = 1_000_000_000L;
-    private static final ProcessId ONE = ProcessId.node(1, 1);
-    private static final ProcessId TWO = ProcessId.node(2, 1);
 
     @Test
     void spillsEnoughForAFreeFifthOrForBlockedWriters() {
@@ -121,21 +117,5 @@ class StorePoliciesTest {
         assertFalse(rule.waitsForCollection(MIB, 1_300 * MIB, 0), "most of the store is still in use");
         rule.grown(400 * MIB);
         assertTrue(rule.waitsForCollection(MIB, 1_700 * MIB, 0));
-    }
-
-    @Test
-    void aProcessThatEndsPinsNothing() {
-        var pins = new PinTable<String>();
-        pins.pin(ONE, "a");
-        pins.pin(ONE, "a");
-        pins.pin(ONE, "b");
-        pins.pin(TWO, "a");
-        assertEquals(Map.of(ONE, 2, TWO, 1), pins.on("a"));
-        assertTrue(pins.unpin(ONE, "b"));
-        assertFalse(pins.unpin(ONE, "b"));
-        assertEquals(Map.of("a", 2), pins.ended(ONE));
-        assertEquals(Map.of(), pins.ended(ONE));
-        assertFalse(pins.unpin(ONE, "a"), "it may say so long after it was taken for dead");
-        assertEquals(Map.of(TWO, 1), pins.on("a"));
     }
 }

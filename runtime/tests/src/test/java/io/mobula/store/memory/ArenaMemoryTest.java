@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,22 +39,6 @@ class ArenaMemoryTest {
         Block block = memory.take(size).orElseThrow();
         assertTrue(memory.ready(block));
         return block;
-    }
-
-    @Test
-    void anotherProcessReadsTheArenaWithoutACopy() throws Exception {
-        ArenaMemory memory = ArenaMemory.open(SHM, owner, 64 * MIB);
-        Block block = ready(memory, MIB);
-        block.memory().set(ValueLayout.JAVA_LONG, 8, 4711);
-        long offset = ((ArenaMemory.ArenaBlock) block).extent().offset();
-        try (Arena reader = Arena.ofConfined()) {
-            var seen = memory.shared().orElseThrow().map(reader);
-            assertEquals(4711, seen.get(ValueLayout.JAVA_LONG, offset + 8));
-            assertThrows(IllegalArgumentException.class, () -> seen.set(ValueLayout.JAVA_BYTE, 0, (byte) 1));
-        }
-        memory.giveBack(block);
-        memory.close();
-        assertFalse(Files.exists(memory.shared().orElseThrow().file()));
     }
 
     @Test

@@ -12,8 +12,9 @@ import java.util.Map;
  * @param running attempts that have run for a while or have printed something, each with its new output
  * @param unsaved for each run, a step whose result waits for disk space
  */
-record News(Status status, Map<AttemptId, String> running, List<Report<Result>> reports, Map<String, Wait> unsaved) {
-    static final News REPLACED = new News(Status.REPLACED, Map.of(), List.of(), Map.of());
+record HostReport(
+        Status status, Map<AttemptId, String> running, List<Report<Result>> reports, Map<String, Wait> unsaved) {
+    static final HostReport REPLACED = new HostReport(Status.REPLACED, Map.of(), List.of(), Map.of());
 
     enum Status {
         OPEN,
