@@ -83,7 +83,7 @@ final class CallLane {
         if (!target.equals(bound)) {
             if (!sent.isEmpty() || isIdle()) return;
             bound = target;
-            out.bind(target.host(), actor.bind(shape.number(), target.epoch(), name));
+            out.send(target.host(), actor.bind(shape.number(), target.epoch(), name));
         }
         while (sent.size() < WINDOW) {
             OwnedTask next = next();

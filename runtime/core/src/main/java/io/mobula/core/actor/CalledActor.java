@@ -94,7 +94,7 @@ final class CalledActor {
         if (forgotten) {
             over(ActorEnd.FORGOTTEN, "it ended long ago", Opaque.EMPTY, out);
         } else if (actor == null) {
-            if (!asked) out.lookUp(id);
+            if (!asked) out.shell().lookUp(id);
             asked = true;
         } else {
             switch (actor.state()) {

@@ -67,13 +67,13 @@ final class Actors {
         actor.holdsClaim = true;
         actor.become(State.MAKING);
         actor.bodies++;
-        out.makeActor(actor);
+        out.shell().makeActor(actor);
     }
 
     void made(HostedActor actor) {
         if (actor.state == State.MAKING) {
             actor.become(State.ALIVE);
-            out.tell(new ActorStarted(actor.spec.id(), actor.epoch));
+            out.shell().tell(new ActorStarted(actor.spec.id(), actor.epoch));
         }
         makingEnded(actor);
         actor.lanes.values().forEach(scheduler::startCalls);
@@ -136,7 +136,7 @@ final class Actors {
     private void end(HostedActor actor, ActorEnd end, String detail, Opaque failure) {
         actor.become(State.GONE);
         returnWaitingCalls(actor);
-        out.tell(new ActorEnded(actor.spec.id(), actor.epoch, end, detail, failure));
+        out.shell().tell(new ActorEnded(actor.spec.id(), actor.epoch, end, detail, failure));
     }
 
     void withdrawn(ActorId id, int before, Failure why) {
@@ -208,7 +208,7 @@ final class Actors {
         if (!actor.holdsClaim) return;
         actor.holdsClaim = false;
         actor.pool.letGo(actor);
-        out.dropActor(actor);
+        out.shell().dropActor(actor);
         scheduler.resourcesFreed(actor.pool, actor.bundle);
     }
 

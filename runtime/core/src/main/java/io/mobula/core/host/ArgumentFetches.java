@@ -32,7 +32,7 @@ final class ArgumentFetches {
     Failure fetch(HostedTask task) {
         long bytes = ArgumentRoom.bytes(task);
         if (bytes > room.limitBytes()) return new Failure.ArgumentsTooLarge(bytes, room.limitBytes());
-        if (room.reserve(task)) out.fetchArguments(task);
+        if (room.reserve(task)) out.shell().fetchArguments(task);
         return null;
     }
 
@@ -55,7 +55,7 @@ final class ArgumentFetches {
     /** Starts fetches for waiting tasks for which there is room. */
     void fetchNext() {
         if (paused) return;
-        for (HostedTask next; (next = room.next()) != null; ) out.fetchArguments(next);
+        for (HostedTask next; (next = room.next()) != null; ) out.shell().fetchArguments(next);
     }
 
     /** Gives no room to waiting tasks until {@link #resume}. Used while all waiting tasks are sent away. */

@@ -62,12 +62,12 @@ final class BorrowedResources {
             Demand lacking = pool.lacking();
             if (lacking.equals(asked) || lacking.amounts().isEmpty()) return;
             asked = lacking;
-            out.borrow(lacking);
+            out.shell().borrow(lacking);
         } else {
             Demand idle = pool.slots.free(shared);
             if (idle.amounts().isEmpty()) return;
             pool.slots.remove(idle);
-            out.giveBack(idle);
+            out.shell().giveBack(idle);
         }
     }
 
@@ -81,6 +81,6 @@ final class BorrowedResources {
             if (still < amount.units()) free.add(new Demand.Amount(amount.resource(), amount.units() - still));
         }
         owed = new Demand(used);
-        if (!free.isEmpty()) out.giveBack(new Demand(free));
+        if (!free.isEmpty()) out.shell().giveBack(new Demand(free));
     }
 }

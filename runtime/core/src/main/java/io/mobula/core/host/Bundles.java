@@ -57,7 +57,7 @@ final class Bundles {
     }
 
     private void report(HostedBundle bundle) {
-        out.tell(new DirectoryRequest.BundleReserved(bundle.id, bundle.epoch));
+        out.shell().tell(new DirectoryRequest.BundleReserved(bundle.id, bundle.epoch));
     }
 
     /** Withdraws the bundle. Returns it if it held resources and was not withdrawn before. */

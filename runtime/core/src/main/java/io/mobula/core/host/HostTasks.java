@@ -92,7 +92,8 @@ public final class HostTasks {
             case HostEvent.Emitted(HostedTask task, long index, Outcome outcome) ->
                 answers.emitted(task, index, outcome);
             case HostEvent.ArgumentsReady(HostedTask task) -> {
-                if (task.state == State.GONE) out.forget(task); // a repeated event: releases what was fetched since
+                if (task.state == State.GONE)
+                    out.shell().forget(task); // a repeated event: releases what was fetched since
                 else scheduler.ready(task);
             }
             case HostEvent.ArgumentsFailed(HostedTask task, Failure failure) -> {
@@ -318,7 +319,7 @@ public final class HostTasks {
     private void evict(HostedTask task) {
         if (task.state != State.RUNNING) return;
         task.evicted = true;
-        out.interrupt(task);
+        out.shell().interrupt(task);
     }
 
     private void cancelArrived(ProcessId id, Message.Cancel cancel) {
@@ -332,7 +333,7 @@ public final class HostTasks {
             case RUNNING -> {
                 task.cancelled = true;
                 if (cancel.alone()) task.spareChildren();
-                out.interrupt(task);
+                out.shell().interrupt(task);
             }
             case ANSWERING, HELD, ABANDONED, GONE -> {} // its answer is on the way, or its owner has died
         }
@@ -349,7 +350,7 @@ public final class HostTasks {
 
     private void takenArrived(ProcessId id, Message.Taken taken) {
         HostedTask task = find(id, taken.task(), taken.push());
-        if (task != null && task.result == null) out.taken(task, taken);
+        if (task != null && task.result == null) out.shell().taken(task, taken);
     }
 
     void remove(HostedTask task) {
@@ -369,7 +370,7 @@ public final class HostTasks {
     /** Ends the entry and frees the room of its arguments. Call {@code fetchNext} afterwards. */
     private void gone(HostedTask task) {
         task.become(State.GONE);
-        out.forget(task);
+        out.shell().forget(task);
         arguments.release(task);
     }
 
@@ -384,7 +385,7 @@ public final class HostTasks {
             if (task.state == State.RUNNING) {
                 task.become(State.ABANDONED);
                 abandoned++;
-                out.interrupt(task);
+                out.shell().interrupt(task);
                 return;
             }
             if (task.result == null) out.closeOrphan(task);

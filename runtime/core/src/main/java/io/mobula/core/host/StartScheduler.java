@@ -73,7 +73,7 @@ final class StartScheduler {
         shape.take();
         task.become(State.RUNNING);
         running++;
-        out.start(task);
+        out.shell().start(task);
     }
 
     /** Starts as many calls as the concurrency group allows. Call it only for a living actor. */
@@ -84,7 +84,7 @@ final class StartScheduler {
             task.become(State.RUNNING);
             actor.bodies++;
             actors().updateLentCpu(actor);
-            out.start(task);
+            out.shell().start(task);
         }
     }
 

@@ -101,7 +101,7 @@ final class CopyRecovery {
             own.search = Optional.empty();
             out.lost(own.key, Optional.of(search.missing.at()));
         } else if (search.asked.equals(table.self)) {
-            out.askStore(table.self, search.missing.copy());
+            out.shell().askStore(table.self, search.missing.copy());
         } else {
             out.send(search.asked, new CopyAsked(search.missing.copy()));
         }
@@ -120,7 +120,7 @@ final class CopyRecovery {
         own.search = Optional.empty();
         Outcome.Stored missing = search.missing;
         var found = new Outcome.Stored(copy, by, missing.sizeBytes(), missing.inside());
-        if (!by.equals(missing.at())) out.located(own.key, found);
+        if (!by.equals(missing.at())) out.shell().renewed(own.key, found);
         ownership.known(own, found, out); // the refs in the value are held already
         return true;
     }

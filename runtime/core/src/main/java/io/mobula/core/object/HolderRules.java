@@ -42,7 +42,7 @@ final class HolderRules {
             if (ref.registration == Registration.HELD) release(ref, out);
             leave(ref, out);
             for (long token : ref.tokens) out.resolved(token, Ownership.freed(ref.key));
-            out.forgotten(ref.key);
+            out.shell().forgotten(ref.key);
         }
     }
 

@@ -80,7 +80,7 @@ final class Ownership {
     private void dropBytes(Outcome outcome, RefEffects out) {
         if (!(outcome instanceof Outcome.Stored stored)) return;
         List<CopyKey> copies = List.of(stored.copy());
-        if (stored.at().equals(table.self)) out.discard(copies);
+        if (stored.at().equals(table.self)) out.shell().drop(copies);
         else if (!table.deaths.isDead(stored.at())) out.send(stored.at(), new Free(copies));
     }
 
@@ -99,7 +99,7 @@ final class Ownership {
     void admitAgain(RefKey ref, Optional<Outcome> known, RefEffects out) {
         escaped(ref);
         table.own(ref).remembered = true;
-        out.revived(ref, known);
+        out.shell().revived(ref, known);
     }
 
     void resolveWanted(RefKey ref, long token, RefEffects out) {
@@ -150,13 +150,13 @@ final class Ownership {
         if (own.gone || own.needed()) return;
         own.gone = true;
         table.owned.remove(own.key);
-        out.free(own.key);
+        out.shell().freed(own.key);
         if (own.remembered) table.origins.freed(own.key, out);
         replicas.freed(own.key, out);
         for (Map.Entry<ProcessId, SortedSet<CopyKey>> copy : own.copies().entrySet()) {
             List<CopyKey> bytes = List.copyOf(copy.getValue());
             if (copy.getKey().equals(table.self))
-                out.discard(bytes); // possibly a copy that was fetched from the process that made the value
+                out.shell().drop(bytes); // possibly a copy that was fetched from the process that made the value
             else out.send(copy.getKey(), new Free(bytes));
         }
         Outcome freed = freed(own.key);

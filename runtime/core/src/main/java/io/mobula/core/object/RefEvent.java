@@ -28,7 +28,7 @@ public sealed interface RefEvent {
     /** A local reader could not get these bytes from {@code at} (REF-12). */
     record CopyMissed(CopyKey copy, ProcessId at) implements RefEvent {}
 
-    /** A local request to store a value on this number of nodes. {@link RefEffects#persisted} answers it exactly once, with the same token (REF-13). */
+    /** A local request to store a value on this number of nodes. {@link RefShell#persisted} answers it exactly once, with the same token (REF-13). */
     record PersistWanted(RefKey ref, int copies, long token) implements RefEvent {}
 
     /** The nodes that can store copies have changed. Comes before the first {@link PersistWanted}. */

@@ -50,7 +50,7 @@ public final class References {
             reviewAll(out);
             if (event instanceof RefEvent.Died) table.deaths.handledUpTo(table.numbers.last());
             if (!table.deaths.mayConfirm(table.numbers)) return;
-            out.confirm(table.deaths.confirm());
+            out.shell().confirm(table.deaths.confirm());
             if (!table.deaths.settlesLate()) return;
             settle();
             reviewAll(out);
@@ -171,7 +171,7 @@ public final class References {
     /** Handles the answer to CopyAsked or CopyWanted. Both searches use it, because both only need to know where copies are. A copy that was made after its ref was freed is deleted. */
     private void told(ProcessId by, CopyKey copy, boolean here, RefEffects out) {
         if (here && !owns(copy.ref())) {
-            if (by.equals(table.self)) out.discard(List.of(copy));
+            if (by.equals(table.self)) out.shell().drop(List.of(copy));
             else if (!isDead(by)) out.send(by, new Message.Free(List.of(copy)));
             return;
         }
@@ -186,12 +186,12 @@ public final class References {
             case Message.Release release -> ownership.release(from, release);
             case Message.Resolve resolve -> ownership.resolve(from, resolve, out);
             case Message.Resolved resolved -> holderRules.resolved(resolved, out);
-            case Message.Free free -> out.discard(free.copies());
+            case Message.Free free -> out.shell().drop(free.copies());
             case Message.CopyMissed(CopyKey copy, ProcessId at) -> copyRecovery.missed(copy, at, out);
-            case Message.CopyAsked(CopyKey copy) -> out.askStore(from, copy);
+            case Message.CopyAsked(CopyKey copy) -> out.shell().askStore(from, copy);
             case Message.CopyReport(CopyKey copy, boolean here) -> told(from, copy, here, out);
-            case Message.CopyWanted(Outcome.Stored value) -> out.askFetch(from, value);
-            case Message.CopiesSpared(List<CopyKey> copies) -> out.spare(copies);
+            case Message.CopyWanted(Outcome.Stored value) -> out.shell().askFetch(from, value);
+            case Message.CopiesSpared(List<CopyKey> copies) -> out.shell().spare(copies);
             case Message.Persist persist -> replicas.asked(from, persist, out);
             case Message.Persisted persisted -> replicas.persisted(persisted, out);
         }

@@ -136,7 +136,7 @@ final class ReplacementRefs {
         if (before.isEmpty() || !(before.get() instanceof Outcome.Stored old)) return;
         if (present instanceof Outcome.Stored now && now.copy().equals(old.copy())) return;
         List<CopyKey> copies = List.of(old.copy());
-        if (old.at().equals(table.self)) out.discard(copies);
+        if (old.at().equals(table.self)) out.shell().drop(copies);
         else if (!table.deaths.isDead(old.at()))
             out.send(old.at(), new CopiesSpared(copies)); // others may still read them; they are freed with the ref
     }
@@ -197,6 +197,6 @@ final class ReplacementRefs {
         }
         for (long token : ref.tokens) out.resolved(token, Ownership.freed(ref.key));
         table.origins.letGo(ref.origin, out);
-        out.forgotten(ref.key);
+        out.shell().forgotten(ref.key);
     }
 }

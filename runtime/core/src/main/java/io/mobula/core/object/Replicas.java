@@ -52,7 +52,7 @@ final class Replicas {
         if (table.isOwn(wanted.ref())) {
             asked(table.self, wish, out);
         } else if (table.isDead(wanted.ref())) {
-            out.persisted(wanted.token(), 0);
+            out.shell().persisted(wanted.token(), 0);
         } else {
             forwarded.put(wanted.token(), wanted.ref());
             out.send(wanted.ref().owner(), wish);
@@ -60,7 +60,7 @@ final class Replicas {
     }
 
     void persisted(Persisted answer, RefEffects out) {
-        if (forwarded.remove(answer.number()) != null) out.persisted(answer.number(), answer.copies());
+        if (forwarded.remove(answer.number()) != null) out.shell().persisted(answer.number(), answer.copies());
     }
 
     void asked(ProcessId asker, Persist wish, RefEffects out) {
@@ -157,7 +157,7 @@ final class Replicas {
         one.waitsFor = node;
         underWay++;
         one.own.copyAt(node, value);
-        if (node.equals(table.self)) out.askFetch(table.self, value);
+        if (node.equals(table.self)) out.shell().askFetch(table.self, value);
         else out.send(node, new CopyWanted(value));
     }
 
@@ -165,7 +165,7 @@ final class Replicas {
     private static void move(OwnedRef own, Outcome.Stored value, ProcessId to, RefEffects out) {
         var moved = new Outcome.Stored(value.copy(), to, value.sizeBytes(), value.inside());
         own.outcome = Optional.of(moved);
-        out.located(own.key, moved);
+        out.shell().renewed(own.key, moved);
     }
 
     /** Tells drained nodes that they need not keep this value. */
@@ -208,7 +208,7 @@ final class Replicas {
         for (var each : List.copyOf(forwarded.entrySet())) {
             if (!each.getValue().owner().equals(dead)) continue;
             forwarded.remove(each.getKey());
-            out.persisted(each.getKey(), 0);
+            out.shell().persisted(each.getKey(), 0);
         }
         turn(out);
     }
@@ -254,7 +254,7 @@ final class Replicas {
     }
 
     private void answer(RefKey ref, ReplicatedValue.Question question, int copies, RefEffects out) {
-        if (question.asker().equals(table.self)) out.persisted(question.number(), copies);
+        if (question.asker().equals(table.self)) out.shell().persisted(question.number(), copies);
         else if (!table.deaths.isDead(question.asker()))
             out.send(question.asker(), new Persisted(ref, copies, question.number()));
     }

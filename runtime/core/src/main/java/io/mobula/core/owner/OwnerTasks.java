@@ -179,11 +179,11 @@ public final class OwnerTasks {
     private void streamPushedAgain(OwnedStream stream, ProcessId host) {
         switch (stream.replay) {
             case CONTINUE -> {
-                if (stream.delivered > 0) out.taken(host, standing(stream));
+                if (stream.delivered > 0) out.send(host, standing(stream));
             }
             case RESTART -> {
                 stream.delivered = 0;
-                out.restartElements(stream);
+                out.shell().restartElements(stream);
             }
         }
     }
@@ -216,7 +216,7 @@ public final class OwnerTasks {
     private void elementsTaken(@Nullable OwnedTask task, long upTo) {
         if (!(task instanceof OwnedStream stream)) return;
         stream.taken = Math.max(stream.taken, Math.min(upTo, stream.delivered));
-        if (stream.state == State.PUSHED && stream.host != null) out.taken(stream.host, standing(stream));
+        if (stream.state == State.PUSHED && stream.host != null) out.send(stream.host, standing(stream));
     }
 
     private void resultArrived(ProcessId from, Message.Result result) {
@@ -286,7 +286,7 @@ public final class OwnerTasks {
         task.retried++;
         task.attempt++;
         task.become(State.DELAYED);
-        out.retryLater(task, task.attempt, delayNanos);
+        out.shell().retryLater(task, task.attempt, delayNanos);
     }
 
     /** Queues a refused task again. It has certainly not run, so this costs no attempt (TASK-3). */
@@ -337,7 +337,7 @@ public final class OwnerTasks {
             boolean closing = task.state == State.CLOSING;
             if (closing || !task.isCall()) out.pushEnded(task, process);
             if (!closing && task instanceof OwnedStream stream && stream.replay == Replay.CONTINUE)
-                stream.delivered = Math.min(stream.delivered, out.elementsLost(stream, process));
+                stream.delivered = Math.min(stream.delivered, out.shell().elementsLost(stream, process));
             if (closing) {
                 close(task);
             } else if (!task.hasLeft) {
@@ -398,7 +398,7 @@ public final class OwnerTasks {
             // running
             // ones. With single cancels, a waiting call could start when the one before it is interrupted.
             if (!(failure instanceof Failure.ActorDied))
-                out.cancel(task.host, new Message.Cancel(task.number, task.push, alone));
+                out.send(task.host, new Message.Cancel(task.number, task.push, alone));
             task.become(State.CLOSING);
             out.complete(task, new Outcome.Failed(failure));
         } else {
@@ -411,7 +411,7 @@ public final class OwnerTasks {
         if (task == null || !task.isRerun() || task.state == State.CLOSING) return;
         task.abandon();
         if (task.state == State.PUSHED && task.host != null) {
-            out.cancel(task.host, new Message.Cancel(task.number, task.push, false));
+            out.send(task.host, new Message.Cancel(task.number, task.push, false));
             task.become(State.CLOSING);
         } else {
             close(task);

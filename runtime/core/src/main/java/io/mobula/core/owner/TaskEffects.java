@@ -3,11 +3,15 @@ package io.mobula.core.owner;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Message;
+import io.mobula.core.message.MessageSender;
 import io.mobula.core.message.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** Orders from {@link OwnerTasks} to the process around it. These are methods instead of records, because two of them are called for every task. */
-public interface TaskEffects {
+public interface TaskEffects extends MessageSender {
+    /** Takes the orders that concern no other part of the core. */
+    TaskShell shell();
+
     /** Queues the task for placement. All its dependencies have ended. */
     void queue(OwnedTask task);
 
@@ -26,8 +30,6 @@ public interface TaskEffects {
      * @return false if the host is known to be dead and nothing was sent
      */
     boolean push(OwnedTask task, ProcessId host, int attempt, int push);
-
-    void cancel(ProcessId host, Message.Cancel cancel);
 
     /** Returns the credit that was used for a task that had ended already. */
     void creditUnused(OwnedTask task, ProcessId host);
@@ -66,18 +68,4 @@ public interface TaskEffects {
 
     /** Drops an element that is not needed, with its refs and stored bytes. */
     void dropElement(ProcessId from, Message.Emit emit);
-
-    void taken(ProcessId host, Message.Taken taken);
-
-    /** Drops all elements received so far, because another push starts from the first. */
-    void restartElements(OwnedStream stream);
-
-    /**
-     * Drops the elements that were lost with a dead host. Returns the index of the first lost element that the consumer has not taken, or {@link Long#MAX_VALUE} if there is none. Later elements
-     * are dropped too.
-     */
-    long elementsLost(OwnedStream stream, ProcessId dead);
-
-    /** Reports {@link TaskEvent.RetryDue} after the delay. */
-    void retryLater(OwnedTask task, int attempt, long delayNanos);
 }

@@ -7,6 +7,9 @@ import io.mobula.core.owner.Shape;
 
 /** Orders from {@link Placer} to the process around it. */
 public interface PlaceEffects {
+    /** Takes the orders that concern no other part of the core. */
+    PlaceShell shell();
+
     /** Sends the shape to the host, before the first task of the shape is assigned to it. */
     void declare(ProcessId host, Shape shape);
 
@@ -16,10 +19,4 @@ public interface PlaceEffects {
     void assign(OwnedTask task, ProcessId host);
 
     void unplaceable(OwnedTask task, Failure failure);
-
-    /** The current time. Not passed with every event, because most events do not need it. */
-    long nowNanos();
-
-    /** Reports {@link PlaceEvent.GraceChecked} at this time. */
-    void checkGraceAt(long nanos);
 }

@@ -293,8 +293,8 @@ public final class Placer {
         if (window == null) return;
         window.crowded = true;
         if (crowdedUntilNanos != Long.MAX_VALUE) return; // one timer is enough for all hosts
-        crowdedUntilNanos = out.nowNanos() + CROWDED_NANOS;
-        out.checkGraceAt(crowdedUntilNanos);
+        crowdedUntilNanos = out.shell().nowNanos() + CROWDED_NANOS;
+        out.shell().checkGraceAt(crowdedUntilNanos);
     }
 
     private void forgetCrowded(long nowNanos) {
@@ -305,8 +305,8 @@ public final class Placer {
     }
 
     private void watchForRecalls() {
-        recallAtNanos = out.nowNanos() + Recalls.PERIOD_NANOS;
-        out.checkGraceAt(recallAtNanos);
+        recallAtNanos = out.shell().nowNanos() + Recalls.PERIOD_NANOS;
+        out.shell().checkGraceAt(recallAtNanos);
     }
 
     private void recall(long nowNanos) {
@@ -335,9 +335,9 @@ public final class Placer {
         if (feasible) {
             queue.infeasibleSinceNanos = Long.MAX_VALUE;
         } else if (queue.infeasibleSinceNanos == Long.MAX_VALUE) {
-            long nowNanos = out.nowNanos();
+            long nowNanos = out.shell().nowNanos();
             queue.infeasibleSinceNanos = nowNanos;
-            out.checkGraceAt(nowNanos + settings.infeasibleGraceNanos());
+            out.shell().checkGraceAt(nowNanos + settings.infeasibleGraceNanos());
         }
     }
 

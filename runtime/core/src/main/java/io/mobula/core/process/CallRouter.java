@@ -4,7 +4,6 @@ import io.mobula.core.actor.CallEffects;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Failure;
-import io.mobula.core.message.Message;
 import io.mobula.core.owner.OwnedTask;
 import io.mobula.core.owner.TaskEvent;
 
@@ -12,13 +11,12 @@ import io.mobula.core.owner.TaskEvent;
  * Routes the effects of {@link io.mobula.core.actor.ActorCalls} to other parts of the core, to other processes, and to
  * {@link ProcessEffects}.
  */
-record CallRouter(ProcessCore core, ProcessEffects effects) implements CallEffects {
+final class CallRouter extends Router implements CallEffects {
     private static final long FIRST_PAUSE_NANOS = 2_000_000;
     private static final int MOST_DOUBLINGS = 6;
 
-    @Override
-    public void bind(ProcessId host, Message.Bind bind) {
-        core.send(host, bind);
+    CallRouter(ProcessCore core, ProcessEffects effects) {
+        super(core, effects);
     }
 
     @Override
@@ -34,10 +32,5 @@ record CallRouter(ProcessCore core, ProcessEffects effects) implements CallEffec
     @Override
     public void recheckLater(ActorId actor, int bounces) {
         effects.recheckLater(actor, FIRST_PAUSE_NANOS << Math.min(bounces - 1, MOST_DOUBLINGS));
-    }
-
-    @Override
-    public void lookUp(ActorId actor) {
-        effects.lookUp(actor);
     }
 }

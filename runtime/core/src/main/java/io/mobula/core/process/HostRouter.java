@@ -1,13 +1,10 @@
 package io.mobula.core.process;
 
-import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.host.HostEffects;
 import io.mobula.core.host.HostEvent;
-import io.mobula.core.host.HostedActor;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
-import io.mobula.core.message.Demand;
 import io.mobula.core.message.Message;
 import io.mobula.core.message.Outcome;
 import io.mobula.core.object.MessageKey;
@@ -19,23 +16,12 @@ import java.util.List;
  * Routes the effects of {@link io.mobula.core.host.HostTasks} to other parts of the core, to other processes, and to
  * {@link ProcessEffects}.
  */
-record HostRouter(ProcessCore core, ProcessEffects effects) implements HostEffects {
-    @Override
-    public void fetchArguments(HostedTask task) {
-        effects.fetchArguments(task);
-    }
-
-    @Override
-    public void start(HostedTask task) {
-        effects.start(task);
-    }
-
-    @Override
-    public void interrupt(HostedTask task) {
-        effects.interrupt(task);
-    }
-
+final class HostRouter extends Router implements HostEffects {
     /** Lets the task's answer be sent once its refs are registered; at once if this process owns the task. */
+    HostRouter(ProcessCore core, ProcessEffects effects) {
+        super(core, effects);
+    }
+
     @Override
     public void clearAnswer(HostedTask task, Outcome outcome) {
         if (task.owner.equals(core.self())) {
@@ -75,11 +61,6 @@ record HostRouter(ProcessCore core, ProcessEffects effects) implements HostEffec
     }
 
     @Override
-    public void taken(HostedTask task, Message.Taken taken) {
-        effects.taken(task, taken);
-    }
-
-    @Override
     public void refuse(ProcessId owner, Message.Push push, Message.Refused.Reason reason) {
         close(owner, push);
         core.send(owner, new Message.Refused(push.task(), push.push(), reason));
@@ -110,11 +91,6 @@ record HostRouter(ProcessCore core, ProcessEffects effects) implements HostEffec
     }
 
     @Override
-    public void send(ProcessId owner, Message message) {
-        core.send(owner, message);
-    }
-
-    @Override
     public void creditsFree(int shape, int count) {
         core.placer.accept(new PlaceEvent.CreditsReturned(core.self(), shape, count));
     }
@@ -122,35 +98,5 @@ record HostRouter(ProcessCore core, ProcessEffects effects) implements HostEffec
     @Override
     public void dropStored(HostedTask task, Message.Result result) {
         if (result.outcome() instanceof Outcome.Stored stored) effects.drop(List.of(stored.copy()));
-    }
-
-    @Override
-    public void makeActor(HostedActor actor) {
-        effects.makeActor(actor);
-    }
-
-    @Override
-    public void dropActor(HostedActor actor) {
-        effects.dropActor(actor);
-    }
-
-    @Override
-    public void tell(DirectoryRequest request) {
-        effects.tell(request);
-    }
-
-    @Override
-    public void forget(HostedTask task) {
-        effects.forget(task);
-    }
-
-    @Override
-    public void borrow(Demand lacking) {
-        effects.borrow(lacking);
-    }
-
-    @Override
-    public void giveBack(Demand units) {
-        effects.giveBack(units);
     }
 }

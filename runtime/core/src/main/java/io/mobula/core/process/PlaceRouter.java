@@ -8,8 +8,12 @@ import io.mobula.core.owner.Shape;
 import io.mobula.core.owner.TaskEvent;
 import io.mobula.core.place.PlaceEffects;
 
-/** Turns the orders of {@link io.mobula.core.place.Placer} into events for owned tasks, messages, and timers. */
-record PlaceRouter(ProcessCore core, ProcessEffects effects) implements PlaceEffects {
+/** Turns the orders of {@link io.mobula.core.place.Placer} into events for owned tasks, and into messages. */
+final class PlaceRouter extends Router implements PlaceEffects {
+    PlaceRouter(ProcessCore core, ProcessEffects effects) {
+        super(core, effects);
+    }
+
     @Override
     public void declare(ProcessId host, Shape shape) {
         core.send(host, new Message.Declare(shape.number(), shape.demand(), shape.bundle(), shape.share()));
@@ -28,15 +32,5 @@ record PlaceRouter(ProcessCore core, ProcessEffects effects) implements PlaceEff
     @Override
     public void unplaceable(OwnedTask task, Failure failure) {
         core.tasks.of(task.number).accept(new TaskEvent.Unplaceable(task, failure));
-    }
-
-    @Override
-    public long nowNanos() {
-        return effects.nowNanos();
-    }
-
-    @Override
-    public void checkGraceAt(long nanos) {
-        effects.checkGraceAt(nanos);
     }
 }

@@ -2,7 +2,6 @@ package io.mobula.core.process;
 
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
-import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Message;
@@ -22,10 +21,8 @@ import java.util.Optional;
  * Routes the effects of {@link References} to other parts of the core, to other processes, and to
  * {@link ProcessEffects}. Keeps the answers and acknowledgements that may leave only when their refs are registered.
  */
-final class RefRouter implements RefEffects {
+final class RefRouter extends Router implements RefEffects {
     private final References references;
-    private final ProcessCore core;
-    private final ProcessEffects effects;
     private final Map<MessageKey, HostedTask> answers = new HashMap<>();
     private final Map<MessageKey, Message.ToHost> acks = new HashMap<>();
     /** The dependencies that are being resolved again, by token. The tokens are negative; those of the shell are positive. */
@@ -36,9 +33,8 @@ final class RefRouter implements RefEffects {
     private record Dependent(long task, int index) {}
 
     RefRouter(References references, ProcessCore core, ProcessEffects effects) {
+        super(core, effects);
         this.references = references;
-        this.core = core;
-        this.effects = effects;
     }
 
     void handle(RefInput input) {
@@ -78,16 +74,6 @@ final class RefRouter implements RefEffects {
     }
 
     @Override
-    public void send(ProcessId to, Message message) {
-        core.send(to, message);
-    }
-
-    @Override
-    public void free(RefKey ref) {
-        effects.freed(ref);
-    }
-
-    @Override
     public void mayAnswer(MessageKey push, List<Message.CarriedBorrow> carried) {
         HostedTask task = answers.remove(push);
         if (task != null) core.host.accept(new HostEvent.AnswerCleared(task, carried));
@@ -115,11 +101,6 @@ final class RefRouter implements RefEffects {
     }
 
     @Override
-    public void located(RefKey ref, Outcome.Stored stored) {
-        effects.renewed(ref, stored);
-    }
-
-    @Override
     public void lost(RefKey ref, Optional<ProcessId> at) {
         core.lineage.accept(new LineageEvent.Lost(ref, at));
     }
@@ -137,33 +118,8 @@ final class RefRouter implements RefEffects {
     }
 
     @Override
-    public void revived(RefKey ref, Optional<Outcome> known) {
-        effects.revived(ref, known);
-    }
-
-    @Override
     public void storedFreed(RefKey ref) {
         core.lineage.accept(new LineageEvent.Freed(ref.run()));
-    }
-
-    @Override
-    public void persisted(long token, int copies) {
-        effects.persisted(token, copies);
-    }
-
-    @Override
-    public void askFetch(ProcessId asker, Outcome.Stored value) {
-        effects.askFetch(asker, value);
-    }
-
-    @Override
-    public void askStore(ProcessId asker, CopyKey copy) {
-        effects.askStore(asker, copy);
-    }
-
-    @Override
-    public void spare(List<CopyKey> copies) {
-        effects.spare(copies);
     }
 
     /** Does nothing: a reader learns of the owner's death when it asks for the value. */
@@ -173,21 +129,6 @@ final class RefRouter implements RefEffects {
     /** Does nothing: a reader learns that the value was freed when it asks for it. */
     @Override
     public void wasFreed(RefKey ref) {}
-
-    @Override
-    public void forgotten(RefKey ref) {
-        effects.forgotten(ref);
-    }
-
-    @Override
-    public void discard(List<CopyKey> copies) {
-        effects.drop(copies);
-    }
-
-    @Override
-    public void confirm(long index) {
-        effects.confirm(index);
-    }
 
     @Override
     public String toString() {

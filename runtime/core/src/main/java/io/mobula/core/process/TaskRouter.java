@@ -26,9 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Routes the effects of {@link io.mobula.core.owner.OwnerTasks} to other parts of the core, to other processes, and to
  * {@link ProcessEffects}. One for each shard.
  */
-final class TaskRouter implements TaskEffects {
-    private final ProcessCore core;
-    private final ProcessEffects effects;
+final class TaskRouter extends Router implements TaskEffects {
     /** The task whose ref was sealed by the result that was acknowledged last. */
     private @Nullable OwnedTask sealedByResult;
 
@@ -36,8 +34,7 @@ final class TaskRouter implements TaskEffects {
     private Message.@Nullable ResultAck ackAfterSealing;
 
     TaskRouter(ProcessCore core, ProcessEffects effects) {
-        this.core = core;
-        this.effects = effects;
+        super(core, effects);
     }
 
     @Override
@@ -85,11 +82,6 @@ final class TaskRouter implements TaskEffects {
                         refs,
                         budget,
                         task.work));
-    }
-
-    @Override
-    public void cancel(ProcessId host, Message.Cancel cancel) {
-        core.send(host, cancel);
     }
 
     @Override
@@ -237,25 +229,5 @@ final class TaskRouter implements TaskEffects {
 
     private static MessageKey key(ProcessId from, Message.Emit emit) {
         return MessageKey.element(from, emit.task(), emit.push(), emit.index());
-    }
-
-    @Override
-    public void taken(ProcessId host, Message.Taken taken) {
-        core.send(host, taken);
-    }
-
-    @Override
-    public void restartElements(OwnedStream stream) {
-        effects.restartElements(stream);
-    }
-
-    @Override
-    public long elementsLost(OwnedStream stream, ProcessId dead) {
-        return effects.elementsLost(stream, dead);
-    }
-
-    @Override
-    public void retryLater(OwnedTask task, int attempt, long delayNanos) {
-        effects.retryLater(task, attempt, delayNanos);
     }
 }

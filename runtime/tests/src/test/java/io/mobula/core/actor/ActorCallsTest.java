@@ -48,9 +48,15 @@ class ActorCallsTest {
     private final Map<Long, OwnedTask> tasks = new TreeMap<>();
     private long version;
 
-    private final class RecordingEffects implements CallEffects {
+    private final class RecordingEffects implements CallEffects, CallShell {
         @Override
-        public void bind(ProcessId host, Message.Bind bind) {
+        public CallShell shell() {
+            return this;
+        }
+
+        @Override
+        public void send(ProcessId host, Message message) {
+            var bind = (Message.Bind) message;
             orders.add("bind " + bind.lane() + " " + bind.shape() + " life " + bind.epoch() + " at " + host);
         }
 

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A host with fake owners, which records the host's effects. */
-class HostFixture implements HostEffects {
+class HostFixture implements HostEffects, HostShell {
     private record EmptyWork() implements Work, Value {
         @Override
         public long sizeBytes() {
@@ -114,6 +114,11 @@ class HostFixture implements HostEffects {
 
     static String name(HostedTask task) {
         return task.owner.number() + "." + task.push.task();
+    }
+
+    @Override
+    public HostShell shell() {
+        return this;
     }
 
     @Override

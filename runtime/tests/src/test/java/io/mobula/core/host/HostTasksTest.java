@@ -52,7 +52,12 @@ class HostTasksTest {
     private final HostTasks host =
             new HostTasks(new HostTasks.Settings(SELF, TWO_CPUS, ROOM_BYTES), new RecordingEffects());
 
-    private final class RecordingEffects implements HostEffects {
+    private final class RecordingEffects implements HostEffects, HostShell {
+        @Override
+        public HostShell shell() {
+            return this;
+        }
+
         @Override
         public void fetchArguments(HostedTask task) {
             orders.add("fetch " + task.push.task());

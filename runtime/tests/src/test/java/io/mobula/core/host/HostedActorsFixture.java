@@ -51,7 +51,12 @@ abstract class HostedActorsFixture {
     final List<HostedActor> made = new ArrayList<>();
     final HostTasks host = new HostTasks(new HostTasks.Settings(SELF, cpus(2), Long.MAX_VALUE), new RecordingEffects());
 
-    private final class RecordingEffects implements HostEffects {
+    private final class RecordingEffects implements HostEffects, HostShell {
+        @Override
+        public HostShell shell() {
+            return this;
+        }
+
         @Override
         public void fetchArguments(HostedTask task) {
             fetching.put(task.push.task(), task);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A process in a scripted test: the real core, with its effects recorded. Checks the invariants after every event. */
-final class Peer implements RefEffects {
+final class Peer implements RefEffects, RefShell {
     record Mail(ProcessId to, Message message) {}
 
     record Replacement(RefKey ref, Optional<RefKey> replacement) {}
@@ -168,12 +168,17 @@ final class Peer implements RefEffects {
     // Effects of the core
 
     @Override
+    public RefShell shell() {
+        return this;
+    }
+
+    @Override
     public void send(ProcessId to, Message message) {
         mail.add(new Mail(to, message));
     }
 
     @Override
-    public void free(RefKey ref) {
+    public void freed(RefKey ref) {
         freed.add(ref);
     }
 
@@ -213,7 +218,8 @@ final class Peer implements RefEffects {
     }
 
     @Override
-    public void located(RefKey ref, Outcome.Stored stored) {
+    public void renewed(RefKey ref, Outcome outcome) {
+        var stored = (Outcome.Stored) outcome;
         located.add(stored);
     }
 
@@ -263,7 +269,7 @@ final class Peer implements RefEffects {
     }
 
     @Override
-    public void discard(List<CopyKey> copies) {
+    public void drop(List<CopyKey> copies) {
         discarded.addAll(copies);
     }
 

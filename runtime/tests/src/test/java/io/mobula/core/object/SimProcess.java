@@ -22,7 +22,7 @@ import java.util.Random;
 import java.util.Set;
 
 /** A simulated process: the real {@link References} with just enough around it to push tasks and run bodies. */
-final class SimProcess implements RefEffects {
+final class SimProcess implements RefEffects, RefShell {
     /** A push under way, at its owner. */
     private record Task(RefKey result, MessageKey push, List<RefKey> refs) {}
 
@@ -387,6 +387,11 @@ final class SimProcess implements RefEffects {
     // Effects of the core
 
     @Override
+    public RefShell shell() {
+        return this;
+    }
+
+    @Override
     public void send(ProcessId to, Message message) {
         if (dead.contains(to)) throw new AssertionError("REF-6: " + id + " sends to the dead " + to + ": " + message);
         world.trace(message);
@@ -404,7 +409,7 @@ final class SimProcess implements RefEffects {
     }
 
     @Override
-    public void free(RefKey ref) {
+    public void freed(RefKey ref) {
         world.trace(ref);
         owned.remove(ref);
         world.freed(this, ref);
@@ -461,7 +466,8 @@ final class SimProcess implements RefEffects {
     }
 
     @Override
-    public void located(RefKey ref, Outcome.Stored stored) {
+    public void renewed(RefKey ref, Outcome outcome) {
+        var stored = (Outcome.Stored) outcome;
         world.reached("another copy found");
         outcomes.put(ref, stored);
     }
@@ -515,7 +521,7 @@ final class SimProcess implements RefEffects {
     }
 
     @Override
-    public void discard(List<CopyKey> copies) {}
+    public void drop(List<CopyKey> copies) {}
 
     @Override
     public void confirm(long index) {

@@ -50,7 +50,12 @@ abstract class OwnerTasksFixture {
     long numbers;
     long firstLost = Long.MAX_VALUE;
 
-    final class RecordingEffects implements TaskEffects {
+    final class RecordingEffects implements TaskEffects, TaskShell {
+        @Override
+        public TaskShell shell() {
+            return this;
+        }
+
         @Override
         public void queue(OwnedTask task) {
             orders.add("queue " + task.number);
@@ -78,8 +83,14 @@ abstract class OwnerTasksFixture {
         }
 
         @Override
-        public void cancel(ProcessId host, Message.Cancel cancel) {
-            orders.add("cancel " + cancel.task() + " push " + cancel.push() + (cancel.alone() ? " alone" : ""));
+        public void send(ProcessId host, Message message) {
+            switch (message) {
+                case Message.Cancel cancel ->
+                    orders.add("cancel " + cancel.task() + " push " + cancel.push() + (cancel.alone() ? " alone" : ""));
+                case Message.Taken taken ->
+                    orders.add("taken " + taken.upTo() + " of " + taken.delivered() + " for push " + taken.push());
+                default -> throw new AssertionError("unexpected: " + message);
+            }
         }
 
         @Override
@@ -138,11 +149,6 @@ abstract class OwnerTasksFixture {
         @Override
         public void dropElement(ProcessId from, Message.Emit emit) {
             orders.add("pass over " + emit.index() + " of push " + emit.push());
-        }
-
-        @Override
-        public void taken(ProcessId host, Message.Taken taken) {
-            orders.add("taken " + taken.upTo() + " of " + taken.delivered() + " for push " + taken.push());
         }
 
         @Override

@@ -48,7 +48,12 @@ class PlacerPolicyTest {
     private long now;
 
     private Placer placer(long order) {
-        return new Placer(new Placer.Settings(order, 1_000), new PlaceEffects() {
+        class RecordingEffects implements PlaceEffects, PlaceShell {
+            @Override
+            public PlaceShell shell() {
+                return this;
+            }
+
             @Override
             public void declare(ProcessId host, Shape shape) {}
 
@@ -74,7 +79,8 @@ class PlacerPolicyTest {
 
             @Override
             public void checkGraceAt(long nanos) {}
-        });
+        }
+        return new Placer(new Placer.Settings(order, 1_000), new RecordingEffects());
     }
 
     private static ClusterView.Node node(int number, int cpus, String... labels) {

@@ -57,7 +57,12 @@ class PlacerTest {
     private long numbers;
     private long now;
 
-    private final class RecordingEffects implements PlaceEffects {
+    private final class RecordingEffects implements PlaceEffects, PlaceShell {
+        @Override
+        public PlaceShell shell() {
+            return this;
+        }
+
         @Override
         public void declare(ProcessId host, Shape shape) {
             orders.add("declare " + shape.number() + " at " + host.number());
