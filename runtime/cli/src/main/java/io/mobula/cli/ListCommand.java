@@ -2,7 +2,6 @@ package io.mobula.cli;
 
 import io.mobula.cli.job.ActorSource.Actor;
 import io.mobula.cli.job.ActorsReport;
-import io.mobula.cli.job.Job;
 import io.mobula.cli.job.JobChoice;
 import io.mobula.cli.job.JobList;
 import io.mobula.cli.job.JobsReport;
@@ -14,6 +13,7 @@ import io.mobula.cli.watch.WatchReport;
 import io.mobula.cli.watch.WatchSource.Found;
 import io.mobula.cli.watch.WatchSource.Query;
 import io.mobula.report.ClusterStatus;
+import io.mobula.report.Job;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.mobula.cli;
 
 import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.job.Job;
 import io.mobula.cli.job.JobChoice;
 import io.mobula.cli.job.JobService;
 import io.mobula.cli.job.JobsReport;
 import io.mobula.cli.job.Target;
 import io.mobula.cli.text.Console;
+import io.mobula.report.Job;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -8,14 +8,13 @@ import io.mobula.code.ClassVersion;
 import io.mobula.code.Manifest;
 import io.mobula.control.proto.CodePartProto;
 import io.mobula.output.Chunk;
-import io.mobula.submit.JobState;
+import io.mobula.report.Job;
 import io.mobula.submit.Submission;
 import io.mobula.submit.SubmitAnswer;
+import io.mobula.submit.SubmitAnswer.Listed;
 import io.mobula.submit.SubmitAsk;
-import io.mobula.submit.SubmittedJob;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Converts requests and answers about submitted jobs to Protobuf and back. */
@@ -124,7 +123,7 @@ final class SubmitCodec {
                 proto.setMissing(SubmitAnswerProto.Missing.newBuilder().addAllHashes(missing.hashes()));
             case SubmitAnswer.Jobs jobs -> {
                 var list = SubmitAnswerProto.Jobs.newBuilder();
-                for (SubmittedJob job : jobs.jobs()) list.addJobs(job(job));
+                for (Listed job : jobs.jobs()) list.addJobs(job(job));
                 proto.setJobs(list);
             }
             case SubmitAnswer.Output(Chunk chunk) ->
@@ -153,73 +152,33 @@ final class SubmitCodec {
         };
     }
 
-    private static SubmittedJobProto job(SubmittedJob job) {
+    private static SubmittedJobProto job(Listed listed) {
+        Job job = listed.job();
         var proto = SubmittedJobProto.newBuilder()
                 .setId(job.id())
                 .setName(job.name())
-                .setMainClass(job.mainClass())
-                .addAllArguments(job.arguments())
-                .setSubmittedEpochMillis(job.submitted().toEpochMilli());
-        switch (job.state()) {
-            case JobState.Starting _ -> proto.setStarting(true);
-            case JobState.Running(JobState.Driver driver) -> proto.setRunning(driver(driver));
-            case JobState.Stopping(JobState.Driver driver) -> proto.setStopping(driver(driver));
-            case JobState.Succeeded ended -> proto.setSucceeded(end(ended));
-            case JobState.Failed ended -> proto.setFailed(end(ended).setCause(ended.cause()));
-            case JobState.Stopped ended -> proto.setStopped(end(ended));
-        }
+                .setState(job.state().name())
+                .setSubmittedEpochMillis(job.sinceEpochMillis());
+        job.endedEpochMillis().ifPresent(proto::setEndedEpochMillis);
+        job.exitCode().ifPresent(proto::setExitCode);
+        job.cause().ifPresent(proto::setCause);
+        listed.pid().ifPresent(proto::setPid);
         return proto.build();
     }
 
-    private static SubmittedJobProto.DriverProcess driver(JobState.Driver driver) {
-        return SubmittedJobProto.DriverProcess.newBuilder()
-                .setPid(driver.pid())
-                .setStartedEpochMillis(driver.startedMillis())
-                .build();
-    }
-
-    private static SubmittedJobProto.End.Builder end(JobState.Ended ended) {
-        var proto =
-                SubmittedJobProto.End.newBuilder().setAtEpochMillis(ended.at().toEpochMilli());
-        ended.exitCode().ifPresent(proto::setExitCode);
-        return proto;
-    }
-
-    private static SubmittedJob job(SubmittedJobProto proto) {
-        return new SubmittedJob(
+    private static Listed job(SubmittedJobProto proto) {
+        var job = new Job(
                 proto.getId(),
                 proto.getName(),
-                proto.getMainClass(),
-                proto.getArgumentsList(),
-                Instant.ofEpochMilli(proto.getSubmittedEpochMillis()),
-                state(proto));
-    }
-
-    private static JobState state(SubmittedJobProto proto) {
-        return switch (proto.getStateCase()) {
-            case STARTING -> new JobState.Starting();
-            case RUNNING -> new JobState.Running(driver(proto.getRunning()));
-            case STOPPING -> new JobState.Stopping(driver(proto.getStopping()));
-            case SUCCEEDED -> new JobState.Succeeded(at(proto.getSucceeded()));
-            case FAILED ->
-                new JobState.Failed(
-                        at(proto.getFailed()),
-                        code(proto.getFailed()),
-                        proto.getFailed().getCause());
-            case STOPPED -> new JobState.Stopped(at(proto.getStopped()), code(proto.getStopped()));
-            case STATE_NOT_SET -> throw new IllegalArgumentException("a job in a state of an unknown kind");
-        };
-    }
-
-    private static JobState.Driver driver(SubmittedJobProto.DriverProcess proto) {
-        return new JobState.Driver(proto.getPid(), proto.getStartedEpochMillis());
-    }
-
-    private static Instant at(SubmittedJobProto.End end) {
-        return Instant.ofEpochMilli(end.getAtEpochMillis());
-    }
-
-    private static OptionalInt code(SubmittedJobProto.End end) {
-        return end.hasExitCode() ? OptionalInt.of(end.getExitCode()) : OptionalInt.empty();
+                Job.Kind.SUBMITTED,
+                Job.State.valueOf(proto.getState()),
+                "",
+                "",
+                proto.getSubmittedEpochMillis(),
+                proto.hasEndedEpochMillis() ? Optional.of(proto.getEndedEpochMillis()) : Optional.empty(),
+                Optional.empty(),
+                proto.hasExitCode() ? Optional.of(proto.getExitCode()) : Optional.empty(),
+                proto.hasCause() ? Optional.of(proto.getCause()) : Optional.empty());
+        return new Listed(job, proto.hasPid() ? OptionalLong.of(proto.getPid()) : OptionalLong.empty());
     }
 }

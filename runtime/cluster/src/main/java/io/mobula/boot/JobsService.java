@@ -11,7 +11,6 @@ import io.mobula.attach.StatusClient;
 import io.mobula.attach.SubmitClient;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
-import io.mobula.cli.job.Job;
 import io.mobula.cli.job.JobList;
 import io.mobula.cli.job.JobService;
 import io.mobula.cli.job.SubmitRequest;
@@ -20,17 +19,19 @@ import io.mobula.code.ShippedCode;
 import io.mobula.core.control.ClusterView;
 import io.mobula.driver.ConnectTarget;
 import io.mobula.driver.Submitter;
+import io.mobula.report.Job;
 import io.mobula.submit.ProgramJar;
 import io.mobula.submit.Submission;
 import io.mobula.submit.SubmitAnswer;
+import io.mobula.submit.SubmitAnswer.Listed;
 import io.mobula.submit.SubmitAsk;
-import io.mobula.submit.SubmittedJob;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Carries out {@code mobula submit}, {@code jobs}, {@code stop} and {@code logs}. */
@@ -62,15 +63,15 @@ public final class JobsService implements JobService {
         return new JobList(jobs, nodes, silent);
     }
 
-    private static List<SubmittedJob> submitted(ClusterView.Node node, Access access) {
+    private static List<Listed> submitted(ClusterView.Node node, Access access) {
         try (SubmitClient client = SubmitClient.open(ConnectTarget.parse(node.address()), access, TIMEOUT)) {
             return list(client.ask(new SubmitAsk.List()));
         }
     }
 
-    private static List<SubmittedJob> list(SubmitAnswer answer) {
+    private static List<Listed> list(SubmitAnswer answer) {
         return switch (answer) {
-            case SubmitAnswer.Jobs(List<SubmittedJob> jobs) -> jobs;
+            case SubmitAnswer.Jobs(List<Listed> jobs) -> jobs;
             case SubmitAnswer.Missing _, SubmitAnswer.Output _ -> throw unexpected();
         };
     }
@@ -90,9 +91,9 @@ public final class JobsService implements JobService {
                 code.newestClass(),
                 request.jvm().heapBytes());
         ClusterView.Node node = node(status, request, first, access);
-        SubmittedJob job = new Submitter(ConnectTarget.parse(node.address()), status.cluster(), access)
+        Listed listed = new Submitter(ConnectTarget.parse(node.address()), status.cluster(), access)
                 .submit(submission, code, TIMEOUT);
-        return JobRows.submitted(node.name(), node.address(), job);
+        return listed.job().at(node.name(), node.address(), Optional.empty());
     }
 
     private static ShippedCode read(ProgramJar program) {
@@ -147,9 +148,10 @@ public final class JobsService implements JobService {
     public Job job(Target node, String id) {
         try (SubmitClient client = client(node)) {
             return list(client.ask(new SubmitAsk.List())).stream()
+                    .map(Listed::job)
                     .filter(job -> job.id().equals(id))
                     .findFirst()
-                    .map(job -> JobRows.submitted("", node.address(), job))
+                    .map(job -> job.at("", node.address(), Optional.empty()))
                     .orElseThrow(() -> new JobException(
                             ErrorCode.JOB_UNKNOWN,
                             "The node at %s no longer has job %s. `mobula jobs --all` lists the jobs that are kept"
@@ -161,8 +163,7 @@ public final class JobsService implements JobService {
     @Override
     public Job stop(Target node, String id) {
         try (SubmitClient client = client(node)) {
-            return JobRows.submitted(
-                    "", node.address(), list(client.ask(new SubmitAsk.Stop(id))).getFirst());
+            return list(client.ask(new SubmitAsk.Stop(id))).getFirst().job().at("", node.address(), Optional.empty());
         }
     }
 

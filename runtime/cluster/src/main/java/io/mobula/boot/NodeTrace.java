@@ -2,11 +2,9 @@ package io.mobula.boot;
 
 import io.mobula.attach.WatchClient;
 import io.mobula.cli.watch.WatchSource.NodeSpans;
-import io.mobula.cli.watch.WatchSource.Span;
 import io.mobula.watch.WatchAnswer;
 import io.mobula.watch.WatchAsk;
 import java.time.Instant;
-import java.util.Locale;
 
 /** Reads one node's part of a timeline and converts its times to this machine's clock. */
 final class NodeTrace {
@@ -28,7 +26,9 @@ final class NodeTrace {
         return new NodeSpans(
                 node,
                 skew,
-                spans.spans().stream().map(span -> span(span, spans, skew)).toList(),
+                spans.zeroMicros() - skew,
+                spans.spans(),
+                spans.threads(),
                 spans.total() - spans.spans().size());
     }
 
@@ -50,25 +50,5 @@ final class NodeTrace {
     private static long nowMicros() {
         Instant now = Instant.now();
         return now.getEpochSecond() * MICROS_PER_SECOND + now.getNano() / NANOS_PER_MICRO;
-    }
-
-    private static Span span(io.mobula.watch.Span span, WatchAnswer.Spans of, long skew) {
-        return new Span(
-                switch (span.kind()) {
-                    case TASK -> "task";
-                    case CALL -> "call";
-                    case LATER_CALL -> "later";
-                    case FETCH -> "fetch";
-                },
-                span.name(),
-                span.id(),
-                span.job() < 0 ? "" : "driver-" + span.job(),
-                span.attempt(),
-                span.ending().name().toLowerCase(Locale.ROOT),
-                of.threads().getOrDefault(span.thread(), "thread " + span.thread()),
-                span.thread(),
-                of.zeroMicros() + span.startNanos() / NANOS_PER_MICRO - skew,
-                span.nanos() / (double) NANOS_PER_MICRO,
-                span.bytes());
     }
 }

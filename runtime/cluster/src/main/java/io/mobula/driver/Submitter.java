@@ -20,8 +20,8 @@ import io.mobula.store.ObjectStore;
 import io.mobula.store.ServedData;
 import io.mobula.submit.Submission;
 import io.mobula.submit.SubmitAnswer;
+import io.mobula.submit.SubmitAnswer.Listed;
 import io.mobula.submit.SubmitAsk;
-import io.mobula.submit.SubmittedJob;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,7 @@ public final class Submitter {
      *
      * @param code reads the files in the submission's manifest
      */
-    public SubmittedJob submit(Submission submission, BlobSource code, Duration timeout) {
+    public Listed submit(Submission submission, BlobSource code, Duration timeout) {
         try (SubmitClient client = SubmitClient.open(node, access, timeout)) {
             SubmitAnswer first = client.ask(new SubmitAsk.Submit(submission));
             if (first instanceof SubmitAnswer.Missing(List<String> hashes)) {
@@ -61,9 +61,9 @@ public final class Submitter {
         }
     }
 
-    private SubmittedJob job(SubmitAnswer answer) {
+    private Listed job(SubmitAnswer answer) {
         return switch (answer) {
-            case SubmitAnswer.Jobs(List<SubmittedJob> jobs) -> jobs.getFirst();
+            case SubmitAnswer.Jobs(List<Listed> jobs) -> jobs.getFirst();
             case SubmitAnswer.Missing(List<String> hashes) ->
                 throw notSent("the node no longer has %d of its files".formatted(hashes.size()), null);
             case SubmitAnswer.Output _ -> throw notSent("the node sent an answer of the wrong kind", null);

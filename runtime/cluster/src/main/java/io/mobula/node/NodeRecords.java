@@ -9,17 +9,17 @@ import io.mobula.output.ExitCode;
 import io.mobula.output.PendingLines;
 import io.mobula.output.ProcessStreams;
 import io.mobula.output.TaskOutputs;
+import io.mobula.report.Job;
+import io.mobula.report.Span;
 import io.mobula.session.host.Sessions;
 import io.mobula.session.setup.NodeSessions;
 import io.mobula.session.stored.StoreWatch;
 import io.mobula.session.stored.StoredValues;
-import io.mobula.submit.JobState;
-import io.mobula.submit.SubmittedJob;
+import io.mobula.submit.SubmitAnswer;
 import io.mobula.tls.Credentials;
 import io.mobula.watch.ClusterNews;
 import io.mobula.watch.EventLog;
 import io.mobula.watch.Severity;
-import io.mobula.watch.Span;
 import io.mobula.watch.SpanRing;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -156,16 +156,22 @@ final class NodeRecords implements AutoCloseable {
                 "began " + driver.process());
     }
 
-    void submitted(SubmittedJob job) {
+    void submitted(SubmitAnswer.Listed listed) {
+        Job job = listed.job();
         String title = job.id() + " (" + job.name() + ")";
         switch (job.state()) {
-            case JobState.Starting _, JobState.Stopping _ -> {}
-            case JobState.Running(JobState.Driver driver) ->
-                events.add(Severity.INFO, job.id(), title + " was submitted, and runs as pid " + driver.pid());
-            case JobState.Succeeded _ -> events.add(Severity.INFO, job.id(), title + " has succeeded");
-            case JobState.Stopped _ -> events.add(Severity.INFO, job.id(), title + " was stopped");
-            case JobState.Failed failed ->
-                events.add(Severity.ERROR, job.id(), title + " has failed: " + failed.cause());
+            case RUNNING ->
+                listed.pid()
+                        .ifPresent(pid ->
+                                events.add(Severity.INFO, job.id(), title + " was submitted, and runs as pid " + pid));
+            case STOPPING -> {}
+            case SUCCEEDED -> events.add(Severity.INFO, job.id(), title + " has succeeded");
+            case STOPPED -> events.add(Severity.INFO, job.id(), title + " was stopped");
+            case FAILED ->
+                events.add(
+                        Severity.ERROR,
+                        job.id(),
+                        title + " has failed: " + job.cause().orElse(""));
         }
     }
 

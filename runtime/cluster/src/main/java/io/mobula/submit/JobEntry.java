@@ -20,9 +20,9 @@ final class JobEntry {
     private final JobFolder folder;
     private final OutputLog output;
     private final Consumer<JobEntry> onEnd;
-    private SubmittedJob job;
+    private StoredJob job;
 
-    private JobEntry(JobFolder folder, OutputLog output, SubmittedJob job, Consumer<JobEntry> onEnd) {
+    private JobEntry(JobFolder folder, OutputLog output, StoredJob job, Consumer<JobEntry> onEnd) {
         this.folder = folder;
         this.output = output;
         this.job = job;
@@ -30,7 +30,7 @@ final class JobEntry {
     }
 
     /** Creates a new job and writes its file before returning (JOB-1). */
-    static JobEntry create(JobFolder folder, SubmittedJob job, long outputBytes, Consumer<JobEntry> onEnd)
+    static JobEntry create(JobFolder folder, StoredJob job, long outputBytes, Consumer<JobEntry> onEnd)
             throws IOException {
         folder.create();
         JobFile.write(folder.file(), job);
@@ -39,13 +39,13 @@ final class JobEntry {
 
     /** Loads a job that an earlier process of this node has accepted. Kills its driver if that still runs. */
     static JobEntry found(JobFolder folder, Consumer<JobEntry> onEnd) throws IOException {
-        SubmittedJob job = JobFile.read(folder.file());
+        StoredJob job = JobFile.read(folder.file());
         var entry = new JobEntry(folder, OutputLog.ended(folder.output()), job, onEnd);
         entry.on(new JobEvent.NodeRestarted());
         return entry;
     }
 
-    synchronized SubmittedJob job() {
+    synchronized StoredJob job() {
         return job;
     }
 
@@ -73,7 +73,7 @@ final class JobEntry {
      * process.
      */
     private void enter(JobState state) {
-        SubmittedJob next = job.in(state);
+        StoredJob next = job.in(state);
         try {
             JobFile.write(folder.file(), next);
         } catch (IOException full) {

@@ -41,14 +41,14 @@ final class JobFile {
 
     private JobFile() {}
 
-    static void write(Path file, SubmittedJob job) throws IOException {
+    static void write(Path file, StoredJob job) throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + ".new");
         Files.writeString(
                 draft, JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(content(job)) + "\n");
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    static SubmittedJob read(Path file) throws IOException {
+    static StoredJob read(Path file) throws IOException {
         try {
             return job(JsonMapper.shared().readValue(Files.readString(file), Content.class));
         } catch (JacksonException malformed) {
@@ -56,7 +56,7 @@ final class JobFile {
         }
     }
 
-    private static Content content(SubmittedJob job) {
+    private static Content content(StoredJob job) {
         return switch (job.state()) {
             case JobState.Starting _ -> alive(job, Phase.STARTING, Optional.empty());
             case JobState.Running running -> alive(job, Phase.RUNNING, Optional.of(running.driver()));
@@ -67,7 +67,7 @@ final class JobFile {
         };
     }
 
-    private static Content alive(SubmittedJob job, Phase phase, Optional<Driver> driver) {
+    private static Content alive(StoredJob job, Phase phase, Optional<Driver> driver) {
         return new Content(
                 job.id(),
                 job.name(),
@@ -81,7 +81,7 @@ final class JobFile {
                 Optional.empty());
     }
 
-    private static Content ended(SubmittedJob job, Phase phase, JobState.Ended state, Optional<String> cause) {
+    private static Content ended(StoredJob job, Phase phase, JobState.Ended state, Optional<String> cause) {
         Optional<Integer> code =
                 state.exitCode().isPresent() ? Optional.of(state.exitCode().getAsInt()) : Optional.empty();
         return new Content(
@@ -97,8 +97,8 @@ final class JobFile {
                 cause);
     }
 
-    private static SubmittedJob job(Content content) {
-        return new SubmittedJob(
+    private static StoredJob job(Content content) {
+        return new StoredJob(
                 content.id(),
                 content.name(),
                 content.mainClass(),

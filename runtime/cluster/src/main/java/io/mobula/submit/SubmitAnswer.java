@@ -1,7 +1,9 @@
 package io.mobula.submit;
 
 import io.mobula.output.Chunk;
+import io.mobula.report.Job;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** A node's answer about submitted jobs. Refusals are thrown as exceptions. */
 public sealed interface SubmitAnswer {
@@ -12,7 +14,14 @@ public sealed interface SubmitAnswer {
         }
     }
 
-    record Jobs(List<SubmittedJob> jobs) implements SubmitAnswer {
+    /**
+     * A job in an answer.
+     *
+     * @param pid the job's process while it runs; tells which connected driver belongs to the job
+     */
+    record Listed(Job job, OptionalLong pid) {}
+
+    record Jobs(List<Listed> jobs) implements SubmitAnswer {
         public Jobs {
             jobs = List.copyOf(jobs);
         }

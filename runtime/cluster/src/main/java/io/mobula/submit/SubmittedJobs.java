@@ -65,7 +65,7 @@ public final class SubmittedJobs implements AutoCloseable {
     private final NodeLogs logs;
     private final RandomGenerator random = new SecureRandom();
     private final Map<String, JobEntry> entries = new HashMap<>();
-    private volatile Consumer<SubmittedJob> listener = _ -> {};
+    private volatile Consumer<SubmitAnswer.Listed> listener = _ -> {};
     private boolean closed;
 
     private SubmittedJobs(Settings settings, CodeStore code, Map<String, String> cluster, NodeLogs logs) {
@@ -118,7 +118,7 @@ public final class SubmittedJobs implements AutoCloseable {
             case SubmitAsk.Stop(String id) -> {
                 JobEntry entry = entry(id);
                 entry.on(new JobEvent.StopAsked());
-                yield new SubmitAnswer.Jobs(List.of(entry.job()));
+                yield new SubmitAnswer.Jobs(List.of(entry.job().listed()));
             }
             case SubmitAsk.Read read -> new SubmitAnswer.Output(read(read));
         };
@@ -136,7 +136,7 @@ public final class SubmittedJobs implements AutoCloseable {
         }
         JobEntry entry = accept(job);
         launch(entry, job);
-        return new SubmitAnswer.Jobs(List.of(entry.job()));
+        return new SubmitAnswer.Jobs(List.of(entry.job().listed()));
     }
 
     private static void refuseNewerClasses(Submission job) {
@@ -172,7 +172,7 @@ public final class SubmittedJobs implements AutoCloseable {
     private synchronized JobEntry accept(Submission submission) {
         refuseBeyondLimit(submission);
         String id = newId();
-        var job = new SubmittedJob(
+        var job = new StoredJob(
                 id,
                 submission.name(),
                 submission.program().mainClass(),
@@ -211,7 +211,7 @@ public final class SubmittedJobs implements AutoCloseable {
             JobState.Driver driver = DriverProcess.start(
                     command, folder.work(), entry.output(), exit -> entry.on(new JobEvent.Exited(exit)));
             entry.on(new JobEvent.Launched(driver));
-            if (entry.isAlive()) listener.accept(entry.job());
+            if (entry.isAlive()) listener.accept(entry.job().listed());
             LOG.info("Submitted job {} ({}) runs as pid {}", id, job.name(), driver.pid());
         } catch (IOException | RuntimeException e) {
             LOG.warn("The driver of {} was not started", id, e);
@@ -219,10 +219,11 @@ public final class SubmittedJobs implements AutoCloseable {
         }
     }
 
-    private synchronized List<SubmittedJob> list() {
+    private synchronized List<SubmitAnswer.Listed> list() {
         return entries.values().stream()
                 .map(JobEntry::job)
-                .sorted(Comparator.comparing(SubmittedJob::submitted).reversed())
+                .sorted(Comparator.comparing(StoredJob::submitted).reversed())
+                .map(StoredJob::listed)
                 .toList();
     }
 
@@ -288,12 +289,12 @@ public final class SubmittedJobs implements AutoCloseable {
     }
 
     /** Sets the listener that is called when a job runs and when it has ended. */
-    public void setListener(Consumer<SubmittedJob> newListener) {
+    public void setListener(Consumer<SubmitAnswer.Listed> newListener) {
         listener = newListener;
     }
 
     private void ended(JobEntry entry) {
-        listener.accept(entry.job());
+        listener.accept(entry.job().listed());
         forgetSoon();
     }
 

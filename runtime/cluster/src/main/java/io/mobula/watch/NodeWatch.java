@@ -1,6 +1,7 @@
 package io.mobula.watch;
 
 import io.mobula.process.LocalProcess;
+import io.mobula.report.Span;
 import io.mobula.store.ObjectStore;
 import java.util.HashMap;
 import java.util.List;

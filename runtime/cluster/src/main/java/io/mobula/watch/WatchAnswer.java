@@ -2,6 +2,7 @@ package io.mobula.watch;
 
 import io.mobula.core.host.HostResourceUsers;
 import io.mobula.report.ObjectRow;
+import io.mobula.report.Span;
 import io.mobula.report.TaskRow;
 import java.util.List;
 import java.util.Map;

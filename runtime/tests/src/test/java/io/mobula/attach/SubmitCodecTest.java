@@ -9,24 +9,22 @@ import io.mobula.attach.proto.SubmitAskProto;
 import io.mobula.code.ClassVersion;
 import io.mobula.code.Manifest;
 import io.mobula.output.Chunk;
-import io.mobula.submit.JobState;
+import io.mobula.report.Job;
 import io.mobula.submit.Submission;
 import io.mobula.submit.SubmitAnswer;
+import io.mobula.submit.SubmitAnswer.Listed;
 import io.mobula.submit.SubmitAsk;
-import io.mobula.submit.SubmittedJob;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class SubmitCodecTest {
-    private static final Instant AT = Instant.ofEpochMilli(1_700_000_000_123L);
     private static final Submission SUBMISSION = new Submission(
             "nightly",
             new Submission.Program("com.acme.Main", List.of("--x", ""), Map.of("MODE", "fast")),
@@ -49,14 +47,19 @@ class SubmitCodecTest {
                         new SubmitAsk.Reading(1, Duration.ZERO, SubmitAsk.Pace.FREE)));
     }
 
-    static List<JobState> states() {
+    static List<Listed> jobs() {
         return List.of(
-                new JobState.Starting(),
-                new JobState.Running(new JobState.Driver(42, 7)),
-                new JobState.Stopping(new JobState.Driver(42, 7)),
-                new JobState.Succeeded(AT),
-                new JobState.Failed(AT, OptionalInt.empty(), "its node restarted while it ran"),
-                new JobState.Stopped(AT, OptionalInt.of(143)));
+                new Listed(job(Job.State.RUNNING, Optional.empty(), Optional.empty()), OptionalLong.of(42)),
+                new Listed(job(Job.State.SUCCEEDED, Optional.of(0), Optional.empty()), OptionalLong.empty()),
+                new Listed(
+                        job(Job.State.FAILED, Optional.empty(), Optional.of("its node restarted")),
+                        OptionalLong.empty()));
+    }
+
+    private static Job job(Job.State state, Optional<Integer> exitCode, Optional<String> cause) {
+        Optional<Long> ended = state == Job.State.RUNNING ? Optional.empty() : Optional.of(2_000L);
+        return new Job(
+                "job-1", "nightly", Job.Kind.SUBMITTED, state, "", "", 1_000, ended, Optional.empty(), exitCode, cause);
     }
 
     @ParameterizedTest
@@ -66,10 +69,9 @@ class SubmitCodecTest {
     }
 
     @ParameterizedTest
-    @MethodSource("states")
-    void everyStateIsReadAsItWasWritten(JobState state) {
-        var answer = new SubmitAnswer.Jobs(
-                List.of(new SubmittedJob("job-1", "nightly", "com.acme.Main", List.of("a"), AT, state)));
+    @MethodSource("jobs")
+    void everyJobIsReadAsItWasWritten(Listed job) {
+        var answer = new SubmitAnswer.Jobs(List.of(job));
         assertEquals(answer, SubmitCodec.answer(SubmitCodec.encode(answer)));
     }
 

@@ -1,10 +1,10 @@
 package io.mobula.cli;
 
-import io.mobula.cli.job.Job;
 import io.mobula.cli.job.JobList;
 import io.mobula.cli.job.JobService;
 import io.mobula.cli.job.SubmitRequest;
 import io.mobula.cli.job.Target;
+import io.mobula.report.Job;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,9 +3,11 @@ package io.mobula.cli;
 import io.mobula.cli.job.Target;
 import io.mobula.cli.watch.WatchSource;
 import io.mobula.report.ObjectRow;
+import io.mobula.report.Span;
 import io.mobula.report.TaskRow;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A fake cluster with one running task and many ended ones. */
@@ -56,7 +58,8 @@ final class FakeWatch implements WatchSource {
 
     @Override
     public Trace trace(Target target) {
-        var span = new Span("task", "fit", "aa", "driver-7", 1, "finished", "reader-1", 31, 1_000, 250.5, 0);
-        return new Trace(List.of(new NodeSpans("left", 12, List.of(span), 5)), List.of());
+        var span = new Span(Span.Kind.TASK, Span.Ending.FINISHED, 0, 250_500, 31, "fit", "aa", 7, 1, 0);
+        return new Trace(
+                List.of(new NodeSpans("left", 12, 1_000, List.of(span), Map.of(31L, "reader-1"), 5)), List.of());
     }
 }

@@ -4,13 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.report.Job;
 import io.mobula.submit.JobState.Driver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +39,7 @@ class JobFileTest {
     @ParameterizedTest
     @MethodSource("states")
     void everyStateIsReadAsItWasWritten(JobState state) throws IOException {
-        var job = new SubmittedJob("job-1", "näme", "com.acme.Main", List.of("a b", ""), AT, state);
+        var job = new StoredJob("job-1", "näme", "com.acme.Main", List.of("a b", ""), AT, state);
         JobFile.write(folder.resolve("job.json"), job);
         assertEquals(job, JobFile.read(folder.resolve("job.json")));
     }
@@ -46,5 +49,23 @@ class JobFileTest {
         Path file = Files.writeString(folder.resolve("job.json"), "{\"id\": 3");
         var refusal = assertThrows(IOException.class, () -> JobFile.read(file));
         assertTrue(refusal.getMessage().startsWith(file + " does not describe a job"), refusal.getMessage());
+    }
+
+    @Test
+    void aJobIsListedWithItsProcessOrWithItsEnd() {
+        var job = new StoredJob("job-1", "nightly", "com.acme.Main", List.of(), AT, new JobState.Starting());
+        assertEquals(Job.State.RUNNING, job.listed().job().state());
+        assertEquals(
+                OptionalLong.of(42),
+                job.in(new JobState.Stopping(new JobState.Driver(42, 7)))
+                        .listed()
+                        .pid());
+        Job failed = job.in(new JobState.Failed(AT, OptionalInt.of(3), "it threw"))
+                .listed()
+                .job();
+        assertEquals(Job.State.FAILED, failed.state());
+        assertEquals(Optional.of(AT.toEpochMilli()), failed.endedEpochMillis());
+        assertEquals(Optional.of(3), failed.exitCode());
+        assertEquals(Optional.of("it threw"), failed.cause());
     }
 }

@@ -2,8 +2,9 @@ package io.mobula.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.watch.Span.Ending;
-import io.mobula.watch.Span.Kind;
+import io.mobula.report.Span;
+import io.mobula.report.Span.Ending;
+import io.mobula.report.Span.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

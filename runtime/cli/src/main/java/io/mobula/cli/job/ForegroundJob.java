@@ -3,6 +3,7 @@ package io.mobula.cli.job;
 import io.mobula.cli.job.JobService.Backpressure;
 import io.mobula.cli.job.JobService.Source;
 import io.mobula.cli.text.Console;
+import io.mobula.report.Job;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;

@@ -2,6 +2,7 @@ package io.mobula.cli.job;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
+import io.mobula.report.Job;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,5 +1,6 @@
 package io.mobula.cli.job;
 
+import io.mobula.report.Job;
 import java.util.List;
 
 /**

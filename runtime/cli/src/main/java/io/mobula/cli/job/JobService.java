@@ -2,6 +2,7 @@ package io.mobula.cli.job;
 
 import io.mobula.output.Chunk;
 import io.mobula.output.JobOutputId;
+import io.mobula.report.Job;
 import java.time.Duration;
 
 /** Submits, lists and stops jobs of a cluster, and reads their output. Every method throws a {@code RuntimeException} with the reason if the node does not answer. */

@@ -6,6 +6,7 @@ import io.mobula.cli.text.Console.Style;
 import io.mobula.cli.text.Figures;
 import io.mobula.cli.text.Table;
 import io.mobula.cli.text.Table.Column;
+import io.mobula.report.Job;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

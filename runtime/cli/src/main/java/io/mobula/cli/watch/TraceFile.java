@@ -1,11 +1,10 @@
 package io.mobula.cli.watch;
 
 import io.mobula.cli.watch.WatchSource.NodeSpans;
-import io.mobula.cli.watch.WatchSource.Span;
 import io.mobula.cli.watch.WatchSource.Trace;
+import io.mobula.report.Span;
 import java.io.OutputStream;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.Locale;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -15,6 +14,8 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>Source: "Trace Event Format", the JSON object format with complete ({@code X}), asynchronous ({@code b}, {@code e}) and metadata ({@code M}) events.
  */
 public final class TraceFile {
+    private static final long NANOS_PER_MICRO = 1_000;
+
     private TraceFile() {}
 
     public static void write(Trace trace, OutputStream to) {
@@ -31,13 +32,16 @@ public final class TraceFile {
 
     private static void write(NodeSpans node, int process, JsonGenerator json) {
         name("process_name", node.node(), process, 0, json);
-        Map<Long, String> threads = new LinkedHashMap<>();
-        for (Span span : node.spans()) threads.putIfAbsent(span.threadNumber(), span.thread());
-        threads.forEach((number, thread) -> name("thread_name", thread, process, number, json));
+        node.spans().stream()
+                .map(Span::thread)
+                .distinct()
+                .forEach(thread -> name(
+                        "thread_name", node.threads().getOrDefault(thread, "thread " + thread), process, thread, json));
         long number = 0;
         for (Span span : node.spans()) {
-            if (span.kind().equals("later")) later(span, process, ++number, json);
-            else complete(span, process, json);
+            long startMicros = node.zeroMicros() + span.startNanos() / NANOS_PER_MICRO;
+            if (span.kind() == Span.Kind.LATER_CALL) later(span, startMicros, process, ++number, json);
+            else complete(span, startMicros, process, json);
         }
     }
 
@@ -53,9 +57,9 @@ public final class TraceFile {
         json.writeEndObject();
     }
 
-    private static void complete(Span span, int process, JsonGenerator json) {
-        begin("X", span, process, span.startMicros(), json);
-        json.writeNumberProperty("dur", span.micros());
+    private static void complete(Span span, long startMicros, int process, JsonGenerator json) {
+        begin("X", span, process, startMicros, json);
+        json.writeNumberProperty("dur", span.nanos() / (double) NANOS_PER_MICRO);
         arguments(span, json);
         json.writeEndObject();
     }
@@ -64,12 +68,12 @@ public final class TraceFile {
      * Writes an actor call that ended asynchronously, after it had freed its thread. It gets its own track, because
      * other calls ran on the thread meanwhile.
      */
-    private static void later(Span span, int process, long number, JsonGenerator json) {
-        begin("b", span, process, span.startMicros(), json);
+    private static void later(Span span, long startMicros, int process, long number, JsonGenerator json) {
+        begin("b", span, process, startMicros, json);
         json.writeStringProperty("id", process + "." + number);
         arguments(span, json);
         json.writeEndObject();
-        begin("e", span, process, span.startMicros() + (long) span.micros(), json);
+        begin("e", span, process, startMicros + span.nanos() / NANOS_PER_MICRO, json);
         json.writeStringProperty("id", process + "." + number);
         json.writeEndObject();
     }
@@ -78,23 +82,32 @@ public final class TraceFile {
         json.writeStartObject();
         json.writeStringProperty("ph", phase);
         json.writeStringProperty("name", span.name());
-        json.writeStringProperty("cat", span.kind());
+        json.writeStringProperty("cat", category(span.kind()));
         json.writeNumberProperty("pid", process);
-        json.writeNumberProperty("tid", span.threadNumber());
+        json.writeNumberProperty("tid", span.thread());
         json.writeNumberProperty("ts", at);
+    }
+
+    private static String category(Span.Kind kind) {
+        return switch (kind) {
+            case TASK -> "task";
+            case CALL -> "call";
+            case LATER_CALL -> "later";
+            case FETCH -> "fetch";
+        };
     }
 
     private static void arguments(Span span, JsonGenerator json) {
         json.writeObjectPropertyStart("args");
-        if (span.kind().equals("fetch")) {
+        if (span.kind() == Span.Kind.FETCH) {
             json.writeStringProperty("object", span.id());
             json.writeNumberProperty("bytes", span.bytes());
         } else {
             json.writeStringProperty("task", span.id());
-            json.writeStringProperty("job", span.job());
+            json.writeStringProperty("job", span.job() < 0 ? "" : "driver-" + span.job());
             json.writeNumberProperty("attempt", span.attempt());
         }
-        json.writeStringProperty("outcome", span.ending());
+        json.writeStringProperty("outcome", span.ending().name().toLowerCase(Locale.ROOT));
         json.writeEndObject();
     }
 }

@@ -2,9 +2,11 @@ package io.mobula.cli.watch;
 
 import io.mobula.cli.job.Target;
 import io.mobula.report.ObjectRow;
+import io.mobula.report.Span;
 import io.mobula.report.TaskRow;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Asks a cluster for its tasks, objects, placement groups, events and timeline. Every method throws a {@code RuntimeException} with the reason if the node does not answer. */
@@ -83,27 +85,16 @@ public interface WatchSource {
     /**
      * The part of a timeline that comes from one node.
      *
-     * @param skewMicros how far the node's clock is ahead of this machine's clock, measured by a round trip; the times of the spans are already corrected
+     * @param skewMicros how far the node's clock is ahead of this machine's clock, measured by a round trip
+     * @param zeroMicros the time on this machine's clock, in microseconds since 1970, at which {@link Span#startNanos} is 0
+     * @param threads the names of threads, by their numbers
      * @param forgotten number of older spans that the node has deleted
      */
-    record NodeSpans(String node, long skewMicros, List<Span> spans, long forgotten) {}
-
-    /**
-     * One task, actor call or object transfer in a timeline.
-     *
-     * @param kind {@code task}, {@code call}, {@code later} (a call that left its thread before its end) or {@code fetch}
-     * @param startMicros start time in microseconds since 1970
-     */
-    record Span(
-            String kind,
-            String name,
-            String id,
-            String job,
-            int attempt,
-            String ending,
-            String thread,
-            long threadNumber,
-            long startMicros,
-            double micros,
-            long bytes) {}
+    record NodeSpans(
+            String node,
+            long skewMicros,
+            long zeroMicros,
+            List<Span> spans,
+            Map<Long, String> threads,
+            long forgotten) {}
 }

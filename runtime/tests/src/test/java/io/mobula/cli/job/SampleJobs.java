@@ -1,7 +1,8 @@
 package io.mobula.cli.job;
 
-import io.mobula.cli.job.Job.Kind;
-import io.mobula.cli.job.Job.State;
+import io.mobula.report.Job;
+import io.mobula.report.Job.Kind;
+import io.mobula.report.Job.State;
 import java.util.List;
 import java.util.Optional;
 

@@ -7,6 +7,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
 import io.mobula.output.Chunk;
 import io.mobula.output.JobOutputId;
+import io.mobula.report.Job;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.Arrays;

@@ -3,22 +3,27 @@ package io.mobula.cli.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.cli.watch.WatchSource.NodeSpans;
-import io.mobula.cli.watch.WatchSource.Span;
 import io.mobula.cli.watch.WatchSource.Trace;
+import io.mobula.report.Span;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class TraceFileTest {
     private static final Span TASK =
-            new Span("task", "fit \"x\"", "aa", "driver-7", 2, "failed", "reader-1", 31, 1_000, 250.5, 0);
+            new Span(Span.Kind.TASK, Span.Ending.FAILED, 600_000, 250_500, 31, "fit \"x\"", "aa", 7, 2, 0);
     private static final Span CALL =
-            new Span("later", "add", "bb", "driver-7", 1, "finished", "reader-2", 32, 2_000, 100, 0);
+            new Span(Span.Kind.LATER_CALL, Span.Ending.FINISHED, 1_600_000, 100_000, 32, "add", "bb", 7, 1, 0);
     private static final Span FETCH =
-            new Span("fetch", "fetch", "cc", "", 0, "finished", "bulk-reader-1", 33, 500, 70, 1 << 20);
+            new Span(Span.Kind.FETCH, Span.Ending.FINISHED, 100_000, 70_000, 33, "fetch", "cc", -1, 0, 1 << 20);
+
+    private static NodeSpans node(String name, Span... spans) {
+        return new NodeSpans(name, 0, 400, List.of(spans), Map.of(31L, "reader-1"), 0);
+    }
 
     private static JsonNode events(Trace trace) {
         var bytes = new ByteArrayOutputStream();
@@ -30,9 +35,7 @@ class TraceFileTest {
 
     @Test
     void aNodeIsAProcessAndAThreadATrack() {
-        JsonNode events = events(new Trace(
-                List.of(new NodeSpans("left", 0, List.of(TASK, FETCH), 0), new NodeSpans("right", 0, List.of(TASK), 0)),
-                List.of()));
+        JsonNode events = events(new Trace(List.of(node("left", TASK, FETCH), node("right", TASK)), List.of()));
         assertEquals(
                 "{\"ph\":\"M\",\"name\":\"process_name\",\"pid\":1,\"tid\":0,\"args\":{\"name\":\"left\"}}",
                 events.get(0).toString());
@@ -53,7 +56,7 @@ class TraceFileTest {
 
     @Test
     void aCallThatLeftItsThreadIsOnNoTrack() {
-        JsonNode events = events(new Trace(List.of(new NodeSpans("left", 0, List.of(CALL), 0)), List.of()));
+        JsonNode events = events(new Trace(List.of(node("left", CALL)), List.of()));
         assertEquals("b", events.get(2).get("ph").asString());
         assertEquals("e", events.get(3).get("ph").asString());
         assertEquals(events.get(2).get("id"), events.get(3).get("id"));

@@ -1,4 +1,4 @@
-package io.mobula.cli.job;
+package io.mobula.report;
 
 import java.util.Optional;
 
@@ -36,6 +36,22 @@ public record Job(
         SUCCEEDED,
         FAILED,
         STOPPED
+    }
+
+    /** This job at the given node. A node leaves these three components empty in its own answers. */
+    public Job at(String nodeName, String nodeAddress, Optional<String> driverId) {
+        return new Job(
+                id,
+                name,
+                kind,
+                state,
+                nodeName,
+                nodeAddress,
+                sinceEpochMillis,
+                endedEpochMillis,
+                driverId,
+                exitCode,
+                cause);
     }
 
     public boolean hasEnded() {

@@ -1,4 +1,4 @@
-package io.mobula.watch;
+package io.mobula.report;
 
 /**
  * The execution of a task or the fetching of an object on a node.
@@ -40,7 +40,7 @@ public record Span(
             return code;
         }
 
-        static Kind of(int code) {
+        public static Kind of(int code) {
             return ALL[code - 1];
         }
     }
@@ -63,7 +63,7 @@ public record Span(
             return code;
         }
 
-        static Ending of(int code) {
+        public static Ending of(int code) {
             return ALL[code - 1];
         }
     }
