@@ -38,12 +38,27 @@ final class StatusReport {
                 console.line("  "
                         + PrintableText.of(
                                 "%s is being drained and waits for %s.".formatted(node.name(), node.leaving())));
+        brokenLinks(status.brokenLinks(), console);
         waits(status.waits(), console);
         certificates(status, console);
         if (status.drivers().isEmpty()) {
             console.line("  No drivers are connected.");
         } else {
             drivers(status).print(console);
+        }
+        console.line("");
+    }
+
+    private static void brokenLinks(List<ClusterStatus.BrokenLink> links, Console console) {
+        if (links.isEmpty()) return;
+        console.line("  " + console.styled(Style.STRONG, "Broken links"));
+        for (ClusterStatus.BrokenLink link : links) {
+            String detour = link.through().isEmpty()
+                    ? "not even through another node"
+                    : "and connects through " + link.through();
+            console.line("  "
+                    + PrintableText.of(
+                            "%s cannot reach %s at %s, %s.".formatted(link.from(), link.to(), link.address(), detour)));
         }
         console.line("");
     }

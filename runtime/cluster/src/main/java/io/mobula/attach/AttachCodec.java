@@ -60,6 +60,7 @@ final class AttachCodec {
             case ToNode.Watch(var ask) -> proto.setWatch(WatchCodec.encode(ask));
             case ToNode.Listen(var how) -> proto.setListen(PrintedCodec.encode(how));
             case ToNode.TellPrinted _ -> proto.setTellPrinted(true);
+            case ToNode.BrokenPairs(var pairs) -> proto.setBrokenPairs(StatusCodec.encode(pairs));
             case ToNode.Waits(var texts) ->
                 proto.setWaits(ToNodeProto.Waits.newBuilder().addAllTexts(texts));
         }
@@ -92,6 +93,7 @@ final class AttachCodec {
                 case WATCH -> new ToNode.Watch(WatchCodec.ask(proto.getWatch()));
                 case LISTEN -> new ToNode.Listen(PrintedCodec.decode(proto.getListen()));
                 case TELL_PRINTED -> new ToNode.TellPrinted();
+                case BROKEN_PAIRS -> new ToNode.BrokenPairs(StatusCodec.decode(proto.getBrokenPairs()));
                 case WAITS -> new ToNode.Waits(proto.getWaits().getTextsList());
                 case ASK_NOT_SET -> throw new AttachProtocolException("a message of an unknown kind");
             };

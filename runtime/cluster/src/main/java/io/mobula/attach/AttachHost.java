@@ -6,6 +6,7 @@ import io.mobula.attach.NodeStatus.HomeDriver;
 import io.mobula.code.Manifest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.place.BrokenPair;
 import io.mobula.output.PendingLines;
 import io.mobula.report.ClusterMemory;
 import io.mobula.submit.SubmitAnswer;
@@ -74,4 +75,9 @@ public interface AttachHost {
 
     /** Stops the node cleanly. Called at most once, on its own thread, after the request was answered. */
     void stop();
+
+    /** The peers that this process cannot reach directly. */
+    default List<BrokenPair> brokenPairs() {
+        return List.of();
+    }
 }

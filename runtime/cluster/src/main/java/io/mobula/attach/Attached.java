@@ -2,6 +2,7 @@ package io.mobula.attach;
 
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
+import io.mobula.core.place.BrokenPair;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -20,6 +21,9 @@ public interface Attached {
 
     /** A driver reports which of its tasks and actors wait for capacity. Each report replaces the one before. */
     default void waits(List<String> texts) {}
+
+    /** A driver reports the peers that it cannot reach directly. Each report replaces the one before. */
+    default void brokenPairs(List<BrokenPair> pairs) {}
 
     /** An executor reports the resources that it still needs from its node. Each report replaces the one before. */
     default void borrows(Demand lacking) {

@@ -18,6 +18,7 @@ import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.place.BrokenPair;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +62,10 @@ public final class Attachment implements AutoCloseable {
     private long confirmed;
     private Link link;
     private volatile boolean closed;
+    private volatile Supplier<List<BrokenPair>> brokenPairs = List::of;
+
+    /** Keeps the reports of broken pairs in order. */
+    private final Object reporting = new Object();
 
     /** Holds events back that a link delivers while it is still being opened. */
     private static final class Inbox implements Consumer<List<ControlEvent>> {
@@ -234,6 +240,19 @@ public final class Attachment implements AutoCloseable {
         current().tell(new ToNode.Waits(texts));
     }
 
+    /** Reports the peers that this driver cannot reach, for {@code mobula status}, now and to each new home. Does not block. */
+    public void tellBrokenPairs(Supplier<List<BrokenPair>> latest) {
+        brokenPairs = latest;
+        Thread.ofVirtual()
+                .inheritInheritableThreadLocals(false)
+                .name("attach-report")
+                .start(() -> {
+                    synchronized (reporting) {
+                        current().tell(new ToNode.BrokenPairs(latest.get()));
+                    }
+                });
+    }
+
     /**
      * Sends a request to the directory of actors and groups through the home node. If that node is lost, the request
      * goes to the next one.
@@ -300,6 +319,7 @@ public final class Attachment implements AutoCloseable {
         }
         // the new home may have dropped confirmations that were sent before it accepted the driver
         found.tell(new ToNode.Confirm(handled));
+        if (!brokenPairs.get().isEmpty()) tellBrokenPairs(brokenPairs);
         watch(found);
         requests.setHome(found);
         if (closed) goodbye(found);

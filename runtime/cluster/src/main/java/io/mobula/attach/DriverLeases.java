@@ -6,6 +6,7 @@ import io.mobula.attach.NodeStatus.HomeDriver;
 import io.mobula.control.ControlClient;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.place.BrokenPair;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +52,8 @@ public final class DriverLeases implements AutoCloseable {
 
     /** The latest report of each driver on its tasks and actors that wait for capacity. */
     private final Map<ProcessId, List<String>> waits = new HashMap<>();
+
+    private final Map<ProcessId, List<BrokenPair>> brokenPairs = new HashMap<>();
 
     private Optional<Future<?>> nextLook = Optional.empty();
 
@@ -109,6 +112,13 @@ public final class DriverLeases implements AutoCloseable {
         }
 
         @Override
+        public void brokenPairs(List<BrokenPair> pairs) {
+            synchronized (DriverLeases.this) {
+                if (table.holds(driver, holder)) brokenPairs.put(driver, pairs);
+            }
+        }
+
+        @Override
         public CompletionStage<Void> goodbye() {
             return control.driverDied(driver, Cause.LEFT, "it said goodbye");
         }
@@ -120,6 +130,7 @@ public final class DriverLeases implements AutoCloseable {
                 holders.remove(driver);
                 confirmed.remove(driver);
                 waits.remove(driver);
+                brokenPairs.remove(driver);
                 control.release(driver);
                 look(); // check at once, because the process may have ended with its connection
             }
@@ -148,7 +159,13 @@ public final class DriverLeases implements AutoCloseable {
         holders.remove(driver);
         confirmed.remove(driver);
         waits.remove(driver);
+        brokenPairs.remove(driver);
         if (!driver.isNode()) control.release(driver); // a confirmation may have been sent meanwhile
+    }
+
+    /** The peers that the drivers of this home cannot reach directly. */
+    synchronized List<BrokenPair> brokenPairs() {
+        return brokenPairs.values().stream().flatMap(List::stream).toList();
     }
 
     synchronized List<HomeDriver> held() {

@@ -1,6 +1,7 @@
 package io.mobula.attach;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.place.BrokenPair;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -11,10 +12,17 @@ import java.util.Optional;
  *
  * @param drivers the drivers that have this node as their home
  * @param certificateEnd the end of its certificate; empty if it has none
+ * @param brokenPairs the peers that this process and these drivers cannot reach directly
  */
-public record NodeStatus(Figures figures, List<HomeDriver> drivers, Optional<Instant> certificateEnd) {
+public record NodeStatus(
+        Figures figures, List<HomeDriver> drivers, Optional<Instant> certificateEnd, List<BrokenPair> brokenPairs) {
     public NodeStatus {
         drivers = List.copyOf(drivers);
+        brokenPairs = List.copyOf(brokenPairs);
+    }
+
+    public NodeStatus(Figures figures, List<HomeDriver> drivers, Optional<Instant> certificateEnd) {
+        this(figures, drivers, certificateEnd, List.of());
     }
 
     /**

@@ -23,6 +23,7 @@ import io.mobula.watch.WatchAsk;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -111,6 +112,7 @@ final class ServedConnection {
                 answer(message.id(), enlist(who));
                 pushFrom(Progress.NONE);
             }
+            case ToNode.BrokenPairs(var pairs) -> attached.ifPresent(who -> who.brokenPairs(pairs));
             case ToNode.Waits(List<String> texts) -> attached.ifPresent(who -> who.waits(texts));
             case ToNode.FindJob(ProcessId driver) -> findJob(message.id(), driver);
             case ToNode.Borrow(Demand lacking) -> attached.ifPresent(who -> who.borrows(lacking));
@@ -345,10 +347,13 @@ final class ServedConnection {
 
     private ToDriver.Answer status() {
         try {
+            var broken = new ArrayList<>(services.host().brokenPairs());
+            broken.addAll(services.leases().brokenPairs());
             var status = new NodeStatus(
                     services.host().figures(),
                     services.leases().held(),
-                    services.host().certificateEnd());
+                    services.host().certificateEnd(),
+                    broken);
             return new ToDriver.Status(
                     services.capabilities().cluster(), services.control().view(), status);
         } catch (RuntimeException e) {

@@ -1,12 +1,15 @@
 package io.mobula.attach;
 
 import io.mobula.attach.NodeStatus.HomeDriver;
+import io.mobula.attach.proto.BrokenPairsProto;
 import io.mobula.attach.proto.NodeProto;
 import io.mobula.attach.proto.ToDriverProto;
 import io.mobula.control.codec.RecordCodec;
+import io.mobula.core.place.BrokenPair;
 import io.mobula.wire.CommonProtos;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Converts a node's status to Protobuf and back. */
@@ -30,6 +33,8 @@ final class StatusCodec {
                 .setSpilledBytes(figures.stored().spilledBytes());
         figures.leaving().ifPresent(node::setLeaving);
         status.node().certificateEnd().ifPresent(end -> node.setCertificateEndEpochMillis(end.toEpochMilli()));
+        if (!status.node().brokenPairs().isEmpty())
+            node.setBrokenPairs(encode(status.node().brokenPairs()));
         for (HomeDriver driver : status.node().drivers()) {
             node.addDrivers(NodeProto.DriverProto.newBuilder()
                     .setProcess(CommonProtos.process(driver.process()))
@@ -71,6 +76,27 @@ final class StatusCodec {
         return new ToDriver.Status(
                 CommonProtos.id(proto.getCluster()),
                 RecordCodec.view(proto.getView()),
-                new NodeStatus(figures, drivers, end));
+                new NodeStatus(figures, drivers, end, decode(node.getBrokenPairs())));
+    }
+
+    static BrokenPairsProto encode(List<BrokenPair> pairs) {
+        var proto = BrokenPairsProto.newBuilder();
+        for (BrokenPair pair : pairs) {
+            var one = BrokenPairsProto.Pair.newBuilder()
+                    .setFrom(CommonProtos.process(pair.from()))
+                    .setTo(CommonProtos.process(pair.to()));
+            pair.through().ifPresent(node -> one.setThrough(CommonProtos.process(node)));
+            proto.addPairs(one);
+        }
+        return proto.build();
+    }
+
+    static List<BrokenPair> decode(BrokenPairsProto proto) {
+        return proto.getPairsList().stream()
+                .map(pair -> new BrokenPair(
+                        CommonProtos.process(pair.getFrom()),
+                        CommonProtos.process(pair.getTo()),
+                        pair.hasThrough() ? Optional.of(CommonProtos.process(pair.getThrough())) : Optional.empty()))
+                .toList();
     }
 }

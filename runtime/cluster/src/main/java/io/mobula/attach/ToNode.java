@@ -9,6 +9,7 @@ import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.place.BrokenPair;
 import io.mobula.submit.SubmitAsk;
 import io.mobula.watch.WatchAsk;
 import java.util.List;
@@ -103,4 +104,11 @@ sealed interface ToNode {
 
     /** A request about submitted jobs. Answered by {@link ToDriver.Submitted}. */
     record Submitted(SubmitAsk ask) implements ToNode {}
+
+    /** The peers that the driver cannot reach directly. Replaces the previous list, and has no answer. */
+    record BrokenPairs(List<BrokenPair> pairs) implements ToNode {
+        public BrokenPairs {
+            pairs = List.copyOf(pairs);
+        }
+    }
 }

@@ -17,8 +17,11 @@ import io.mobula.report.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Carries out {@code mobula status}. */
 public final class StatusService implements StatusSource {
@@ -38,7 +41,27 @@ public final class StatusService implements StatusSource {
                 case Report.NotAnswering(ClusterView.Node node, String _) -> nodes.add(silent(node));
             }
         }
-        return new ClusterStatus(answers.cluster().toString(), nodes, drivers, waits(answers, target));
+        return new ClusterStatus(
+                answers.cluster().toString(), nodes, drivers, waits(answers, target), brokenLinks(answers));
+    }
+
+    private static List<ClusterStatus.BrokenLink> brokenLinks(StatusAnswers answers) {
+        var living = new HashMap<ProcessId, ClusterView.Node>();
+        answers.view().processes().forEach(process -> living.put(process.process(), process));
+        Function<ProcessId, String> names =
+                id -> living.containsKey(id.node()) ? living.get(id.node()).name() : id.toString();
+        return Stream.concat(answers.nodes().stream(), answers.executors().stream())
+                .flatMap(report -> report instanceof Report.Answered answered
+                        ? answered.status().brokenPairs().stream()
+                        : Stream.empty())
+                .filter(pair -> living.containsKey(pair.to()))
+                .map(pair -> new ClusterStatus.BrokenLink(
+                        names.apply(pair.from()),
+                        names.apply(pair.to()),
+                        living.get(pair.to()).address(),
+                        pair.through().map(names).orElse("")))
+                .distinct()
+                .toList();
     }
 
     private static List<ClusterStatus.Wait> waits(StatusAnswers answers, Target target) {

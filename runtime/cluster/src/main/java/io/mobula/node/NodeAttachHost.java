@@ -14,6 +14,7 @@ import io.mobula.core.host.HostLoad;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.place.BrokenPair;
 import io.mobula.output.PendingLines;
 import io.mobula.process.LocalProcess;
 import io.mobula.report.ClusterMemory;
@@ -36,6 +37,7 @@ final class NodeAttachHost implements AttachHost {
     /** The parts of the node that know the answers. */
     record Node(
             NodeSetup setup,
+            PeerLinks peers,
             LocalProcess process,
             ObjectStore store,
             CodeStore code,
@@ -98,6 +100,11 @@ final class NodeAttachHost implements AttachHost {
     @Override
     public Optional<Instant> certificateEnd() {
         return node.setup().tls().map(NodeTls::end);
+    }
+
+    @Override
+    public List<BrokenPair> brokenPairs() {
+        return node.peers().brokenPairs();
     }
 
     @Override

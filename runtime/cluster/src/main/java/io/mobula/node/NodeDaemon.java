@@ -110,8 +110,8 @@ public final class NodeDaemon implements AutoCloseable {
             submitted = JobDrivers.open(setup, code, new NodeLogs(output, records.outputs()));
             submitted.setListener(records::submitted);
             drain = new NodeDrain(control.self(), new DrainActions());
-            var answering =
-                    new NodeAttachHost.Node(setup, tasks.process(), store, code, records, submitted, executors, drain);
+            var answering = new NodeAttachHost.Node(
+                    setup, peers, tasks.process(), store, code, records, submitted, executors, drain);
             server = new NodeServer(setup, control, peers, new NodeAttachHost(answering, startNanos, this::close));
             followLog();
             server.listen(executors);

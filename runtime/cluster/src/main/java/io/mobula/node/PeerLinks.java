@@ -13,20 +13,24 @@ import io.mobula.config.CallConfig;
 import io.mobula.control.ControlClient;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.place.BrokenPair;
 import io.mobula.journal.ClusterJournal;
 import io.mobula.link.BulkLinks;
 import io.mobula.link.BulkNodes;
 import io.mobula.link.JournalDialer;
+import io.mobula.link.Reachability;
 import io.mobula.link.SessionLinks;
 import io.mobula.link.ViewAddresses;
 import io.mobula.store.ObjectStore;
 import io.mobula.store.ServedData;
+import java.util.List;
 import java.util.Optional;
 
 /** The connections between this process and others of its cluster: sessions for messages, and bulk connections for objects and code. */
 final class PeerLinks implements AutoCloseable {
     private final NodeSetup setup;
     private final ViewAddresses addresses;
+    private final Reachability reachability;
     private final ServedData served;
     private final SessionLinks sessions;
     private final BulkLinks bulk;
@@ -42,14 +46,15 @@ final class PeerLinks implements AutoCloseable {
         ProcessId self = control.self();
         addresses = new ViewAddresses(setup.host());
         addresses.viewed(control.view());
+        reachability = new Reachability(self, addresses);
         Dialer dialer = setup.dialer(self, names());
         CallConfig call = setup.config().call();
-        sessions =
-                new SessionLinks(self, dialer, addresses, SessionLimits.of(call.maxFrameBytes(), call.windowBytes()));
+        sessions = new SessionLinks(
+                self, dialer, reachability, SessionLimits.of(call.maxFrameBytes(), call.windowBytes()));
         served = new ServedData(store, code, Optional.of(code));
-        bulk = new BulkLinks(dialer, addresses, served);
+        bulk = new BulkLinks(dialer, reachability, served);
         nodes = new BulkNodes(bulk, control::view);
-        journal = new ClusterJournal(new JournalDialer(dialer, addresses));
+        journal = new ClusterJournal(new JournalDialer(dialer, addresses, reachability));
     }
 
     SessionLinks sessions() {
@@ -60,6 +65,11 @@ final class PeerLinks implements AutoCloseable {
     CapacityQuestions capacityQuestions(ProcessId self) {
         var access = new Access(setup.secret(), setup.tls().map(own -> TlsDialing.ofNode(own, names())));
         return new CapacityQuestions(addresses::view, self::node, _ -> {}, access, addresses::address);
+    }
+
+    /** The peers that this process cannot reach directly. */
+    List<BrokenPair> brokenPairs() {
+        return reachability.brokenPairs();
     }
 
     ClusterJournal journal() {

@@ -1,6 +1,7 @@
 package io.mobula.link;
 
 import io.mobula.api.error.MobulaException;
+import io.mobula.call.Address;
 import io.mobula.call.Conduit;
 import io.mobula.call.Dialer;
 import io.mobula.call.PeerAddresses;
@@ -10,9 +11,13 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.store.BulkPeer;
 import io.mobula.store.ServedData;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +31,15 @@ public final class BulkLinks implements AutoCloseable {
     private static final Duration DETOUR_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration PAUSE_BEFORE_REDIAL = Duration.ofMillis(100);
 
+    /** Time limit for dialing a peer that is known to be cut off. */
+    private static final Duration QUICK_TIMEOUT = Duration.ofMillis(1_500);
+
+    /** Detours begin after this time. A peer that has just ended is declared dead before. */
+    private static final Duration DETOUR_AFTER = Duration.ofSeconds(4);
+
+    /** The pause between two tries of the direct way to a peer that is cut off. */
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
+
     /**
      * The id of a caller that is no process of the cluster: a command line that uploads code. Several may be connected
      * at once. The control log numbers drivers from 1.
@@ -33,14 +47,15 @@ public final class BulkLinks implements AutoCloseable {
     public static final ProcessId VISITOR = ProcessId.driver(0);
 
     private final Dialer dialer;
-    private final PeerAddresses addresses;
+    private final Reachability addresses;
     private final ServedData host;
     private final ConcurrentHashMap<ProcessId, BulkPeer> peers = new ConcurrentHashMap<>();
     private final Set<ProcessId> dialing = ConcurrentHashMap.newKeySet();
+    private final Set<ProcessId> rechecking = ConcurrentHashMap.newKeySet();
     private final Set<ProcessId> dead = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    public BulkLinks(Dialer dialer, PeerAddresses addresses, ServedData host) {
+    public BulkLinks(Dialer dialer, Reachability addresses, ServedData host) {
         this.dialer = dialer;
         this.addresses = addresses;
         this.host = host;
@@ -89,47 +104,101 @@ public final class BulkLinks implements AutoCloseable {
     }
 
     private void dial(BulkPeer peer) {
-        for (long end = System.nanoTime() + BulkPeer.RESUME_GRACE.toNanos(); System.nanoTime() < end && !closed; ) {
-            if (dead.contains(peer.peer())) return;
-            var address = addresses.of(peer.peer());
+        ProcessId id = peer.peer();
+        long start = System.nanoTime();
+        boolean cutOff = addresses.isCutOff(id);
+        Optional<String> silence = Optional.empty();
+        while (isWanted(id) && System.nanoTime() - start < BulkPeer.RESUME_GRACE.toNanos()) {
             try {
-                if (address.isPresent()) {
-                    peer.attach(dialer.dial(address.get(), new Purpose.Bulk(peer.peer()), DIAL_TIMEOUT)
-                            .channel());
-                    return;
-                }
+                if (dialDirectly(peer, cutOff ? QUICK_TIMEOUT : DIAL_TIMEOUT)) return;
             } catch (MobulaException notNow) {
                 if (notNow.getCause() instanceof RejectedException no
                         && !no.code().isTemporary()) {
-                    LOG.warn("There is no bulk connection with {}: {}", peer.peer(), notNow.getMessage());
+                    LOG.warn("There is no bulk connection with {}: {}", id, notNow.getMessage());
                     return;
                 }
-                LOG.debug("Bulk connection with {}: {}", peer.peer(), notNow.getMessage());
-                if (byDetour(peer)) return;
+                LOG.debug("Bulk connection with {}: {}", id, notNow.getMessage());
+                silence = networkFailure(id, notNow);
+                if ((cutOff || System.nanoTime() - start >= DETOUR_AFTER.toNanos()) && byDetour(peer)) return;
             }
-            try {
-                Thread.sleep(PAUSE_BEFORE_REDIAL);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return;
-            }
+            LockSupport.parkNanos(this, PAUSE_BEFORE_REDIAL.toNanos());
         }
+        silence.ifPresent(why -> {
+            addresses.unreachable(List.of(new Reachability.Unreachable(id, why)));
+            recheck(peer, () -> {});
+        });
+    }
+
+    /** The failure's text if the network is its likely cause. An executor refuses connections while it starts. */
+    private Optional<String> networkFailure(ProcessId id, MobulaException failure) {
+        boolean remote = addresses.of(id).orElse(null) instanceof Address.Tcp;
+        boolean mayBeStarting = id.isExecutor() && failure.getCause() instanceof ConnectException;
+        return remote && !mayBeStarting && failure.getCause() instanceof IOException cause
+                ? Optional.ofNullable(cause.getMessage())
+                : Optional.empty();
+    }
+
+    private boolean isWanted(ProcessId id) {
+        return !closed && !dead.contains(id);
+    }
+
+    /** Returns false if the peer's address is not known. */
+    private boolean dialDirectly(BulkPeer peer, Duration timeout) {
+        Optional<Address> address = addresses.of(peer.peer());
+        if (address.isEmpty()) return false;
+        peer.attach(dialer.dial(address.get(), new Purpose.Bulk(peer.peer()), timeout)
+                .channel());
+        addresses.answeredDirectly(peer.peer());
+        return true;
     }
 
     /** Connects through another node that can reach the peer. */
     private boolean byDetour(BulkPeer peer) {
-        if (!dialer.mayBeForwarded()) return false;
-        for (PeerAddresses.Detour by : addresses.detours(peer.peer())) {
-            if (dead.contains(peer.peer()) || closed) return false;
+        ProcessId id = peer.peer();
+        for (PeerAddresses.Detour by : addresses.detours(id)) {
+            if (!isWanted(id)) return false;
             try {
-                peer.attach(dialer.dial(by, new Purpose.Bulk(peer.peer()), DETOUR_TIMEOUT)
-                        .channel());
+                peer.attach(
+                        dialer.dial(by, new Purpose.Bulk(id), DETOUR_TIMEOUT).channel());
+                if (addresses.isCutOff(id)) addresses.detoured(id, by.through());
+                recheck(peer, () -> addresses.detoured(id, by.through()));
                 return true;
             } catch (IOException | RejectedException | RuntimeException e) {
-                LOG.debug("Bulk connection with {} through {}: {}", peer.peer(), by.through(), e.toString());
+                LOG.debug("Bulk connection with {} through {}: {}", id, by.through(), e.toString());
             }
         }
         return false;
+    }
+
+    /**
+     * Tries the direct way in the background, until it works.
+     *
+     * @param stillCutOff runs if the first try fails; so a peer that was only slow for a moment causes no warning
+     */
+    private void recheck(BulkPeer peer, Runnable stillCutOff) {
+        if (!rechecking.add(peer.peer())) return;
+        Thread.ofVirtual()
+                .inheritInheritableThreadLocals(false)
+                .name("mobula-bulk-recheck")
+                .start(() -> {
+                    try {
+                        if (answersDirectly(peer)) return;
+                        stillCutOff.run();
+                        do LockSupport.parkNanos(this, RECHECK_INTERVAL.toNanos());
+                        while (isWanted(peer.peer()) && !answersDirectly(peer));
+                    } finally {
+                        rechecking.remove(peer.peer());
+                    }
+                });
+    }
+
+    private boolean answersDirectly(BulkPeer peer) {
+        try {
+            return dialDirectly(peer, QUICK_TIMEOUT);
+        } catch (MobulaException stillCutOff) {
+            LOG.debug("{} is still out of reach: {}", peer.peer(), stillCutOff.getMessage());
+            return false;
+        }
     }
 
     public void died(ProcessId id) {

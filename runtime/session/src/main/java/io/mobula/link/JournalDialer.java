@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Connects to the journal on the nodes of the latest view, with the same handshake, token and TLS as other planes. */
-public record JournalDialer(Dialer dialer, ViewAddresses addresses) implements JournalNodes {
+public record JournalDialer(Dialer dialer, ViewAddresses addresses, Reachability reachability) implements JournalNodes {
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(3);
 
     /**
@@ -41,9 +41,9 @@ public record JournalDialer(Dialer dialer, ViewAddresses addresses) implements J
             return dialer.dial(addresses.address(node), purpose, DIAL_TIMEOUT).channel();
         } catch (MobulaException direct) {
             var failure = new IOException(direct.detail(), direct);
-            // A refused connection means that the node is down; other nodes would log each failed detour.
-            if (!dialer.mayBeForwarded() || direct.code() != ErrorCode.CONNECTION_TIMED_OUT) throw failure;
-            List<PeerAddresses.Detour> detours = addresses.detours(node.process());
+            // A refused connection means that the node is down, so no detour would reach it.
+            if (direct.code() != ErrorCode.CONNECTION_TIMED_OUT) throw failure;
+            List<PeerAddresses.Detour> detours = reachability.detours(node.process());
             try {
                 if (!detours.isEmpty())
                     return dialer.dial(detours.getFirst(), purpose, DIAL_TIMEOUT)

@@ -14,13 +14,12 @@ import io.mobula.process.LocalProcess;
 import io.mobula.wire.UnknownFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,20 +42,14 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
     private final ConcurrentHashMap<ProcessId, MessageChannel> accepted = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<ProcessId, ArrayDeque<Message>> waiting = new ConcurrentHashMap<>();
     private final Set<ProcessId> dead = ConcurrentHashMap.newKeySet();
-    /** Peers that cannot be dialed but were not declared dead. */
-    private final Set<ProcessId> outOfReach = ConcurrentHashMap.newKeySet();
-
-    /** Nodes that are reached through another node. */
-    private final Set<ProcessId> detoured = ConcurrentHashMap.newKeySet();
-
-    private final Function<ProcessId, String> names;
+    private final Reachability reachability;
     private volatile @Nullable LocalProcess process;
 
-    public SessionLinks(ProcessId self, Dialer dialer, ViewAddresses addresses, SessionLimits limits) {
+    public SessionLinks(ProcessId self, Dialer dialer, Reachability reachability, SessionLimits limits) {
         this.self = self;
-        this.names = id -> addresses.nameOf(id).orElse(id.toString());
+        this.reachability = reachability;
         ReaderWork bodies = () -> process().runner().runNext();
-        this.sessions = new Sessions(dialer, addresses, this, self.isNode() ? bodies : () -> false, limits);
+        this.sessions = new Sessions(dialer, reachability, this, self.isNode() ? bodies : () -> false, limits);
     }
 
     /** Sets the process that receives messages. Must be called before the first frame arrives. */
@@ -184,57 +177,32 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
         LOG.debug("The session with {} has ended: {}", session.peer(), reason);
     }
 
-    /** Warns once of all unreachable nodes. Their executors are not listed separately. */
     @Override
     public void unreached(List<Unreached> peers) {
-        var named = new LinkedHashSet<String>();
+        var living = new ArrayList<Reachability.Unreachable>();
         for (Unreached peer : peers) {
             ProcessId id = peer.session().peer();
             if (dead.contains(id)) continue;
             process().core().placer().accept(new PlaceEvent.OutOfReach(id));
-            if (outOfReach.add(id)
-                    && outOfReach.stream()
-                                    .filter(each -> each.node().equals(id.node()))
-                                    .count()
-                            == 1) named.add(names.apply(id) + " (" + peer.why() + ")");
+            living.add(new Reachability.Unreachable(id, peer.why()));
         }
-        if (!named.isEmpty())
-            LOG.warn(
-                    "This process cannot reach {}. New tasks go to other nodes; tasks that already run there are still awaited. Check the network and the firewalls between here and there",
-                    String.join(", ", named));
+        reachability.unreachable(living);
     }
 
-    /**
-     * Logs that a node is reached through another. This is a warning, unless its unreachability was already reported.
-     */
     @Override
     public void detoured(Unreached peer, ProcessId through) {
-        ProcessId node = peer.session().peer().node();
-        if (!detoured.add(node)) return;
-        if (outOfReach.stream().anyMatch(each -> each.node().equals(node)))
-            LOG.info("{} is reached through {}", names.apply(node), names.apply(through));
-        else
-            LOG.warn(
-                    "This process cannot reach {} directly ({}) and connects through {}, which is slower. "
-                            + "Check the network and the firewalls between here and there",
-                    names.apply(node),
-                    peer.why(),
-                    names.apply(through));
+        reachability.detoured(peer.session().peer(), through);
     }
 
     @Override
     public void reached(Session session) {
-        ProcessId id = session.peer();
-        process().core().placer().accept(new PlaceEvent.Reached(id));
-        if (outOfReach.remove(id)
-                && outOfReach.stream().noneMatch(each -> each.node().equals(id.node())))
-            LOG.info("{} can be reached again", names.apply(id));
+        process().core().placer().accept(new PlaceEvent.Reached(session.peer()));
     }
 
     /** Stops all traffic with a dead process (REF-6). */
     public void died(ProcessId peer) {
         dead.add(peer);
-        outOfReach.remove(peer);
+        reachability.died(peer);
         sessions.died(peer);
         waiting.remove(peer);
     }

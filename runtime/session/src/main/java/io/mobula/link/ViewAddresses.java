@@ -6,9 +6,6 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.ProcessId;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,12 +15,6 @@ import org.slf4j.LoggerFactory;
 /** The addresses of nodes in the latest view: the Unix socket for a node on the same host, else host and port. */
 public final class ViewAddresses implements PeerAddresses {
     private static final Logger LOG = LoggerFactory.getLogger(ViewAddresses.class);
-
-    /**
-     * The number of nodes tried as a detour, one after the other. If none of them works, the fault is probably on this
-     * side.
-     */
-    private static final int MOST_DETOURS = 3;
 
     private final String host;
     private volatile ClusterView view = ClusterView.EMPTY;
@@ -53,16 +44,6 @@ public final class ViewAddresses implements PeerAddresses {
     public Optional<Address> of(ProcessId peer) {
         for (ClusterView.Node node : view.processes()) if (node.process().equals(peer)) return of(node);
         return Optional.empty();
-    }
-
-    @Override
-    public List<Detour> detours(ProcessId peer) {
-        var others = new ArrayList<Detour>();
-        for (ClusterView.Node node : view.nodes())
-            if (!node.process().equals(peer.node()))
-                of(node).ifPresent(address -> others.add(new Detour(node.process(), address)));
-        Collections.shuffle(others);
-        return others.subList(0, Math.min(MOST_DETOURS, others.size()));
     }
 
     /** Returns no address if the node announced an invalid one, so that callers need not handle the exception. */

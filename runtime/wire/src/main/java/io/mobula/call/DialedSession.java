@@ -305,6 +305,7 @@ final class DialedSession extends SocketSession {
 
     private void connect() {
         long backoff = MIN_BACKOFF_NANOS;
+        if (addresses.isCutOff(peer())) silenced = true;
         awaySinceNanos = System.nanoTime() - (silenced ? silence.lostAfter().toNanos() : 0);
         while (!isEnded() && !closing && !tryConnect()) {
             LockSupport.parkNanos(
@@ -320,8 +321,10 @@ final class DialedSession extends SocketSession {
         silenced = false; // a peer that is only slow gets the full time at the next attempt
         boolean connected =
                 tryDial(() -> dialDirectly(address.get(), timeout), "Dialing " + peer() + " at " + address.get());
-        if (connected) detour = NO_DETOUR;
-        return connected || tryDetours();
+        if (!connected) return tryDetours();
+        detour = NO_DETOUR;
+        addresses.answeredDirectly(peer());
+        return true;
     }
 
     private Dialer.Dialed dialDirectly(Address address, Duration timeout)
@@ -342,7 +345,7 @@ final class DialedSession extends SocketSession {
     private boolean tryDetours() {
         boolean away = System.nanoTime() - awaySinceNanos
                 >= silence.pingAfter().multipliedBy(2).toNanos();
-        if (!away || !dialer.mayBeForwarded()) return false;
+        if (!away) return false;
         String why = unreachableReason;
         for (PeerAddresses.Detour by : addresses.detours(peer())) {
             if (isEnded() || closing) return false;
@@ -373,7 +376,7 @@ final class DialedSession extends SocketSession {
             if (closing) return false;
             if (e.code().isTemporary()) {
                 LOG.debug("{} was refused: {}", what, e.getMessage());
-                unreachableReason = what + " was refused: " + e.getMessage();
+                unreachableReason = "it refuses connections: " + e.getMessage();
                 return false;
             }
             LOG.warn(
@@ -390,7 +393,7 @@ final class DialedSession extends SocketSession {
             unreachableReason = refusal;
         } catch (IOException | FrameInvalidException | RuntimeException e) {
             LOG.debug("{} failed: {}", what, e.toString());
-            unreachableReason = what + " failed: " + (e.getMessage() == null ? e.toString() : e.getMessage());
+            unreachableReason = e.getMessage() == null ? e.toString() : e.getMessage();
         }
         return false;
     }

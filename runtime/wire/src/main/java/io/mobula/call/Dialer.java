@@ -31,6 +31,7 @@ public final class Dialer {
     private final VersionRange versions;
     private final Identity self;
     private final Optional<TlsDialing> tls;
+    private final Optional<ProcessId> forwardedBy;
 
     /** Dials without TLS. */
     public Dialer(VersionRange versions, Identity self) {
@@ -39,6 +40,12 @@ public final class Dialer {
 
     /** @param tls the TLS settings for TCP; Unix sockets use no TLS */
     public Dialer(VersionRange versions, Identity self, Optional<TlsDialing> tls) {
+        this(versions, self, tls, Optional.empty());
+    }
+
+    /** @param forwardedBy the node that dials, if it does so in the name of another process */
+    Dialer(VersionRange versions, Identity self, Optional<TlsDialing> tls, Optional<ProcessId> forwardedBy) {
+        this.forwardedBy = forwardedBy;
         this.versions = versions;
         this.self = self;
         this.tls = tls;
@@ -101,11 +108,6 @@ public final class Dialer {
         if (e instanceof UnresolvedAddressException) return "the host name is unknown";
         String message = e.getMessage();
         return e instanceof ConnectException || message == null ? "nobody listens there" : message;
-    }
-
-    /** Whether other nodes forward connections of this process. They do so only for drivers. */
-    public boolean mayBeForwarded() {
-        return self.sender().filter(sender -> !sender.isNode()).isPresent();
     }
 
     /** Like {@link #dial(Address, Purpose, Duration)}, but connects through a node that can reach the process. */
@@ -191,7 +193,7 @@ public final class Dialer {
     private Answer shakeHands(Conduit channel, Purpose purpose, long deadline)
             throws IOException, FrameInvalidException {
         try (HandshakeIo io = new HandshakeIo(channel, deadline)) {
-            io.write(HandshakeCodec.encode(new Hello(versions, self, purpose)));
+            io.write(HandshakeCodec.encode(new Hello(versions, self, purpose, forwardedBy)));
             return HandshakeCodec.answer(io.read());
         } catch (SSLException e) { // the acceptor may refuse this side's certificate after the handshake has ended here
             throw new TlsRefusedException(TlsErrorText.reason(e), e);

@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects drivers with processes of the cluster that they cannot reach themselves: this node dials the process in the driver's name and passes the bytes on.
+ * Connects processes that cannot reach each other: this node dials the one in the name of the other and passes the bytes on.
  *
- * <p>The driver has shown the token and its capability here and shows them again there. Only processes in this node's own view are dialed, and nothing is forwarded twice.
+ * <p>The sender shows its token here and there. A sender's certificate is checked only here. Only processes in this node's own view are dialed, and nothing is forwarded twice.
  *
  * @param tls of this node, whose certificate the process sees
  * @param addresses of the processes in this node's view
@@ -21,32 +21,25 @@ public record Forwarder(VersionRange versions, Optional<TlsDialing> tls, PeerAdd
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(2);
     private static final int BUFFER_BYTES = 64 << 10;
 
-    /** Begins the host of a driver whose connection was forwarded. */
-    private static final String MARK = "forwarded from ";
-
     /** Whether this node would forward such a connection. */
     boolean takes(Hello hello, Purpose.ToProcess purpose) {
-        Identity from = hello.from();
-        return from.sender().filter(sender -> !sender.isNode()).isPresent()
-                && !from.host().id().startsWith(MARK)
+        return hello.from().sender().isPresent()
+                && hello.forwardedBy().isEmpty()
                 && addresses.of(purpose.to()).isPresent();
     }
 
-    /** Dials the process that is meant, as if the driver did. */
-    Dialer.Dialed dial(Hello hello, Purpose.ToProcess purpose)
+    /** Dials the process that is meant, in the name of the sender. */
+    Dialer.Dialed dial(ProcessId self, Hello hello, Purpose.ToProcess purpose)
             throws IOException, FrameInvalidException, RejectedException {
-        Identity from = hello.from();
-        var host = new Identity.Host(MARK + from.host().id(), from.host().pid());
-        var driver = new Identity(from.cluster(), from.token(), from.sender(), from.jobCapability(), host);
         Address address = addresses.of(purpose.to()).orElseThrow(() -> new IOException("it has just left"));
-        return new Dialer(versions, driver, tls).dialOnce(address, purpose, DIAL_TIMEOUT);
+        return new Dialer(versions, hello.from(), tls, Optional.of(self)).dialOnce(address, purpose, DIAL_TIMEOUT);
     }
 
     /** Passes bytes on in both directions until either end closes. Both conduits are in blocking mode. */
-    static void join(ProcessId driver, Conduit one, Conduit other) {
-        LOG.debug("Connections of {} are forwarded", driver);
-        carry("forward-to-" + driver, one, other);
-        carry("forward-from-" + driver, other, one);
+    static void join(ProcessId sender, Conduit one, Conduit other) {
+        LOG.debug("Connections of {} are forwarded", sender);
+        carry("forward-to-" + sender, one, other);
+        carry("forward-from-" + sender, other, one);
     }
 
     private static void carry(String name, Conduit from, Conduit to) {

@@ -32,6 +32,9 @@ final class HandshakeAcceptor {
     private sealed interface Plan {
         record Refuse(RejectCode code, String text) implements Plan {}
 
+        /** The connection cannot be forwarded. The dialer reports that, so it is not logged here. */
+        record NoWay(String text) implements Plan {}
+
         /**
          * Accepts the connection.
          *
@@ -107,6 +110,10 @@ final class HandshakeAcceptor {
             case Gate.Verdict.Admitted yes ->
                 switch (plan(channel, hello, yes.self())) {
                     case Plan.Refuse no -> refuse(io, new Answer.Reject(no.code(), no.text()), hello.from());
+                    case Plan.NoWay(String text) -> {
+                        io.write(HandshakeCodec.encode(new Answer.Reject(RejectCode.NOT_READY, text)));
+                        yield Optional.empty();
+                    }
                     case Plan.Welcome welcome -> {
                         io.write(HandshakeCodec.encode(
                                 new Answer.Welcome(version.getAsInt(), welcome.self(), welcome.received())));
@@ -140,7 +147,7 @@ final class HandshakeAcceptor {
      */
     private Optional<Answer.Reject> objection(Conduit channel, Hello hello) {
         return channel instanceof TlsConduit && tls.isPresent()
-                ? tls.get().objection(hello.from(), channel.peerChain())
+                ? tls.get().objection(hello, channel.peerChain())
                 : Optional.empty();
     }
 
@@ -148,7 +155,7 @@ final class HandshakeAcceptor {
         if (hello.purpose() instanceof Purpose.ToProcess meant && !meant.to().equals(self))
             return services.forwarder()
                     .filter(forwarder -> forwarder.takes(hello, meant))
-                    .map(forwarder -> forwarded(forwarder, hello, meant))
+                    .map(forwarder -> forwarded(forwarder, self, hello, meant))
                     .orElseGet(() ->
                             new Plan.Refuse(RejectCode.STALE_INCARNATION, "this is " + self + ", not " + meant.to()));
         return switch (hello.purpose()) {
@@ -166,19 +173,18 @@ final class HandshakeAcceptor {
         };
     }
 
-    private static Plan forwarded(Forwarder forwarder, Hello hello, Purpose.ToProcess meant) {
+    private static Plan forwarded(Forwarder forwarder, ProcessId self, Hello hello, Purpose.ToProcess meant) {
         try {
-            Dialer.Dialed beyond = forwarder.dial(hello, meant);
-            ProcessId driver = hello.from().sender().orElseThrow();
+            Dialer.Dialed beyond = forwarder.dial(self, hello, meant);
+            ProcessId sender = hello.from().sender().orElseThrow();
             return new Plan.Welcome(
                     beyond.welcome().self(),
                     beyond.welcome().received(),
-                    channel -> Forwarder.join(driver, channel, beyond.channel()));
+                    channel -> Forwarder.join(sender, channel, beyond.channel()));
         } catch (RejectedException e) {
             return new Plan.Refuse(e.code(), e.getMessage());
         } catch (IOException | FrameInvalidException | RuntimeException e) {
-            return new Plan.Refuse(
-                    RejectCode.NOT_READY, "this node cannot reach " + meant.to() + " either: " + e.getMessage());
+            return new Plan.NoWay("this node cannot reach " + meant.to() + " either: " + e.getMessage());
         }
     }
 

@@ -34,6 +34,7 @@ final class HandshakeCodec {
                 .setHostId(from.host().id())
                 .setPid(from.host().pid());
         from.sender().ifPresent(sender -> proto.setSender(CommonProtos.process(sender)));
+        hello.forwardedBy().ifPresent(node -> proto.setForwardedBy(CommonProtos.process(node)));
         switch (hello.purpose()) {
             case Purpose.Open open ->
                 proto.setOpen(OpenProto.newBuilder()
@@ -56,7 +57,12 @@ final class HandshakeCodec {
         try {
             HelloProto proto = HelloProto.parseFrom(bytes);
             return new Hello(
-                    new VersionRange(proto.getMinVersion(), proto.getMaxVersion()), identity(proto), purpose(proto));
+                    new VersionRange(proto.getMinVersion(), proto.getMaxVersion()),
+                    identity(proto),
+                    purpose(proto),
+                    proto.hasForwardedBy()
+                            ? Optional.of(CommonProtos.process(proto.getForwardedBy()))
+                            : Optional.empty());
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             throw new FrameInvalidException("the bytes after the magic are not a Hello: " + e.getMessage());
         }

@@ -20,4 +20,12 @@ public interface PeerAddresses {
     default List<Detour> detours(ProcessId peer) {
         return List.of();
     }
+
+    /** Whether direct connections to the peer's machine are known to fail, so that detours should be tried soon. */
+    default boolean isCutOff(ProcessId peer) {
+        return false;
+    }
+
+    /** Called when the peer has accepted a direct connection. */
+    default void answeredDirectly(ProcessId peer) {}
 }

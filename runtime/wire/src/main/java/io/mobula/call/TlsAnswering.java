@@ -17,10 +17,11 @@ public record TlsAnswering(Credentials credentials, PeerNames names) {
 
     /**
      * The reason to refuse the dialer; empty if it is trusted. A node must show a certificate, and any certificate must
-     * be valid.
+     * be valid. A forwarded connection shows the certificate of the node that forwards it.
      */
-    Optional<Answer.Reject> objection(Identity dialer, List<X509Certificate> chain) {
-        Optional<ProcessId> node = dialer.sender().filter(ProcessId::isNode);
+    Optional<Answer.Reject> objection(Hello hello, List<X509Certificate> chain) {
+        Optional<ProcessId> node =
+                hello.forwardedBy().or(() -> hello.from().sender().filter(ProcessId::isNode));
         if (chain.isEmpty())
             return node.map(id -> refusal(id + " shows no certificate, and every node of this cluster has one"));
         Optional<String> bad = credentials.verify(chain);

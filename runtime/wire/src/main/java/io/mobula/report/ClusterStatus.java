@@ -5,11 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** State of a cluster as one of its nodes sees it. {@code mobula status --json} prints this record. */
-public record ClusterStatus(String clusterId, List<Node> nodes, List<Driver> drivers, List<Wait> waits) {
+public record ClusterStatus(
+        String clusterId, List<Node> nodes, List<Driver> drivers, List<Wait> waits, List<BrokenLink> brokenLinks) {
     public ClusterStatus {
         nodes = List.copyOf(nodes);
         drivers = List.copyOf(drivers);
         waits = List.copyOf(waits);
+        brokenLinks = List.copyOf(brokenLinks);
+    }
+
+    public ClusterStatus(String clusterId, List<Node> nodes, List<Driver> drivers, List<Wait> waits) {
+        this(clusterId, nodes, drivers, waits, List.of());
     }
 
     public ClusterStatus(String clusterId, List<Node> nodes, List<Driver> drivers) {
@@ -24,6 +30,15 @@ public record ClusterStatus(String clusterId, List<Node> nodes, List<Driver> dri
      * @param text explanation for people: what waits, for which resources, who holds them, and what would help
      */
     public record Wait(String job, String name, String text) {}
+
+    /**
+     * A node or a driver that cannot connect to a living node.
+     *
+     * @param from name of a node, or id of a driver
+     * @param address the host and port that do not answer
+     * @param through name of the node that forwards the connections; empty if no node can
+     */
+    public record BrokenLink(String from, String to, String address, String through) {}
 
     /**
      * One node.
