@@ -16,6 +16,9 @@ sealed interface AgentCommand permits ToAgent, AgentCommand.Local {
     /** Sends a request to the leader until it is answered. */
     record Submit(PendingRequests.Pending pending) implements Local {}
 
+    /** A message of a control node that came through the {@link ControlRelay} at {@code relay}. */
+    record Relayed(String relay, ToAgent message) implements Local {}
+
     /** Timer tick: send a heartbeat, repeat unanswered requests. */
     record Beat() implements Local {}
 

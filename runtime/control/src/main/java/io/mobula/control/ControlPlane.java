@@ -92,6 +92,8 @@ public final class ControlPlane {
                                         onDeclaredDead)))),
                         MembershipSystem.REPLICA,
                         Props.empty()));
+        system.system()
+                .systemActorOf(resumedAfterFailure(ControlRelay.create(system)), MembershipSystem.RELAY, Props.empty());
         ActorRef<AgentCommand> agent = system.system()
                 .systemActorOf(
                         settings.losses()

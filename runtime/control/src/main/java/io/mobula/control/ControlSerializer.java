@@ -29,21 +29,24 @@ public final class ControlSerializer extends SerializerWithStringManifest {
 
     @Override
     public String manifest(Object message) {
-        return message instanceof LeaderCommand.FromAgent ? TO_LEADER : TO_AGENT;
+        return message instanceof ToAgent ? TO_AGENT : TO_LEADER;
     }
 
     @Override
     public byte[] toBinary(Object message) {
         return switch (message) {
-            case LeaderCommand.FromAgent from ->
-                MessageCodec.encode(from.message())
-                        .setTerm(from.term())
-                        .setAgent(resolver().toSerializationFormat(from.agent()))
-                        .build()
-                        .toByteArray();
+            case LeaderCommand.FromAgent from -> encode(from).build().toByteArray();
+            case ControlRelay.Forward(String leader, var from) ->
+                encode(from).setRelayTo(leader).build().toByteArray();
             case ToAgent toAgent -> MessageCodec.encode(toAgent).toByteArray();
             default -> throw new IllegalArgumentException("not a message between nodes: " + message.getClass());
         };
+    }
+
+    private ToLeaderProto.Builder encode(LeaderCommand.FromAgent from) {
+        return MessageCodec.encode(from.message())
+                .setTerm(from.term())
+                .setAgent(resolver().toSerializationFormat(from.agent()));
     }
 
     @Override
@@ -53,7 +56,8 @@ public final class ControlSerializer extends SerializerWithStringManifest {
                 case TO_LEADER -> {
                     var proto = ToLeaderProto.parseFrom(bytes);
                     ActorRef<ToAgent> agent = resolver().resolveActorRef(proto.getAgent());
-                    yield new LeaderCommand.FromAgent(agent, proto.getTerm(), MessageCodec.decode(proto));
+                    var from = new LeaderCommand.FromAgent(agent, proto.getTerm(), MessageCodec.decode(proto));
+                    yield proto.getRelayTo().isEmpty() ? from : new ControlRelay.Forward(proto.getRelayTo(), from);
                 }
                 case TO_AGENT -> MessageCodec.decode(ToAgentProto.parseFrom(bytes));
                 default -> throw new NotSerializableException("unknown type of control message: " + manifest);

@@ -33,6 +33,7 @@ final class MembershipSystem implements AutoCloseable {
     static final String LEADER = "control-leader";
     static final String AGENT = "control-agent";
     static final String REPLICA = "control-replica";
+    static final String RELAY = "control-relay";
     private static final String NAME = "mobula";
     private static final String PREFIX = "pekko://" + NAME + "@";
     private static final long CLOSE_LIMIT_SECONDS = 10;
@@ -98,6 +99,11 @@ final class MembershipSystem implements AutoCloseable {
     /** The {@link NodeAgent} of the process that listens at {@code host:port}. */
     ActorRef<AgentCommand> agentAt(String address) {
         return ActorRefResolver.get(system).resolveActorRef(PREFIX + address + "/system/" + AGENT);
+    }
+
+    /** The {@link ControlRelay} of the process that listens at {@code host:port}. */
+    ActorRef<ControlRelay.Forward> relayAt(String address) {
+        return ActorRefResolver.get(system).resolveActorRef(PREFIX + address + "/system/" + RELAY);
     }
 
     /** True once this process is a member of the Pekko cluster. */

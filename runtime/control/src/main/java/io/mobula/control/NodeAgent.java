@@ -45,6 +45,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
     private final TimerScheduler<AgentCommand> timers;
     private final PendingRequests pending;
     private final LeaderSearch search;
+    private final LeaderRelays relays;
     private final UUID registration = UUID.randomUUID();
 
     /** For each process that this node reports for: the last death that it has handled, or 0. */
@@ -99,6 +100,8 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
                 setup.contacts(),
                 UNANSWERED_BEATS_MAX * setup.timing().heartbeat().toNanos(),
                 System.nanoTime());
+        this.relays =
+                new LeaderRelays(context, setup.membership(), setup.timing().heartbeat());
         ActorRef<ThisActorSystemQuarantinedEvent> quarantined = context.messageAdapter(
                 ThisActorSystemQuarantinedEvent.class,
                 event -> new AgentCommand.Quarantined(
@@ -138,7 +141,14 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
                         .anyMatch(node -> quarantined.address().endsWith("@" + node));
                 if (byControl) die("the control nodes refuse its messages");
             }
-            case ToAgent fromLeader -> receive(fromLeader);
+            case AgentCommand.Relayed relayed -> {
+                relays.received(relayed);
+                receive(relayed.message());
+            }
+            case ToAgent fromLeader -> {
+                relays.received(fromLeader);
+                receive(fromLeader);
+            }
         }
     }
 
@@ -254,6 +264,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
     private void beat() {
         long now = System.nanoTime();
         search.beforeHeartbeat(now);
+        relays.beforeHeartbeat();
         pending.expire(now);
         endUnknownExecutors(now);
         pending.unanswered(setup.timing().heartbeat().toNanos(), now).forEach(this::send);
@@ -321,8 +332,10 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
 
     private void tell(ToLeader message) {
         var from = new LeaderCommand.FromAgent(getContext().getSelf().narrow(), search.term(), message);
-        for (String contact : search.targets())
+        for (String contact : search.targets()) {
             setup.membership().leaderAt(contact).tell(from);
+            relays.copy(contact, search.term(), message);
+        }
     }
 
     private ToLeader.PekkoMembership pekkoMembership() {

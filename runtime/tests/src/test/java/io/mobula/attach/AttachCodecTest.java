@@ -16,6 +16,7 @@ import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.place.BrokenPair;
 import io.mobula.report.ClusterMemory;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,6 +76,9 @@ class AttachCodecTest {
                 new ToNode.Status(),
                 new ToNode.Memory(12),
                 new ToNode.Waits(List.of("3 actors wait")),
+                new ToNode.BrokenPairs(List.of(
+                        new BrokenPair(DRIVER, ProcessId.node(1, 1), Optional.empty()),
+                        new BrokenPair(DRIVER, ProcessId.node(2, 1), Optional.of(ProcessId.node(3, 1))))),
                 new ToNode.Stop())) {
             assertEquals(new AttachCodec.Numbered<>(3, message), AttachCodec.toNode(AttachCodec.encode(3, message)));
         }

@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,7 +64,109 @@ class PartitionsNetworkIT {
             stall.ended("all results");
             String warning = log.await("cannot reach node-3");
             assertTrue(warning.contains(cluster.host(3).address() + ":"), warning);
+            assertObjectsTravel(mobula);
+            awaitStatus("driver-\\d+ cannot reach node-3 at 10.77.3.2:\\d+, and connects through node-[12]");
+
+            network.heal();
+            Until.value("the link is mended", LIMIT, this::status, status -> !status.contains("cannot reach"));
         }
+    }
+
+    @Test
+    void aDriverThatHearsNothingFromItsHomeFindsAnother() throws Exception {
+        try (Mobula mobula = cluster.connect(2)) {
+            var running = Bodies.fill(mobula, gate);
+
+            network.drop(2, LAPTOP);
+            var stall = new Stall("home to driver dropped");
+
+            assertAllEndInTheirFirstAttempt(running);
+            stall.ended("all results");
+        }
+    }
+
+    @Test
+    void nodesThatAreCutOffFromEachOtherExchangeObjectsAndTasksThroughAThird() throws Exception {
+        try (Mobula mobula = cluster.connect(1)) {
+            assertObjectsTravel(mobula);
+            ObjectRef<byte[]> value = largeValueOn(mobula, 3);
+
+            network.cut(2, 3);
+            var stall = new Stall("two nodes cut");
+
+            assertEquals(Bodies.LARGE_BYTES, lengthOn(mobula, 2, value).get(LIMIT));
+            stall.ended("object fetched");
+            assertEquals(3, childOn3Of2(mobula).get(LIMIT));
+            awaitStatus("node-2 cannot reach node-3 at 10.77.3.2:\\d+, and connects through node-1");
+        }
+    }
+
+    @Test
+    void aTaskReachesItsChildAlthoughTheAnswersAreDropped() throws Exception {
+        try (Mobula mobula = cluster.connect(1)) {
+            assertEquals(3, childOn3Of2(mobula).get(LIMIT));
+
+            network.drop(3, 2);
+            var stall = new Stall("node to node dropped");
+
+            assertEquals(3, childOn3Of2(mobula).get(LIMIT));
+            stall.ended("child task ended");
+        }
+    }
+
+    @Test
+    void aNodeThatIsCutOffFromTheLeaderStaysInTheClusterWithItsDriver() throws Exception {
+        staysInTheCluster("node and leader cut", () -> network.cut(1, 3));
+    }
+
+    @Test
+    void aNodeThatDoesNotHearTheLeaderStaysInTheClusterWithItsDriver() throws Exception {
+        staysInTheCluster("leader to node dropped", () -> network.drop(1, 3));
+    }
+
+    private void staysInTheCluster(String name, Runnable fault) throws Exception {
+        try (Mobula mobula = cluster.connect(3)) {
+            var running = Bodies.fill(mobula, gate);
+            int logged = cluster.logOf(3).length();
+
+            fault.run();
+            var stall = new Stall(name);
+
+            var actor = mobula.actor().onNode(name(3)).start(AtomicLong::new);
+            assertEquals(1, actor.call(AtomicLong::incrementAndGet).get(LIMIT));
+            stall.ended("actor started there");
+            Until.value(
+                    "the node warns",
+                    LIMIT,
+                    () -> cluster.logOf(3).substring(logged),
+                    log -> log.contains("cannot reach the leader of the control log at 10.77.1.2:7401"));
+            assertAllEndInTheirFirstAttempt(running);
+        }
+    }
+
+    private String status() {
+        return cluster.command(1, "status");
+    }
+
+    private void awaitStatus(String pattern) throws Exception {
+        Until.value(pattern, LIMIT, this::status, Pattern.compile(pattern).asPredicate());
+    }
+
+    private static ObjectRef<byte[]> largeValueOn(Mobula mobula, int node) {
+        ObjectRef<byte[]> value = mobula.task().onNode(name(node)).submit(() -> new byte[Bodies.LARGE_BYTES]);
+        assertEquals(Bodies.LARGE_BYTES, lengthOn(mobula, node, value).get(LIMIT));
+        return value;
+    }
+
+    private static ObjectRef<Integer> lengthOn(Mobula mobula, int node, ObjectRef<byte[]> value) {
+        return mobula.task().onNode(name(node)).submit(() -> value.get().length);
+    }
+
+    private static ObjectRef<Integer> childOn3Of2(Mobula mobula) {
+        return mobula.task()
+                .onNode(name(2))
+                .submit(() ->
+                        Mobula.current().task().onNode("node-3").submit(() -> 3).get());
     }
 
     @Test
