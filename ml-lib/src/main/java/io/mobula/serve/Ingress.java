@@ -57,6 +57,8 @@ final class Ingress implements Restorable<Table>, AutoCloseable {
     /** Completes when the controller has stored the address, or could not be reached. */
     private final CompletableFuture<Void> registered;
 
+    private boolean closed;
+
     Ingress(Mobula mobula, ActorHandle<Controller> controller, Settings settings)
             throws IOException, InterruptedException {
         this.controller = controller.id();
@@ -184,7 +186,9 @@ final class Ingress implements Restorable<Table>, AutoCloseable {
 
     /** Refuses new connections, waits for the answers to open requests, and closes the listener. Called before the actor is stopped, and by the runtime when the actor ends. */
     @Override
-    public void close() {
+    public synchronized void close() {
+        if (closed) return;
+        closed = true;
         try {
             listener.drain(DRAIN);
         } catch (InterruptedException atOnce) {

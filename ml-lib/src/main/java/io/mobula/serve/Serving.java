@@ -234,6 +234,9 @@ final class Serving implements Serve {
                 new ServeException(
                         Code.DEPLOYMENT_FAILED,
                         what + "its factory threw " + failed.detail()
+                                + (failed.cause() instanceof OutOfMemoryError
+                                        ? ". Each replica has its own copy of the model, and replicas on one node share the heap"
+                                        : "")
                                 + ". If an earlier version exists, it keeps serving.",
                         failed.cause());
             case Reason.NOT_READY_IN_TIME ->

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Scanner;
 
 /**
  * Reads how much of the memory that this process may use is still free.
@@ -51,7 +50,7 @@ record MachineMemory(Path root) {
 
     static long figure(List<String> lines, String name) {
         for (String line : lines)
-            if (line.startsWith(name)) return new Scanner(line.substring(name.length())).nextLong();
+            if (line.startsWith(name)) return Long.parseLong(line.substring(name.length()).strip().split(" ")[0]);
         return 0;
     }
 }

@@ -114,6 +114,16 @@ interface ActorCallsContract extends ContractBase {
     }
 
     @Test
+    default void controlCharactersInANameAreEscapedInItsFailure() {
+        ObjectRef<Long> task = mobula().task().name("two\nlines\u001b[2J").submit(() -> {
+            throw new IllegalStateException("no");
+        });
+        String message = failure(TaskFailedException.class, ErrorCode.TASK_FAILED, task).getMessage();
+        assertTrue(message.startsWith("two\\nlines"), message);
+        assertTrue(message.chars().noneMatch(Character::isISOControl), message);
+    }
+
+    @Test
     default void aMethodReferenceIsNamedInItsFailure() {
         ActorHandle<Counter> counter = mobula().start(Counter::new);
         ObjectRef<Long> call = counter.call(c -> {

@@ -49,6 +49,16 @@ interface ActorLivesContract extends ContractBase {
     }
 
     @Test
+    default void aFactoryThatRunsOutOfMemoryNamesTheLimit() {
+        ActorHandle<Counter> counter = mobula().start(() -> {
+            throw new OutOfMemoryError("Java heap space");
+        });
+        var failure = failure(ActorDiedException.class, ErrorCode.ACTOR_CREATION_FAILED, counter.call(Counter::value));
+        assertTrue(failure.getMessage().contains("the heap's limit is"), failure.getMessage());
+        assertTrue(failure.getCause().getMessage().contains("raises it"), failure.getMessage());
+    }
+
+    @Test
     default void aTaskThatIsTriedAgainStartsOtherActors() {
         var once = mobula().task()
                 .retry(Retry.times(2).backoff(Duration.ofMillis(1), 1).jitter(0));

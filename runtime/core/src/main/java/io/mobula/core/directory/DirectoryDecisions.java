@@ -15,7 +15,7 @@ import java.util.Set;
 /**
  * Chooses nodes for waiting actors and groups. The oldest come first; those that do not fit are skipped.
  *
- * <p>An actor in a bundle goes to the bundle's node once the group is ready. Other actors go to the node with the fewest actors and bundles among those with enough resources. If several nodes
+ * <p>An actor in a bundle goes to the bundle's node once the group is ready. Other actors go to the node with the fewest of their {@link Siblings}, then with the fewest actors and bundles, among those with enough resources. If several nodes
  * are equal, the actor's id decides, so that consecutive actors do not all start on the first node. For groups, see {@link GroupPlan}.
  *
  * <p>An actor or group that had a node before waits for a suitable node without a time limit, because the restart of a node must not end what ran on it.
@@ -40,6 +40,9 @@ public final class DirectoryDecisions {
 
     /** Resources of bundles that actors placed in this pass will use. */
     private final Map<BundleId, Demand> inBundles = new HashMap<>();
+
+    /** The siblings of the actors in this pass, by the common start of their names. */
+    private final Map<ActorName, Siblings> siblings = new HashMap<>();
 
     /** An actor or group that never had a node and cannot fit into the current cluster, even if it were empty. */
     public record Infeasible(Subject subject, int epoch, String why) {}
@@ -88,19 +91,21 @@ public final class DirectoryDecisions {
         String obstacle = capacity.obstacles().get(spec.demand());
         if (obstacle == null) {
             FreeCapacity all = capacity.rooms().from(spec.id().low());
-            Optional<FreeCapacity.OfNode> room = all.of(spec.job(), cluster).leastLoaded(spec.demand());
+            Siblings others = siblingsOf(spec);
+            Optional<FreeCapacity.OfNode> room = all.of(spec.job(), cluster).leastLoaded(spec.demand(), others);
             if (room.isPresent()
                     && awaited.contains(spec.job())
-                    && all.leastLoaded(spec.demand()).orElseThrow().isBetterThan(room.get(), spec.demand())) {
+                    && all.leastLoaded(spec.demand(), others).orElseThrow().isBetterThan(room.get(), spec.demand(), others)) {
                 waits(actor, STARTING);
                 return;
             }
             if (room.isPresent()) {
                 room.get().take(spec.demand());
+                others.add(spec.name(), room.get().node());
                 placed(actor, host(room.get().node(), spec.job()));
                 return;
             }
-            if (all.leastLoaded(spec.demand()).isPresent()) {
+            if (all.leastLoaded(spec.demand(), others).isPresent()) {
                 waits(actor, STARTING);
                 return;
             }
@@ -113,6 +118,12 @@ public final class DirectoryDecisions {
         if (Feasibility.obstacle(spec.demand(), capacity.sites()).isPresent())
             obstacle = neverFits(new Subject.OfActor(actor.id()), actor.epoch(), obstacle);
         waits(actor, obstacle);
+    }
+
+    private Siblings siblingsOf(ActorSpec actor) {
+        return Siblings.prefix(actor)
+                .map(prefix -> siblings.computeIfAbsent(prefix, _ -> Siblings.of(prefix, directory)))
+                .orElseGet(Siblings::new);
     }
 
     /**

@@ -45,10 +45,12 @@ final class FreeCapacity {
         }
 
         /** Whether {@link FreeCapacity#leastLoaded} prefers this node to the other. */
-        boolean isBetterThan(OfNode other, Demand demand) {
+        boolean isBetterThan(OfNode other, Demand demand, Siblings siblings) {
             int wishes = Selector.preferencesMet(demand, site.capacity());
             int others = Selector.preferencesMet(demand, other.site.capacity());
-            return wishes > others || (wishes == others && count() < other.count());
+            if (wishes != others) return wishes > others;
+            int bySiblings = siblings.compare(node(), other.node());
+            return bySiblings != 0 ? bySiblings < 0 : count() < other.count();
         }
 
         void take(Demand demand) {
@@ -111,18 +113,11 @@ final class FreeCapacity {
         return Optional.empty();
     }
 
-    /** The node with room that fulfils the most preferences, and among these the one with the fewest actors and bundles. */
-    Optional<OfNode> leastLoaded(Demand demand) {
+    /** The best node with room for an actor: the one that fulfils the most preferences, then the one with the fewest of its siblings, then the one with the fewest actors and bundles. */
+    Optional<OfNode> leastLoaded(Demand demand, Siblings siblings) {
         OfNode best = null;
-        int bestWishes = 0;
-        for (OfNode room : rooms) {
-            if (!room.holds(demand)) continue;
-            int wishes = Selector.preferencesMet(demand, room.site.capacity());
-            if (best != null && (wishes < bestWishes || (wishes == bestWishes && room.count() >= best.count())))
-                continue;
-            best = room;
-            bestWishes = wishes;
-        }
+        for (OfNode room : rooms)
+            if (room.holds(demand) && (best == null || room.isBetterThan(best, demand, siblings))) best = room;
         return Optional.ofNullable(best);
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.session.error;
 
+import io.mobula.api.spi.PrintableText;
 import io.mobula.core.directory.ActorSpec;
 
 /** Names of actors for messages and logs. */
@@ -31,6 +32,6 @@ public final class ActorNames {
 
     /** The actor's name and its id. */
     public static String full(ActorSpec spec) {
-        return "Actor " + shown(spec) + " (" + spec.id() + ")";
+        return "Actor " + PrintableText.of(shown(spec)) + " (" + spec.id() + ")";
     }
 }

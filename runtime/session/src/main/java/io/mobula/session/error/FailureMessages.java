@@ -10,6 +10,7 @@ import io.mobula.api.error.TaskCancelledException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.error.TaskLostException;
 import io.mobula.api.error.TaskTimedOutException;
+import io.mobula.api.spi.PrintableText;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
@@ -36,8 +37,9 @@ public final class FailureMessages {
 
     private FailureMessages() {}
 
-    /** @param name the name of the failed task, call or object */
-    public static MobulaException exception(Failure failure, String name, Context session) {
+    /** @param subject the name of the failed task, call or object */
+    public static MobulaException exception(Failure failure, String subject, Context session) {
+        String name = PrintableText.of(subject);
         return switch (failure) {
             case Failure.Application application -> failed(session.thrown(application));
             case Failure.Cancelled() ->
@@ -146,16 +148,17 @@ public final class FailureMessages {
     }
 
     private static TaskFailedException failed(Thrown thrown) {
+        String task = PrintableText.of(thrown.task());
         String where = thrown.attempt() > 1 ? thrown.node() + ", attempt " + thrown.attempt() : thrown.node();
         if (thrown.error() instanceof OutOfMemoryError)
             return outOfMemory(
-                    thrown.task() + " ran out of memory on " + where + ": "
+                    task + " ran out of memory on " + where + ": "
                             + thrown.error().getMessage()
                             + (thrown.attempt() > 1 ? "" : ". It is retried only if retry(…) names OutOfMemoryError"),
                     thrown.error());
         return new TaskFailedException(
                 ErrorCode.TASK_FAILED,
-                thrown.task() + " failed on " + where + ": " + RemoteCauses.describe(thrown.error())
+                task + " failed on " + where + ": " + RemoteCauses.describe(thrown.error())
                         + MissingFile.hint(thrown.error(), thrown.node()),
                 thrown.error());
     }

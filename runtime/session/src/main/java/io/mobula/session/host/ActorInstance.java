@@ -16,6 +16,7 @@ import io.mobula.session.JobRuntime;
 import io.mobula.session.Payloads;
 import io.mobula.session.RunningTask;
 import io.mobula.session.error.ActorNames;
+import io.mobula.session.error.OutOfMemory;
 import io.mobula.session.error.Thrown;
 import io.mobula.session.value.ExceptionCodec;
 import java.util.Objects;
@@ -86,7 +87,8 @@ final class ActorInstance implements RunningTask.Actor {
             });
             runtime.process().core().host().accept(new HostEvent.ActorMade(hosted));
         } catch (Throwable thrown) {
-            failed(thrown, runtime.payloads().kept(thrown(thrown)));
+            Throwable told = OutOfMemory.described(thrown, runtime.process().heap());
+            failed(told, runtime.payloads().kept(thrown(told)));
         } finally {
             making = null;
         }

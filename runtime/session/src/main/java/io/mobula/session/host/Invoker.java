@@ -43,12 +43,10 @@ public record Invoker(String node, JobRuntimes runtimes) implements BodyInvoker 
     static Outcome failed(JobRuntime runtime, HostedTask task, String node, Throwable thrown) {
         Payloads payloads = runtime.payloads();
         HeapLimit heap = runtime.process().heap();
-        Optional<OutOfMemoryError> memory = OutOfMemory.in(thrown);
-        Throwable told = memory.<Throwable>map(error -> OutOfMemory.described(error, heap))
-                .orElse(thrown);
+        Throwable told = OutOfMemory.described(thrown, heap);
         Outcome outcome =
                 new Outcome.Failed(payloads.thrown(new Thrown(payloads.name(task), node, task.push.attempt(), told)));
-        if (memory.filter(error -> !OutOfMemory.isHarmless(error)).isPresent())
+        if (OutOfMemory.mayHaveHarmed(thrown))
             heap.reportOutOfMemory(payloads.name(task) + " ran out of memory: " + told.getMessage());
         return outcome;
     }

@@ -57,6 +57,37 @@ class DirectoryDecisionsTest {
     }
 
     @Test
+    void siblingsAreSpreadAlsoWhereOneNodeHasManyOtherActors() {
+        ProcessId busy = sample.joins(1, 4);
+        for (int id = 1; id <= 5; id++) place(Spec.of(id));
+        ProcessId idle = sample.joins(2, 4);
+        sample.creates(Spec.of(6).named("model#1"));
+        sample.creates(Spec.of(7).named("model#2"));
+        sample.decides();
+        assertEquals(new ActorRecord.Placed(idle), sample.state(6));
+        assertEquals(new ActorRecord.Placed(busy), sample.state(7));
+        assertEquals(new ActorRecord.Placed(idle), place(Spec.of(8).named("other#1")));
+    }
+
+    @Test
+    void siblingsStaySpreadWhileTheyAreReplacedOneByOne() {
+        ProcessId busy = sample.joins(1, 4);
+        for (int id = 1; id <= 5; id++) place(Spec.of(id));
+        ProcessId idle = sample.joins(2, 4);
+        place(Spec.of(8).named("model#8"));
+        place(Spec.of(9).named("model#9"));
+        assertEquals(new ActorRecord.Placed(idle), place(Spec.of(10).named("model#10")));
+        sample.asks(new EndActor(Sample.actor(8), ActorEnd.KILLED, ""));
+        assertEquals(new ActorRecord.Placed(busy), place(Spec.of(11).named("model#11")));
+    }
+
+    private ActorRecord.State place(Spec actor) {
+        sample.creates(actor);
+        sample.decides();
+        return sample.state(actor.id());
+    }
+
+    @Test
     void actorsAreSpreadOverNodesWhereTheirJobsProcessIsStillStarting() {
         ProcessId ready = sample.joins(1, 4);
         ProcessId late = sample.joinsWithoutHosts(2, 4);
