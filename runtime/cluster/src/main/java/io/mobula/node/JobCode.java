@@ -3,9 +3,10 @@ package io.mobula.node;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.code.BlobFetcher;
+import io.mobula.code.BlobSources;
 import io.mobula.code.JobLoaders;
 import io.mobula.code.LazyMap;
-import io.mobula.code.Manifest;
 import io.mobula.control.ControlClient;
 import io.mobula.control.JobSpec;
 import io.mobula.core.control.ClusterView;
@@ -19,11 +20,8 @@ import io.mobula.watch.EventLog;
 import io.mobula.watch.Severity;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.StringJoiner;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -64,35 +62,24 @@ final class JobCode implements NodeSessions.Code {
         return new Share(job, lookup(job).jobShare());
     }
 
-    /**
-     * Tries the sources in turn, and asks each only for the files that are still missing. The turns go on as long as
-     * files arrive, because durable code may be spread so that no node has all of it.
-     */
     private JobLoaders.Use open(ProcessId job) {
         JobSpec spec = lookup(job);
-        StringJoiner missed;
-        Optional<IOException> last = Optional.empty();
-        Set<Manifest.Entry> arrived = ConcurrentHashMap.newKeySet();
-        int arrivedBefore;
-        do {
-            arrivedBefore = arrived.size();
-            missed = new StringJoiner("; ");
-            for (ProcessId source : sources(job, spec)) {
-                try {
-                    return loaders.use(job, spec.code(), (file, into) -> {
-                        bulk.peer(source).fetch(file, into);
-                        arrived.add(file);
-                    });
-                } catch (IOException e) {
-                    missed.add(source + ": " + e.getMessage());
-                    last = Optional.of(e);
-                }
-            }
-        } while (arrived.size() > arrivedBefore);
+        var fetchers = new LinkedHashMap<String, BlobFetcher>();
+        for (ProcessId source : sources(job, spec))
+            fetchers.put(source.toString(), (file, into) -> bulk.peer(source).fetch(file, into));
+        try {
+            return loaders.useFromAny(job, spec.code(), new BlobSources(fetchers));
+        } catch (IOException notFetched) {
+            return openWithOwnLibraries(job, spec, notFetched);
+        }
+    }
+
+    private JobLoaders.Use openWithOwnLibraries(ProcessId job, JobSpec spec, IOException notFetched) {
+        String missed;
         try {
             return loaders.useWithOwnLibraries(job, spec.code());
         } catch (IOException e) {
-            missed.add("here: no " + e.getMessage());
+            missed = notFetched.getMessage() + "; here: no " + e.getMessage();
         }
         events.addSeldom(
                 Severity.ERROR,
@@ -103,7 +90,7 @@ final class JobCode implements NodeSessions.Code {
                 ErrorCode.CLASS_NOT_SHIPPED,
                 "The code of " + job + " (" + spec.name() + ") cannot be fetched by " + control.self() + ": " + missed
                         + ". Connect again to resend it",
-                last.orElseThrow());
+                notFetched);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CyclicBarrier;
@@ -53,6 +54,39 @@ class JobLoadersTest {
 
     private JobLoaders.Use use(ProcessId job) throws IOException {
         return loaders.use(job, code.manifest(), this::fetch);
+    }
+
+    @Test
+    void takesEachFileFromASourceThatHasIt() throws Exception {
+        var asked = new ArrayList<String>();
+        var fetchers = new LinkedHashMap<String, BlobFetcher>();
+        List<String> names = List.of("dead", "first", "second");
+        for (String name : names)
+            fetchers.put(name, (entry, out) -> {
+                asked.add(name);
+                if (names.indexOf(name) != code.manifest().entries().indexOf(entry) + 1) {
+                    out.write(1); // a broken transfer must not spoil the next one
+                    throw new IOException("not here");
+                }
+                fetch(entry, out);
+            });
+        try (JobLoaders.Use use = loaders.useFromAny(JOB, code.manifest(), new BlobSources(fetchers))) {
+            assertEquals("a.A", use.loader().loadClass("a.A").getName());
+            assertEquals("b.B", use.loader().loadClass("b.B").getName());
+        }
+        assertEquals(List.of("dead", "first", "first", "dead", "second"), asked);
+    }
+
+    @Test
+    void namesEverySourceThatLacksAFile() {
+        var fetchers = new LinkedHashMap<String, BlobFetcher>();
+        for (String name : List.of("left", "right"))
+            fetchers.put(name, (_, _) -> {
+                throw new IOException("not here");
+            });
+        var sources = new BlobSources(fetchers);
+        IOException missing = assertThrows(IOException.class, () -> loaders.useFromAny(JOB, code.manifest(), sources));
+        assertEquals("left: not here; right: not here", missing.getMessage());
     }
 
     @Test

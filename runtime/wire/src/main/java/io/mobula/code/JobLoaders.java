@@ -39,6 +39,15 @@ public final class JobLoaders implements AutoCloseable {
      * @throws IllegalStateException if the job has ended
      */
     public Use use(ProcessId job, Manifest code, BlobFetcher fetcher) throws IOException {
+        return enter(job, code, entry -> store.obtain(entry, fetcher));
+    }
+
+    /** Like {@link #use}, with several sources for the missing files. */
+    public Use useFromAny(ProcessId job, Manifest code, BlobSources sources) throws IOException {
+        return enter(job, code, entry -> sources.obtain(entry, store));
+    }
+
+    private Use enter(ProcessId job, Manifest code, LoaderSlot.BlobLookup lookup) throws IOException {
         LoaderSlot slot;
         synchronized (this) {
             if (ended.contains(job)) throw new IllegalStateException("job " + job + " has ended");
@@ -47,7 +56,7 @@ public final class JobLoaders implements AutoCloseable {
         }
         Optional<Use> use = Optional.empty();
         try {
-            use = Optional.of(slot.use(code, store, fetcher));
+            use = Optional.of(slot.use(code, lookup));
             return use.get();
         } finally {
             if (use.isEmpty()) slot.leave();

@@ -22,6 +22,11 @@ final class LoaderSlot {
     /** The number of users, plus one for the job itself until it ends. */
     private final AtomicInteger holders = new AtomicInteger(1);
 
+    /** Returns a file of the code, and fetches it first if necessary. */
+    interface BlobLookup {
+        BlobUse obtain(Manifest.Entry entry) throws IOException;
+    }
+
     LoaderSlot(ProcessId job) {
         this.job = job;
     }
@@ -35,16 +40,16 @@ final class LoaderSlot {
     }
 
     /** Returns the loader to a caller that has called {@link #enter}. Closing the result calls {@link #leave}. */
-    JobLoaders.Use use(Manifest code, CodeStore store, BlobFetcher fetcher) throws IOException {
-        return new Entered(loader(code, store, fetcher));
+    JobLoaders.Use use(Manifest code, BlobLookup lookup) throws IOException {
+        return new Entered(loader(code, lookup));
     }
 
-    private synchronized JobLoader loader(Manifest code, CodeStore store, BlobFetcher fetcher) throws IOException {
+    private synchronized JobLoader loader(Manifest code, BlobLookup lookup) throws IOException {
         if (loader.isPresent()) return loader.get();
         try {
             var paths = new ArrayList<Path>();
             for (Manifest.Entry entry : code.entries()) {
-                BlobUse blob = store.obtain(entry, fetcher);
+                BlobUse blob = lookup.obtain(entry);
                 blobs.add(blob);
                 paths.add(blob.path());
             }
