@@ -14,7 +14,6 @@ import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.id.TaskId.ObjectKind;
 import io.mobula.core.message.Dependency;
-import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Outcome;
@@ -64,12 +63,10 @@ public final class EncodedPayloads implements Payloads {
     /** The size of an empty list of captures: its version and its count. */
     private static final int NO_CAPTURES_BYTES = 2;
 
-    /** The number of parts that {@link #durableCreation} encodes: the saved refs and the actor's factory. */
-    private static final int DURABLE_PARTS = 2;
-
     private final Code code;
     private final BodyLoader bodies;
     private final ExceptionCodec exceptions;
+    private final ActorFactories factories;
     private final StoredValues store;
     private final long inlineLimitBytes;
     private final ConcurrentHashMap<Object, Integer> heavy = new ConcurrentHashMap<>();
@@ -81,6 +78,7 @@ public final class EncodedPayloads implements Payloads {
         this.code = code;
         this.bodies = new BodyLoader(code.loader);
         this.exceptions = new ExceptionCodec(code.codec);
+        this.factories = new ActorFactories(this, code, store, inlineLimitBytes);
         this.store = store;
         this.inlineLimitBytes = inlineLimitBytes;
     }
@@ -95,7 +93,7 @@ public final class EncodedPayloads implements Payloads {
         return code.loader;
     }
 
-    private JobRuntime runtime() {
+    JobRuntime runtime() {
         return Objects.requireNonNull(runtime);
     }
 
@@ -119,7 +117,7 @@ public final class EncodedPayloads implements Payloads {
                 result);
     }
 
-    private Layout lay(Body body, RefsPort port) {
+    Layout lay(Body body, RefsPort port) {
         try {
             return code.codec.layOutCaptures(body, port);
         } catch (Unshippable refusal) {
@@ -157,7 +155,7 @@ public final class EncodedPayloads implements Payloads {
         return prepared(work, List.of(cell), dependencyRefs, captures.refs(), result);
     }
 
-    private CellRef<?> putCaptures(Layout captures, String name) {
+    CellRef<?> putCaptures(Layout captures, String name) {
         long number = runtime().process().nextNumber();
         Cell cell = Cell.ofPut(
                 runtime().self(), number, name + " captures", runtime().root().nextId(number));
@@ -169,96 +167,29 @@ public final class EncodedPayloads implements Payloads {
 
     @Override
     public Creation creation(Body factory, String name) {
-        var port = new RefPorts.Encoding(runtime());
-        Layout captures = lay(factory, port);
-        boolean small = captures.sizeBytes() <= inlineLimitBytes;
-        if (!small) port.kept.add(putCaptures(captures, name));
-        Object carried = small ? captures.encoded().bytes() : port.kept.getLast();
-        byte[] bytes = code.codec
-                .encode(parts(factory, name, carried), new RefPorts.Encoding(runtime()))
-                .bytes();
-        return new Creation(new Opaque(bytes), port.kept, () -> {});
+        return factories.creation(factory, name);
     }
 
-    /** Returns two parts, the saved refs and the factory, where {@link #creation} returns only the factory. */
     @Override
     public Creation durableCreation(Body factory, String name) {
-        var port = new RefPorts.DetachedFactory(runtime(), name);
-        Layout captures = lay(factory, port);
-        if (!store.hasDurableStorage()) return creation(factory, name);
-        var saver = new DurableCaptures(runtime(), store, inlineLimitBytes);
-        port.refs.forEach(saver::save);
-        Object carried = captures.sizeBytes() <= inlineLimitBytes
-                ? captures.encoded().bytes()
-                : DurableRefCodec.write(saver.save(captures, name));
-        Object[] made = {
-            DurableRefCodec.write(saver.refs()),
-            code.codec.encode(parts(factory, name, carried), RefsPort.NONE).bytes()
-        };
-        byte[] bytes = code.codec.encode(made, RefsPort.NONE).bytes();
-        return new Creation(new Opaque(bytes), List.of(), () -> {}, saver.durable());
-    }
-
-    private static Object[] parts(Body factory, String name, Object carried) {
-        BodyCode method = factory.code();
-        return new Object[] {method.owner(), method.name(), method.descriptor(), method.kind(), name, carried};
+        return factories.durableCreation(factory, name);
     }
 
     @Override
     public Object create(Opaque creation, RunningTask running) throws Throwable {
-        if (!code.codec.carriesSnippets()) return decodeAndCreate(creation, running);
+        if (!code.codec.carriesSnippets()) return factories.create(creation, running);
         try (var _ = SnippetVariable.openScope()) {
-            return decodeAndCreate(creation, running);
+            return factories.create(creation, running);
         }
     }
 
-    private Object decodeAndCreate(Opaque creation, RunningTask running) throws Throwable {
-        MobulaSession session = running.session();
-        RefsPort port = new RefPorts.UserValue(session);
-        var parts = (@Nullable Object[]) Objects.requireNonNull(decode(creation, port));
-        if (parts.length == DURABLE_PARTS) {
-            port = new DurableRefReader(
-                            DurableRefCodec.read((Object[]) required(parts[0])), code.codec, store.durable())
-                    .port(session);
-            parts = (@Nullable Object[]) required(decode(new Opaque((byte[]) required(parts[1])), port));
-        }
-        var method = new BodyCode(text(parts[0]), text(parts[1]), text(parts[2]), (Integer) required(parts[3]));
-        @Nullable
-        Object[] captured = switch (required(parts[5])) {
-            case CellRef<?> put -> storedCaptures(put, port);
-            case Object[] saved -> code.codec.decodeAll(place(DurableRefCodec.value(saved)), port);
-            case Object bytes -> code.codec.decodeAll(new Encoded((byte[]) bytes, List.of()), port);
-        };
-        Object made = Body.of(method, captured, code.loader).invoke();
-        if (made == null) throw new NullPointerException(text(parts[1]) + " returned null instead of an actor");
-        return made;
-    }
-
-    private SegmentMemory place(DurableValue saved) {
-        return new SegmentMemory(store.durable().load(saved));
-    }
-
-    private @Nullable Object decode(Opaque bytes, RefsPort port) {
+    @Nullable
+    Object decode(Opaque bytes, RefsPort port) {
         return code.codec.decode(new Encoded(bytes.bytes(), List.of()), port);
     }
 
-    private static String text(@Nullable Object part) {
-        return (String) required(part);
-    }
-
-    private static Object required(@Nullable Object part) {
-        return Objects.requireNonNull(part);
-    }
-
-    private @Nullable Object[] storedCaptures(CellRef<?> put, RefsPort port) {
-        return switch (put.await()) {
-            case Outcome.Stored stored -> readOrFail(stored, port);
-            case Outcome.Failed(Failure failure) -> throw put.session().exception(failure, put.cell);
-            case Outcome.Inline inline -> code.codec.decodeAll((Encoded) inline.value(), port);
-        };
-    }
-
-    private @Nullable Object[] readOrFail(Outcome.Stored stored, RefsPort port) {
+    @Nullable
+    Object[] readOrFail(Outcome.Stored stored, RefsPort port) {
         try {
             return store.read(stored, place -> code.codec.decodeAll(place, port));
         } catch (MissedCopy missed) {
@@ -432,7 +363,7 @@ public final class EncodedPayloads implements Payloads {
 
     @Override
     public @Nullable Object[] load(Opaque saved, MobulaSession session) {
-        return (@Nullable Object[]) required(decode(saved, new RefPorts.UserValue(session)));
+        return (@Nullable Object[]) Objects.requireNonNull(decode(saved, new RefPorts.UserValue(session)));
     }
 
     @Override
