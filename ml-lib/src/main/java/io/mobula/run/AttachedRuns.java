@@ -96,8 +96,8 @@ public final class AttachedRuns {
     }
 
     /** Deletes the runs whose parent run is gone. They remain if a process dies while it deletes the parent. */
-    static void deleteOrphans(RunStore store) {
-        for (Stored run : store.list())
+    static void deleteOrphans(RunStore store, List<Stored> runs) {
+        for (Stored run : runs)
             if (parent(run.summary()).filter(id -> store.find(id).isEmpty()).isPresent()) store.delete(run);
     }
 
@@ -164,11 +164,11 @@ public final class AttachedRuns {
     /** Leaves a run without a holder, paused or ended. */
     static void release(Transaction change, RunSummary run, State state, String problem) {
         var failure = state == State.CANCELLED ? Failure.cancelled("") : new Failure("", Failure.Reason.THREW, problem);
-        String note = state == State.FAILED ? failure.describe() : "";
-        RunStore.setSummary(change, new RunSummary(run.identity(), PREFIX, state, System.currentTimeMillis(), note));
+        var summary = new RunSummary(run.identity(), PREFIX, state, System.currentTimeMillis(), "");
         Ending ending =
                 state == State.SUCCEEDED ? new Ending.Succeeded(Value.NOTHING) : new Ending.Failed(failure, List.of());
-        if (state.hasEnded()) change.append(Streams.RUN.of(run.id()), RunCodec.bytes(ending));
+        if (state.hasEnded()) RunStore.setEnded(change, summary, ending);
+        else RunStore.setSummary(change, summary);
     }
 
     private Optional<RunLease> claim(SavedName name, String holder, Runnable endHolder) {

@@ -172,7 +172,7 @@ public final class Decider implements AutoCloseable {
         boolean isIdle = !setup.storage().isEmbedded() && System.nanoTime() - busyNanos > IDLE.toNanos();
         if (isIdle) retire(empty);
         else if (inboxRead >= INBOX_RECORDS) emptyInbox(empty);
-        else if (ids.isEmpty() && !runs().hasCurrentToken()) replaced();
+        else if (ids.isEmpty() && !runs().hasCurrentToken()) onTokenLost();
         else store.journal().changed(inbox, version).join();
         return false;
     }
@@ -182,21 +182,21 @@ public final class Decider implements AutoCloseable {
         inboxRead = 0; // also if the answer is lost: reading an id twice does no harm
         if (store.commit(empty).isPresent()) return;
         inboxRead = read;
-        if (!runs().hasCurrentToken()) replaced();
+        if (!runs().hasCurrentToken()) onTokenLost();
     }
 
     /** Ends unless a command has just arrived. Clients expect the token, so none can arrive afterwards (STEP-7). */
     private void retire(Transaction emptyInbox) {
         runs().stopHosts();
         if (store.commit(emptyInbox.delete(Streams.DECIDER.of(program))).isPresent() || !runs().hasCurrentToken())
-            replaced();
+            onTokenLost();
     }
 
     /**
      * Handles the loss of the token. If the decider has given it up, it ends. Otherwise an earlier life may have written
      * late, so this one begins again; a life that is itself outdated is closed by the runtime meanwhile.
      */
-    private void replaced() {
+    private void onTokenLost() {
         runs().abandon().join();
         if (store.version(Streams.DECIDER.of(program)) == Journal.ABSENT) {
             close();
@@ -211,8 +211,9 @@ public final class Decider implements AutoCloseable {
     private void cleanUpRegularly() {
         while (!ended.isDone()) {
             try {
-                Retention.read(store).apply(store, CleanupClock.read(store, timers.now()));
-                AttachedRuns.deleteOrphans(store);
+                List<RunStore.Stored> all = store.list();
+                Retention.read(store).apply(store, all, CleanupClock.read(store, timers.now()));
+                AttachedRuns.deleteOrphans(store, all);
                 if (setup.storage().isEmbedded()) store.forEach(Streams.DECIDER.of(), this::removeIfEnded);
             } catch (RuntimeException failure) {
                 if (!ended.isDone()) LOG.warn("Could not delete old runs: {}", failure.toString());

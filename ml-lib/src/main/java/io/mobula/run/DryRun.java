@@ -33,8 +33,8 @@ public final class DryRun extends IdleWatch {
     /**
      * The findings of a dry run.
      *
-     * @param reached the recorded steps that the program came to, in their recorded order
-     * @param missed the paths of the recorded steps and loops that it did not come to
+     * @param reached the recorded steps that the program reached, in their recorded order
+     * @param missed the paths of the recorded steps and loops that it did not reach
      * @param added the paths of the new steps at which it stopped
      * @param ending empty if it stopped before its end
      */

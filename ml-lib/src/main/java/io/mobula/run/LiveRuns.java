@@ -10,7 +10,6 @@ import io.mobula.run.exec.Services;
 import io.mobula.run.host.Threads;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
-import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
@@ -99,12 +98,12 @@ final class LiveRuns {
         }
         entry.noticed = true;
         LiveRun run = entry.run;
-        if (run != null) Threads.start(() -> patiently(id, run::refresh));
+        if (run != null) Threads.start(() -> readWithRetries(id, run::refresh));
     }
 
     private Optional<LiveRun> read(String id) {
         var read = new AtomicReference<LiveRun>();
-        patiently(
+        readWithRetries(
                 id,
                 () -> store.find(id).filter(this::isOurs).ifPresent(run -> {
                     try {
@@ -122,12 +121,12 @@ final class LiveRuns {
         RunSummary failed =
                 run.summary().in(RunSummary.State.FAILED, services.timers().now());
         Transaction change = run.ifUnchanged().expect(Streams.DECIDER.of(program), token());
-        RunStore.setSummary(change, failed.withNote(failure.describe()));
-        store.commit(change.append(Streams.RUN.of(failed.id()), RunCodec.bytes(new Ending.Failed(failure, List.of()))));
+        RunStore.setEnded(change, failed, new Ending.Failed(failure, List.of()));
+        store.commit(change);
     }
 
     /** Repeats reads while the journal is unavailable. Gives up at a record that cannot be decoded. */
-    private void patiently(String id, Runnable reads) {
+    private void readWithRetries(String id, Runnable reads) {
         readers.acquireUninterruptibly();
         try {
             while (!abandoned) {
@@ -162,7 +161,7 @@ final class LiveRuns {
                             // If the token is the reason, the run's steps belong to the next decider.
                             if (ended) run.release();
                             else
-                                patiently(id, () -> {
+                                readWithRetries(id, () -> {
                                     if (hasCurrentToken()) run.release();
                                 });
                             remove(id);

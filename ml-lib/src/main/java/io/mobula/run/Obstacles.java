@@ -6,6 +6,7 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Finds the reasons for a standstill that no decider can write into a run's summary: the journal's disk is full, or the
@@ -17,10 +18,16 @@ final class Obstacles {
 
     private static final int SUSPICIOUS_STARTS = 5;
 
-    static final String NO_DECIDER = "its decider has ended and was not restarted; `mobula actors --all` says why."
-            + " `mobula runs resume` starts a new one";
+    enum Kind {
+        DISK_FULL,
+        NO_DECIDER,
+        DECIDER_KEEPS_DYING
+    }
 
-    private record Finding(long atMillis, String text) {}
+    /** A reason why runs do not move, with its text for users. */
+    record Obstacle(Kind kind, String text) {}
+
+    private record Finding(long atMillis, Optional<Obstacle> obstacle) {}
 
     private final RunStore store;
     private final Deciders deciders;
@@ -32,30 +39,35 @@ final class Obstacles {
     }
 
     /** Empty if nothing is in the run's way. */
-    String of(RunSummary run, long nowMillis) {
+    Optional<Obstacle> of(RunSummary run, long nowMillis) {
         if (run.state().hasEnded() || AttachedRuns.isAttached(run) || isRecent(run.changedMillis(), nowMillis))
-            return "";
+            return Optional.empty();
         synchronized (this) {
             ofProgram.values().removeIf(finding -> !isRecent(finding.atMillis(), nowMillis));
             return ofProgram
                     .computeIfAbsent(run.program(), program -> new Finding(nowMillis, examine(program, nowMillis)))
-                    .text();
+                    .obstacle();
         }
     }
 
-    private String examine(String program, long nowMillis) {
+    private Optional<Obstacle> examine(String program, long nowMillis) {
         try {
             store.checkRoom();
         } catch (ObjectStoreFullException full) {
-            return "waits for disk space. " + full.detail();
+            return Optional.of(new Obstacle(Kind.DISK_FULL, "waits for disk space. " + full.detail()));
         }
-        if (!(deciders instanceof Deciders.OnCluster cluster)) return "";
-        if (cluster.isGone(program)) return NO_DECIDER;
+        if (!(deciders instanceof Deciders.OnCluster cluster)) return Optional.empty();
+        if (cluster.isGone(program))
+            return Optional.of(new Obstacle(
+                    Kind.NO_DECIDER,
+                    "its decider has ended and was not restarted; `mobula actors --all` says why."
+                            + " `mobula runs resume` starts a new one"));
         int starts = DeciderStarts.read(store, program).recent(nowMillis);
-        return starts < SUSPICIOUS_STARTS
-                ? ""
-                : "its decider was started " + starts + " times in a row; `mobula events` says why it ended."
-                        + " If the code between the steps of a run ends its process, kill that run";
+        if (starts < SUSPICIOUS_STARTS) return Optional.empty();
+        return Optional.of(new Obstacle(
+                Kind.DECIDER_KEEPS_DYING,
+                "its decider was started " + starts + " times in a row; `mobula events` says why it ended."
+                        + " If the code between the steps of a run ends its process, kill that run"));
     }
 
     private static boolean isRecent(long millis, long nowMillis) {

@@ -162,13 +162,15 @@ public final class RunClient {
 
     /** Why the run has failed or does not move; may be empty. */
     public String note(RunSummary run) {
-        String obstacle = obstacles.of(run, now());
-        return obstacle.isEmpty() ? run.note() : obstacle;
+        return obstacles.of(run, now()).map(Obstacles.Obstacle::text).orElse(run.note());
     }
 
     /** Starts a decider for the run if the cluster has given up its own. */
     public void ensureDecider(RunSummary run) {
-        if (obstacles.of(run, now()).equals(Obstacles.NO_DECIDER))
+        if (obstacles
+                .of(run, now())
+                .filter(found -> found.kind() == Obstacles.Kind.NO_DECIDER)
+                .isPresent())
             deciders.require(run.program(), () -> store.commands(run.id()).definition(), new Transaction());
     }
 

@@ -89,8 +89,8 @@ final class DeploymentManager {
         LOG.info("Deploying {} of class {} as version {}", facts.name(), facts.type(), ordinal);
         take(new FleetEvent.DeployAsked(
                 facts.name(), plan, facts.limits().deployTimeout().toNanos()));
-        polls.gone(
-                facts.name()); // callers that waited for the removal of the earlier deployment of this name may go on
+        polls.gone(facts.name()); // callers that waited for the removal of the earlier deployment of this name may
+        // continue
         return version;
     }
 
@@ -132,7 +132,7 @@ final class DeploymentManager {
         return polls.settled(version, goesOn);
     }
 
-    /** Completes with true when the deployment is gone, or at once if no removal is in progress, because then the caller would wait for ever. */
+    /** Completes with true when the deployment is gone, or at once if no removal is in progress, because then the caller would wait forever. */
     CompletionStage<Boolean> gone(String name) {
         boolean ending =
                 fleet.deployment(name).filter(DeploymentState::removing).isPresent();
@@ -257,7 +257,7 @@ final class DeploymentManager {
         else Thread.ofVirtual().name("mobula-serve-kill").start(() -> killByName(id));
     }
 
-    /** Kills a replica whose handle is not known, because its starter or the controller died just after creating it. Otherwise the replica would keep its resources for ever. */
+    /** Kills a replica whose handle is not known, because its starter or the controller died just after creating it. Otherwise the replica would keep its resources forever. */
     private void killByName(String id) {
         try {
             mobula.find(Replica.class, Starter.actor(id)).ifPresent(ActorHandle::kill);

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects ranks that would wait for one another for ever: some wait in a collective call, and others wait in a report
+ * Detects ranks that would wait for one another forever: some wait in a collective call, and others wait in a report
  * without having made that call. To do so, it asks all ranks where they are while some wait in a report.
  *
  * <p>Cost: one call to each rank, twice in the first second, then more and more rarely, down to once in 30 s.

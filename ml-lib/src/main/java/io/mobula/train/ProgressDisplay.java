@@ -31,7 +31,7 @@ final class ProgressDisplay implements AutoCloseable {
         return open(run, settings, () -> remedy(run, settings.checkpoints()));
     }
 
-    /** @param remedy tells the user how to go on if the program is ended before the run */
+    /** @param remedy tells the user how to continue if the program is ended before the run */
     static Optional<ProgressDisplay> open(String run, TrainSettings settings, Supplier<String> remedy) {
         return settings.display() == Trainer.Display.NONE
                 ? Optional.empty()

@@ -85,7 +85,7 @@ final class SavedTraining<R extends @Nullable Object> {
         TrainLog log = find().filter(run -> !AttachedRuns.isAttached(run) && runs.isExecuted(run))
                 .map(run -> read(run.id()))
                 .orElseGet(this::handOver);
-        print("detached as run " + log.id() + "; it goes on if this program ends");
+        print("detached as run " + log.id() + "; it continues if this program ends");
         return new TrainWatcher(name, settings, runs, log).watch();
     }
 

@@ -53,7 +53,7 @@ final class TrainRun<R extends @Nullable Object> {
     /** The exceptions of the ranks in the last attempt. */
     private SortedMap<Integer, Throwable> lastErrors = new TreeMap<>();
 
-    /** Where the ranks were that did not come to a report, when the last attempt failed. */
+    /** Where the ranks were that did not reach a report, when the last attempt failed. */
     private String positionsOfRanks = "";
 
     private @Nullable Result<R> result;
@@ -77,7 +77,7 @@ final class TrainRun<R extends @Nullable Object> {
         this.machine = new TrainMachine(settings.plan());
     }
 
-    /** Like {@link #run}, and saves each report before the ranks go on. */
+    /** Like {@link #run}, and saves each report before the ranks continue. */
     Result<R> resume(TrainJournal saved, Map<Long, Report> earlier) {
         journal = saved;
         reports.putAll(earlier);
@@ -169,7 +169,7 @@ final class TrainRun<R extends @Nullable Object> {
         Optional<CheckpointException> refusal = checkpoints.commit(step, report.metrics(), parts);
         if (journal != null) journal.committed(report, checkpoints.newest());
         reports.put(step, report);
-        refusal.ifPresent(cause -> LOG.warn("{} Training goes on without it", cause.getMessage()));
+        refusal.ifPresent(cause -> LOG.warn("{} Training continues without it", cause.getMessage()));
         tell(refusal.<Progress>map(cause -> new Progress.NotSaved(step, cause))
                 .orElseGet(() -> new Progress.Committed(step)));
         events.add(new TrainEvent.Committed(number, step));

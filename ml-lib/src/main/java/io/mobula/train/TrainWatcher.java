@@ -17,7 +17,7 @@ record TrainWatcher(String name, TrainSettings settings, AttachedRuns runs, Trai
     <R extends @Nullable Object> Result<R> watch() {
         String remedy = AttachedRuns.parent(summary())
                 .map(parent -> "It is a part of run " + parent + ".")
-                .orElse("The run goes on. Start the program again to watch it, or stop it with `mobula runs cancel "
+                .orElse("The run continues. Start the program again to watch it, or stop it with `mobula runs cancel "
                         + log.id() + "`.");
         Optional<ProgressDisplay> display = ProgressDisplay.open(name, settings, () -> remedy);
         try {
@@ -26,7 +26,7 @@ record TrainWatcher(String name, TrainSettings settings, AttachedRuns runs, Trai
             Thread.currentThread().interrupt();
             throw new WaitInterruptedException(
                     ErrorCode.WAIT_INTERRUPTED,
-                    "The wait for training run " + name + " was interrupted. The run goes on",
+                    "The wait for training run " + name + " was interrupted. The run continues",
                     e);
         } finally {
             display.ifPresent(ProgressDisplay::close);

@@ -179,7 +179,7 @@ public final class Trainer {
 
     /**
      * Like {@link #resume}, but the cluster leads the run. {@link #fit} only watches it, also if it was already running
-     * detached. The run goes on when that call is interrupted or its program ends.
+     * detached. The run continues when that call is interrupted or its program ends.
      *
      * <p>Failure: {@code fit} throws {@code IllegalStateException} without a cluster.
      */

@@ -103,7 +103,7 @@ final class FoundSweep<C, M> implements WatchedSweep<C, M> {
     public Optional<String> howToContinue() {
         if (parent.isPresent()) return Optional.of("The sweep is a part of run " + parent.get() + ".");
         return Optional.of(
-                "The sweep goes on. Start the program again to watch it, or stop it with `mobula runs cancel " + id
+                "The sweep continues. Start the program again to watch it, or stop it with `mobula runs cancel " + id
                         + "`.");
     }
 
@@ -164,7 +164,7 @@ final class FoundSweep<C, M> implements WatchedSweep<C, M> {
             Thread.currentThread().interrupt();
             throw new WaitInterruptedException(
                     ErrorCode.WAIT_INTERRUPTED,
-                    "The wait for sweep " + name() + " was interrupted. The sweep goes on",
+                    "The wait for sweep " + name() + " was interrupted. The sweep continues",
                     e);
         }
     }

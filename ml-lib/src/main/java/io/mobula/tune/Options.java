@@ -81,7 +81,7 @@ final class Options<C, M> {
         return new SweepRules(trials, concurrency, scheduler.pruning(), again, limits);
     }
 
-    /** Whether a waiting task releases all of its resources. It only releases CPUs: if it kept other resources, trials that need them could never start, and it would wait for ever. */
+    /** Whether a waiting task releases all of its resources. It only releases CPUs: if it kept other resources, trials that need them could never start, and it would wait forever. */
     private boolean waitsLendAll() {
         return resources.amounts().entrySet().stream()
                 .allMatch(entry -> entry.getKey().equals(Resources.CPU) || entry.getValue() == 0);

@@ -35,7 +35,11 @@ sealed interface SweepEntry {
             List<String> nodes,
             List<Report> reports) {}
 
-    /** @param rungs the number of rungs that the trial has passed */
+    /**
+     * The counters of one trial.
+     *
+     * @param rungs the number of rungs that the trial has passed
+     */
     record Counts(int tasks, int failures, int losses, int rungs) {}
 
     record Report(double score, Value metrics) {}

@@ -56,7 +56,7 @@ final class SweepJournal<C, M> {
         droppedCheckpoints.addAll(records.dropCheckpoints());
     }
 
-    /** Records that the sweep goes on with this number of trials. A sweep whose trials have all failed starts over. */
+    /** Records that the sweep continues with this number of trials. A sweep whose trials have all failed starts over. */
     static void begin(RunLease lease, SweepHistory<?> history, int trials) {
         history.refresh();
         history.checkTrials(trials);

@@ -156,7 +156,7 @@ public final class Tuner<C, M> {
     }
 
     /**
-     * Like {@link #resume}, but the cluster runs the sweep, so it goes on when this program ends. If it is already running detached with the same number of trials, this program only watches it.
+     * Like {@link #resume}, but the cluster runs the sweep, so it continues when this program ends. If it is already running detached with the same number of trials, this program only watches it.
      *
      * <p>Failure: the start throws {@code IllegalStateException} without a cluster, or with a {@link #listener}.
      */

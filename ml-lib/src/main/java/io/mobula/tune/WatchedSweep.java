@@ -25,6 +25,6 @@ interface WatchedSweep<C, M> extends Sweep<C, M> {
     /** The trials as this process knows them. Works while the session is closing. */
     List<Result<C, M>> lastKnown();
 
-    /** Tells the user how the sweep goes on after Ctrl-C; empty if it is not saved. */
+    /** Tells the user how the sweep continues after Ctrl-C; empty if it is not saved. */
     Optional<String> howToContinue();
 }

@@ -22,7 +22,7 @@ final class CodeScope {
     /** Ends the search through the causes of an exception, which may form a circle. */
     private static final int MOST_WRAPPERS = 100;
 
-    /** Carries a cancel through user code. An error, so that a loop that catches exceptions does not go on for ever. */
+    /** Carries a cancel through user code. An error, so that a loop that catches exceptions does not continue forever. */
     private static final class Cancelled extends Error {
         private static final long serialVersionUID = 1L;
 

@@ -56,7 +56,11 @@ public record Command(
     private static final Duration POLL = Duration.ofMillis(10);
     private static final long GRACE_SECONDS = 2;
 
-    /** @param text the last MiB of the standard output, read as UTF-8 */
+    /**
+     * The output of a program that has succeeded.
+     *
+     * @param text the last MiB of the standard output, read as UTF-8
+     */
     public record Result(String text, Map<String, byte[]> files, Map<String, Artifact<byte[]>> artifacts) {}
 
     public Command {

@@ -6,11 +6,11 @@ import java.util.Optional;
 /** Tells whether the code of a workflow fits a recorded run: see {@link Workflows#compare(Workflow, String)}. */
 public final class Comparison {
     public enum Verdict {
-        /** The code comes to all recorded steps, and their bodies are unchanged. */
+        /** The code reaches all recorded steps, and their bodies are unchanged. */
         SAME,
-        /** The code comes to all recorded steps, but a body has changed, or the code goes on where the run has ended. */
+        /** The code reaches all recorded steps, but a body has changed, or the code continues where the run has ended. */
         COMPATIBLE,
-        /** The code misses a recorded step, cannot read a recorded value, fails anew or returns another result. */
+        /** The code misses a recorded step, cannot read a recorded value, fails where the run did not or returns another result. */
         DIFFERS
     }
 

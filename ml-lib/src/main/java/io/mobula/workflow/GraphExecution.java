@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * One execution of a subgraph. A node gets a thread when its join rule has decided; a thread that ends a node goes on
+ * One execution of a subgraph. A node gets a thread when its join rule has decided; a thread that ends a node continues
  * with one of those that this makes due.
  */
 final class GraphExecution {

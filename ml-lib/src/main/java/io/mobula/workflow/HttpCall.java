@@ -27,7 +27,11 @@ public record HttpCall(String method, URI uri, Map<String, String> headers, Stri
     private static final long MOST_ANSWER_BYTES = 64L << 20;
     private static final int MOST_ERROR_CHARS = 500;
 
-    /** @param headers by their names in lower case */
+    /**
+     * The response to the request.
+     *
+     * @param headers by their names in lower case
+     */
     public record Answer(int status, Map<String, List<String>> headers, String text) {}
 
     /** Thrown for an answer whose status is not 2xx. */

@@ -114,7 +114,7 @@ public final class Run<O extends @Nullable Object> {
         return result(Duration.ofNanos(Long.MAX_VALUE));
     }
 
-    /** Like {@link #result()}, but throws {@code RUN_NOT_ENDED} when the time is up. The run goes on. */
+    /** Like {@link #result()}, but throws {@code RUN_NOT_ENDED} when the time is up. The run continues. */
     @CanIgnoreReturnValue
     @SuppressWarnings("unchecked") // the result was saved with the workflow's type
     public O result(Duration atMost) {
@@ -149,7 +149,7 @@ public final class Run<O extends @Nullable Object> {
         }
     }
 
-    /** Starts no more tasks until {@link #resume}. Running tasks, sleeps and time limits go on. */
+    /** Starts no more tasks until {@link #resume}. Running tasks, sleeps and time limits continue. */
     public void pause() {
         command(RunCommand.Control.PAUSE, "be paused");
     }
@@ -269,13 +269,13 @@ public final class Run<O extends @Nullable Object> {
         } catch (TimeoutException late) {
             throw new WorkflowException(
                     Code.RUN_NOT_ENDED,
-                    "Run " + id + " has not ended in time, and goes on. `mobula runs show " + id
+                    "Run " + id + " has not ended in time, and continues. `mobula runs show " + id
                             + "` says what it waits for");
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt();
             throw new WaitInterruptedException(
                     ErrorCode.WAIT_INTERRUPTED,
-                    "The wait for run " + id + " was interrupted. The run goes on",
+                    "The wait for run " + id + " was interrupted. The run continues",
                     interrupt);
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failed);

@@ -41,7 +41,7 @@ record RunComparer(RunCopy run, DryRun.Outcome outcome, Values values) {
                 .or(this::changedBody)
                 .or(this::continuation)
                 .orElseGet(() ->
-                        new Comparison(Verdict.SAME, "", "the code comes to all recorded steps, and none has changed"));
+                        new Comparison(Verdict.SAME, "", "the code reaches all recorded steps, and none has changed"));
     }
 
     private Optional<Comparison> misfit() {
@@ -102,10 +102,10 @@ record RunComparer(RunCopy run, DryRun.Outcome outcome, Values values) {
         if (outcome.missed().isEmpty()) return Optional.empty();
         return differs(
                 outcome.missed().getFirst(),
-                "the code does not come to this recorded step"
+                "the code does not reach this recorded step"
                         + (outcome.added().isEmpty()
                                 ? ""
-                                : ", but to the new step " + outcome.added().getFirst()));
+                                : "; it reaches the new step " + outcome.added().getFirst()));
     }
 
     private Optional<Comparison> otherResult() {

@@ -50,7 +50,7 @@ public final class RunsCommand implements CommandProvider {
                   artifacts RUN [--json]          list the artifacts that steps have saved
                   lineage RUN [NAME] [--json]     show what the artifacts were made from
                   signal RUN NAME JSON [--id ID]  send a signal; a repeated ID is ignored
-                  pause RUN, resume RUN           start no more tasks; go on
+                  pause RUN, resume RUN           start no more tasks; continue
                   cancel RUN                      interrupt tasks, undo and clean up
                   kill RUN                        interrupt tasks, and run nothing more
                   retry RUN [--from STEP]         continue an ended run

@@ -74,7 +74,7 @@ public final class Steps {
 
     /**
      * Repeats a round on its own result until that is enough, and returns it. Unlike a Java loop, it keeps only the
-     * carried value, so it can run for ever. Finished rounds are not replayed, and so must not change other variables.
+     * carried value, so it can run forever. Finished rounds are not replayed, and so must not change other variables.
      */
     @CanIgnoreReturnValue
     public <T extends @Nullable Object> T loop(

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * Report report = run.result();
  * }
  *
- * <p>On a cluster a run goes on without the program that started it. In an embedded program it stops with the program,
+ * <p>On a cluster a run continues without the program that started it. In an embedded program it stops with the program,
  * and continues when a program calls {@link #startOnce} or {@link #find(Workflow, String)} for it.
  *
  * <p>Thread safety: any thread.
@@ -169,7 +169,7 @@ public final class Workflows {
     public void keep(Duration age, Bytes size) {
         var retention = new Retention(Policies.checkTime("The age of runs", age), size.count());
         retention.write(client.store());
-        retention.apply(client.store(), client.now());
+        retention.apply(client.store(), client.store().list(), client.now());
     }
 
     private RunCommand.Start startCommand(Workflow<?, ?> workflow, @Nullable Object input) {

@@ -87,7 +87,7 @@ abstract class ServeContract extends ServeFixture {
 
     @Test
     @EnabledIf("runsAllTests")
-    void aFailureOfUserCodeIsSaidWithAnIdAndWithoutAStack() throws Exception {
+    void aFailureOfUserCodeIsReportedWithAnIdAndWithoutAStack() throws Exception {
         adder().deploy(() -> new Adder(1));
         HttpResponse<String> response = send(post("/fail", "{\"x\":1,\"y\":2}"));
         String id = response.headers().firstValue("X-Error-Id").orElseThrow();
@@ -211,7 +211,7 @@ abstract class ServeContract extends ServeFixture {
 
     @Test
     @EnabledIf("runsAllTests")
-    void whoFailsToUpdateADeploymentOfAnotherLeavesItWhenItCloses() throws Exception {
+    void aFailedUpdateOfAnotherProgramsDeploymentDoesNotRemoveItAtClose() throws Exception {
         adder().deploy(() -> new Adder(1));
         try (Serve other = Serve.on(mobula)) {
             var update = other.deployment("adder", Adder.class);
@@ -262,7 +262,7 @@ abstract class ServeContract extends ServeFixture {
 
     @Test
     @EnabledIf("runsAllTests")
-    void withoutRetriesALostRequestIsSaidToBeLost() throws Exception {
+    void withoutRetriesALostRequestIsReportedAsLost() throws Exception {
         adder().retries(0).deploy(() -> new Adder(1));
         var lost = sendAsync("/gated", "{\"x\":1,\"y\":2}");
         until(() -> Adder.ENTERED.get() == 1);
@@ -387,7 +387,7 @@ abstract class ServeContract extends ServeFixture {
 
     @Test
     @EnabledIf("runsAllTests")
-    void statusTellsOfTrafficAndReplicas() throws Exception {
+    void statusShowsTrafficAndReplicas() throws Exception {
         // Without retries no request runs twice, so the counts are exact.
         Handle<Adder> handle = adder().replicas(2).retries(0).deploy(() -> new Adder(1));
         for (int i = 0; i < 50; i++) answer("/add", "{\"x\":1,\"y\":2}");
@@ -446,7 +446,7 @@ abstract class ServeContract extends ServeFixture {
 
     @Test
     @EnabledIf("runsAllTests")
-    void whoServedBeforeDoesNotEndTheListenerOfThePresentController() throws Exception {
+    void anEarlierServeDoesNotEndTheListenerOfTheCurrentController() throws Exception {
         Serve before = serve;
         Mobula serving = mobula.withNamespace(Serve.NAMESPACE);
         serving.find(Controller.class, Controller.NAME).orElseThrow().kill();
@@ -459,7 +459,7 @@ abstract class ServeContract extends ServeFixture {
 
     @Test
     @EnabledIf("runsAllTests")
-    void whatIsDeployedWhileItsServeClosesIsRemoved() throws Exception {
+    void aDeploymentMadeWhileItsServeClosesIsRemoved() throws Exception {
         adder().deploy(() -> new Adder(1));
         Serve other = Serve.on(mobula);
         other.close();
@@ -474,7 +474,7 @@ abstract class ServeContract extends ServeFixture {
 
     @Test
     @EnabledIf("runsAllTests")
-    void whatIsKeptOutlivesItsServe() throws Exception {
+    void aKeptDeploymentOutlivesItsServe() throws Exception {
         URI uri = serve.uri();
         Serve first = Serve.on(mobula);
         first.deployment("kept", Adder.class)

@@ -90,7 +90,7 @@ class SavedSweepProcessIT {
         "embedded,KILL,1,''",
         "embedded,INT,1,again to continue",
         "attached,KILL,1,''",
-        "detached,INT,0,The sweep goes on"
+        "detached,INT,0,The sweep continues"
     })
     @EnabledOnOs(value = OS.LINUX, disabledReason = "env cannot restore signals elsewhere")
     void survivesItsProgram(String kind, String signal, int repeated, String lastOutput) throws Exception {

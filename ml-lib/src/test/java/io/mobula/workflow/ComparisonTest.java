@@ -66,7 +66,7 @@ class ComparisonTest {
                 "compatible at c: the step is new",
                 job((w, _) -> one(w, "a") + one(w, "b") + w.task("c", () -> trace.failTimes(0, "c"))));
         assertVerdict(
-                "differs at b: the code does not come to this recorded step, but to the new step c",
+                "differs at b: the code does not reach this recorded step; it reaches the new step c",
                 job((w, _) -> one(w, "a") + one(w, "c")));
         assertVerdict("differs at b", job((w, _) -> one(w, "a")));
         assertVerdict("differs at a: the step was a task", job((w, _) -> w.signal(Signal.of("a", Integer.class))));

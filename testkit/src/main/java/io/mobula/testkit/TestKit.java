@@ -191,7 +191,7 @@ public final class TestKit implements AutoCloseable {
                 .map(step -> step.path() + " waits " + step.note())
                 .toList();
         return new AssertionError(
-                "Run " + run + " cannot go on: " + waits + ". Send signals in the third argument of runWithCrashes");
+                "Run " + run + " cannot continue: " + waits + ". Send signals in the third argument of runWithCrashes");
     }
 
     private void moveTo(Instant time) {

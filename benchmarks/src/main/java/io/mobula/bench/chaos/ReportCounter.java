@@ -5,7 +5,11 @@ import java.util.BitSet;
 
 /** An actor that records numbered reports and counts duplicates. After a restart it continues from its snapshot. */
 final class ReportCounter implements Restorable<ReportCounter.State> {
-    /** @param reported the numbers of the received reports, as {@link BitSet#toLongArray} gives them */
+    /**
+     * The snapshot of the counter.
+     *
+     * @param reported the numbers of the received reports, as {@link BitSet#toLongArray} gives them
+     */
     @SuppressWarnings("ArrayRecordComponent") // nobody compares snapshots
     record State(long[] reported, long duplicates) {}
 

@@ -24,6 +24,8 @@ final class LoadGenerator {
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     /**
+     * The measured results of the load.
+     *
      * @param retried requests that were sent more than once
      * @param failed requests that were never answered
      * @param accuracy share of the answers that were right

@@ -16,10 +16,18 @@ final class Pipeline {
     /** A model with a lower accuracy on the held-out images is not served. */
     static final double LEAST_ACCURACY = 0.8;
 
-    /** @param seed fixes the split of the data, the configurations, and all training */
+    /**
+     * The input of the workflow.
+     *
+     * @param seed fixes the split of the data, the configurations, and all training
+     */
     record Params(long seed, int trials) {}
 
-    /** @param accuracy share of the held-out images that the model classifies correctly */
+    /**
+     * The result of the workflow.
+     *
+     * @param accuracy share of the held-out images that the model classifies correctly
+     */
     record Outcome(Tuned tuned, Trained trained, double accuracy, URI uri) {}
 
     static final Workflow<Params, Outcome> DIGITS = Workflow.durable("digits", Params.class, (w, params) -> {

@@ -19,6 +19,8 @@ record ServeClient(Mobula mobula, URI uri, Faults faults, PrintStream out) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /**
+     * The result of the serving stage.
+     *
      * @param predictions the predicted digit of each image
      * @param replaced the new replicas that replaced lost ones, with their nodes
      */

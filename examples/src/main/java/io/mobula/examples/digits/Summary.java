@@ -43,7 +43,11 @@ record Summary(
             .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
             .build();
 
-    /** @param resumed the work that went on after a failure */
+    /**
+     * The result and the failures of one stage.
+     *
+     * @param resumed the work that went on after a failure
+     */
     record Stage<T>(@JsonUnwrapped T result, Optional<KilledNode> killed, List<String> resumed, double seconds) {}
 
     static Summary of(

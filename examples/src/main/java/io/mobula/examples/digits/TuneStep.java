@@ -29,6 +29,8 @@ final class TuneStep {
     record TrialRow(String trial, String state, Config config, int epochs, double accuracy) {}
 
     /**
+     * The result of the tuning stage.
+     *
      * @param nodes the number of trial tasks that each node ran; a trial that paused or lost its node has several
      * @param traffic the objects that the step's process has exchanged with others
      */

@@ -46,7 +46,7 @@ public final class LiveRun {
     final Map<AttemptId, String> slots = new ConcurrentHashMap<>();
 
     /** The lock that keeps a thread from taking an attempt or a slot after {@link #release}. */
-    private final Object holdings = new Object();
+    private final Object acquireLock = new Object();
 
     private final RunStore store;
     private final RunCommand.Define definition;
@@ -221,7 +221,7 @@ public final class LiveRun {
 
     /** Cancels the attempts and frees the slots that are left of a run that is gone. */
     public void release() {
-        synchronized (holdings) {
+        synchronized (acquireLock) {
             attempts.forEach(services.hosts()::recorded);
             slots.forEach((step, pool) -> services.pools().release(pool, step));
         }
@@ -229,7 +229,7 @@ public final class LiveRun {
     }
 
     CompletableFuture<Result> submit(Request<Work> request, Hosts.Observer observer) {
-        synchronized (holdings) {
+        synchronized (acquireLock) {
             checkAlive();
             attempts.add(request.id());
             return services.hosts().submit(request, observer);
@@ -237,7 +237,7 @@ public final class LiveRun {
     }
 
     CompletableFuture<Boolean> acquire(Pools.Limit pool, AttemptId step) {
-        synchronized (holdings) {
+        synchronized (acquireLock) {
             checkAlive();
             slots.put(step, pool.name());
             return services.pools().acquire(pool, step);

@@ -26,7 +26,7 @@ public final class Loops {
         while (done.count() < atMost && !enough.test(done.carried())) {
             String path = StepPaths.item(scope.path(), done.count());
             if (!run.history.has(path)) scope.checkNotCancelled(path);
-            // A loop that a retry starts anew must not count its new rounds as finished.
+            // A loop that a retry starts again must not count its new rounds as finished.
             if (done.count() == 0 && run.generation > 0) run.writer.append(done);
             Value carried = done.carried();
             Value result = scope.withOwnUndos().nested(path, inner -> standalone(inner, round.apply(inner, carried)));

@@ -20,7 +20,11 @@ public record PoolStore(RunStorage storage, String program, long token) {
     /** The end of an embedded program changes nothing in the journal, so the others look for it at this interval. */
     private static final long EMBEDDED_POLL_MILLIS = 500;
 
-    /** @param living the shares without those of programs that have ended */
+    /**
+     * A pool's shares as they were read from the journal.
+     *
+     * @param living the shares without those of programs that have ended
+     */
     record Stored(String name, long version, PoolShares written, PoolShares living) {}
 
     Stored read(String name) {
@@ -31,7 +35,7 @@ public record PoolStore(RunStorage storage, String program, long token) {
     }
 
     /** The pools with shares of this program, or of one that has ended. */
-    List<String> toCorrect() {
+    List<String> poolsToCorrect() {
         var names = new ArrayList<String>();
         store().forEach(Streams.POOL.of(), stream -> {
             Stored pool = stored(stream);

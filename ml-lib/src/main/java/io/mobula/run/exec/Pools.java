@@ -41,7 +41,7 @@ public final class Pools {
         final LinkedHashMap<AttemptId, Waiter> waiters = new LinkedHashMap<>();
 
         /** Whether the interval after the latest start is still running. */
-        boolean resting;
+        boolean inRateInterval;
 
         boolean hasTurn;
         boolean othersWait;
@@ -56,7 +56,7 @@ public final class Pools {
         CompletableFuture<Boolean> changed = new CompletableFuture<>();
 
         boolean isUnused() {
-            return !resting && holders.isEmpty() && waiters.isEmpty();
+            return !inRateInterval && holders.isEmpty() && waiters.isEmpty();
         }
     }
 
@@ -86,11 +86,11 @@ public final class Pools {
 
     /** Corrects the stored shares. Call it when all runs have been read, and before one is executed. */
     public void recover() {
-        List<String> names = store.toCorrect();
+        List<String> names = store.poolsToCorrect();
         synchronized (this) {
             recovered = true;
             names.forEach(name -> pools.computeIfAbsent(name, _ -> new Pool()));
-            pools.forEach((name, pool) -> threads.execute(() -> share(name, pool)));
+            pools.forEach((name, pool) -> threads.execute(() -> syncShares(name, pool)));
         }
     }
 
@@ -106,7 +106,7 @@ public final class Pools {
         var waiter = new Waiter(limit, new CompletableFuture<>());
         Pool pool = pools.computeIfAbsent(limit.name(), name -> {
             var fresh = new Pool();
-            threads.execute(() -> share(name, fresh));
+            threads.execute(() -> syncShares(name, fresh));
             return fresh;
         });
         pool.waiters.put(step, waiter);
@@ -123,8 +123,8 @@ public final class Pools {
         update(pool);
     }
 
-    private synchronized void rested(Pool pool) {
-        pool.resting = false;
+    private synchronized void endRateInterval(Pool pool) {
+        pool.inRateInterval = false;
         update(pool);
     }
 
@@ -134,7 +134,10 @@ public final class Pools {
     }
 
     private void admit(Pool pool) {
-        while (pool.hasTurn && !(pool.othersWait && pool.startedInTurn) && !pool.resting && !pool.waiters.isEmpty()) {
+        while (pool.hasTurn
+                && !(pool.othersWait && pool.startedInTurn)
+                && !pool.inRateInterval
+                && !pool.waiters.isEmpty()) {
             Waiter first = pool.waiters.firstEntry().getValue();
             if (pool.holders.size() + pool.slotsOfOthers >= first.limit().slots()) break;
             pool.holders.add(pool.waiters.pollFirstEntry().getKey());
@@ -142,16 +145,16 @@ public final class Pools {
             pool.startedSinceRead = true;
             first.admitted().complete(true);
             if (first.limit().interval().isPositive()) {
-                pool.resting = true;
+                pool.inRateInterval = true;
                 long untilMillis = timers.now()
                         + first.limit().interval().plusNanos(999_999).toMillis();
-                var _ = timers.at(untilMillis).thenRunAsync(() -> rested(pool), threads);
+                var _ = timers.at(untilMillis).thenRunAsync(() -> endRateInterval(pool), threads);
             }
         }
     }
 
     /** Keeps the stored shares and the pool in step, until the pool is unused or the decider has ended. */
-    private void share(String name, Pool pool) {
+    private void syncShares(String name, Pool pool) {
         while (!closed) {
             try {
                 PoolStore.Stored stored = store.read(name);
@@ -191,7 +194,7 @@ public final class Pools {
                     ? !pool.waiters.isEmpty() && !pool.startedInTurn
                     : !pool.waiters.isEmpty() || pool.startedSinceRead;
             pool.startedSinceRead = false;
-            if (needsTurn || pool.resting) return shares;
+            if (needsTurn || pool.inRateInterval) return shares;
         }
         if (shares.hasTurn(program)) pool.passedVersion = stored.version();
         pool.hasTurn = false;

@@ -23,7 +23,7 @@ final class Retries {
      * @param random a number from 0 to 1
      */
     static Optional<Duration> pause(Retry rule, Failure failure, int failures, Duration elapsed, double random) {
-        if (failures > rule.times() || !covers(rule, failure)) return Optional.empty();
+        if (failures > rule.times() || !appliesTo(rule, failure)) return Optional.empty();
         double first = (double) rule.delay().toMillis();
         double millis =
                 Math.min(first * Math.pow(rule.factor(), failures - 1), Math.max(first, (double) LONGEST_PAUSE_MILLIS));
@@ -33,7 +33,7 @@ final class Retries {
                         .orElse(true));
     }
 
-    private static boolean covers(Retry rule, Failure failure) {
+    private static boolean appliesTo(Retry rule, Failure failure) {
         List<String> types = failure.thrown().types();
         if (types.contains(ValueException.class.getName())) return false; // the next result could not travel either
         return switch (failure.reason()) {

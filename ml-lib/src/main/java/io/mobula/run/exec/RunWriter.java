@@ -211,7 +211,7 @@ final class RunWriter {
         if (batch.ending != null)
             change.append(Streams.RUN.of(stored.summary().id()), RunCodec.bytes(batch.ending))
                     .keep(stream, batch.ending.files());
-        OptionalLong number = commitPatiently(change);
+        OptionalLong number = commitWithRetries(change);
         if (number.isEmpty()) return false;
         streamVersion = number.getAsLong();
         if (batch.summary != null) stored = new RunStore.Stored(batch.summary, streamVersion);
@@ -219,11 +219,11 @@ final class RunWriter {
     }
 
     /** Repeats the transaction while the journal fails. Its expected versions keep it from being applied twice. */
-    private OptionalLong commitPatiently(Transaction change) {
+    private OptionalLong commitWithRetries(Transaction change) {
         for (int failures = 0; failures == 0 || !abandoned; failures++) {
             try {
                 OptionalLong number = store.commit(change);
-                return number.isPresent() || failures == 0 ? number : committedUnanswered();
+                return number.isPresent() || failures == 0 ? number : findUnansweredCommit();
             } catch (RuntimeException failure) {
                 if (failures % RETRIES_PER_WARNING == 0 && !abandoned)
                     LOG.warn(
@@ -237,7 +237,7 @@ final class RunWriter {
     }
 
     /** The number of an earlier try whose answer was lost: as long as the token is current, nobody else writes here. */
-    private OptionalLong committedUnanswered() {
+    private OptionalLong findUnansweredCommit() {
         long version = store.version(stream);
         boolean ours = version > streamVersion
                 && store.version(Streams.DECIDER.of(stored.summary().program())) == token;

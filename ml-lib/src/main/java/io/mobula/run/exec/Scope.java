@@ -87,7 +87,7 @@ public final class Scope {
     }
 
     public Values values() {
-        return Values.patient(run.services.storage(), program.getClassLoader());
+        return Values.waitingForNodes(run.services.storage(), program.getClassLoader());
     }
 
     /** Saves a value that is not the result of a step, and keeps its files with the run. */

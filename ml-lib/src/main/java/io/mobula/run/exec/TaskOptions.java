@@ -16,7 +16,11 @@ public record TaskOptions(
     static final TaskOptions DEFAULTS = of(Resources.cpus(1));
     public static final TaskOptions AT_MOST_ONCE = new TaskOptions(Map.of(), Optional.empty(), Optional.empty(), true);
 
-    /** @param keys further texts that belong to the key of a result */
+    /**
+     * How long, and under which key, the result of a task is cached.
+     *
+     * @param keys further texts that belong to the key of a result
+     */
     public record Caching(Duration age, List<String> keys) {}
 
     public static TaskOptions of(Resources resources) {

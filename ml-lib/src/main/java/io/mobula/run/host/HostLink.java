@@ -26,7 +26,7 @@ final class HostLink {
     interface Listener {
         void claimed(HostLink host, List<AttemptId> held);
 
-        void heard(HostLink host, HostReport report);
+        void reported(HostLink host, HostReport report);
 
         void died(HostLink host);
     }
@@ -106,7 +106,7 @@ final class HostLink {
         while (!detached) {
             HostReport report = await(host.callAsync(steps -> steps.poll(token)));
             if (report.status() == HostReport.Status.REPLACED) return;
-            listener.heard(this, report);
+            listener.reported(this, report);
         }
     }
 

@@ -58,7 +58,7 @@ final class HostedStep {
 
     /** Runs the body on this thread and saves its result. Rethrows an {@link OutOfMemoryError} for the runtime. */
     void run(RunStorage storage, Consumer<Ending> ended) {
-        var values = Values.patient(storage, work.program().getClassLoader());
+        var values = Values.waitingForNodes(storage, work.program().getClassLoader());
         var tracker = new ArtifactTracker(id, values);
         try {
             Object value = OutputTap.call(output, () -> {

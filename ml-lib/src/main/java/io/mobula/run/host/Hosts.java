@@ -73,7 +73,7 @@ public final class Hosts {
     /** Follows an attempt that an earlier decider has begun. */
     public synchronized CompletableFuture<Result> adopt(AttemptId id, Demand demand, Observer observer) {
         Pending attempt = pending.get(id);
-        if (attempt == null) return CompletableFuture.completedFuture(loss(id));
+        if (attempt == null) return CompletableFuture.completedFuture(lostResult(id));
         attempt.observer = observer;
         dispatcher.adopt(id, demand);
         return attempt.result;
@@ -141,7 +141,7 @@ public final class Hosts {
         dispatcher.launch(id);
     }
 
-    private static Result loss(AttemptId id) {
+    private static Result lostResult(AttemptId id) {
         return Result.of(new Failure(id.path(), Failure.Reason.LOST, "the process that had the step has ended"));
     }
 
@@ -156,7 +156,7 @@ public final class Hosts {
         }
 
         @Override
-        public void heard(HostLink host, HostReport answer) {
+        public void reported(HostLink host, HostReport answer) {
             synchronized (Hosts.this) {
                 if (answer.status() == HostReport.Status.CLOSING) dispatcher.closing(host.name);
                 unsavedOfHost.put(host.name, answer.unsaved());
@@ -216,7 +216,7 @@ public final class Hosts {
 
         @Override
         public void lost(AttemptId id) {
-            ended(id, loss(id));
+            ended(id, lostResult(id));
         }
 
         @Override

@@ -43,7 +43,11 @@ final class StepHost implements AutoCloseable {
     /** The hosts of this process by name; a task finds its host here. */
     private static final Map<String, StepHost> IN_PROCESS = new ConcurrentHashMap<>();
 
-    /** @param stream the journal's entry for this host, which is also its name in this process */
+    /**
+     * Creates a host on its node.
+     *
+     * @param stream the journal's entry for this host, which is also its name in this process
+     */
     record Factory(String stream, String node) implements ActorFactory<StepHost> {
         @Override
         public StepHost create() {

@@ -39,7 +39,7 @@ public record CleanupClock(long trustedMillis, long seenMillis) {
         try {
             store.commit(new Transaction().setHeader(SETTING, times));
         } catch (ObjectStoreFullException full) {
-            // The cleanup must go on, because it makes room.
+            // The cleanup must continue, because it makes room.
         }
     }
 }

@@ -28,15 +28,15 @@ public record Retention(Duration age, long sizeBytes) {
         store.commit(new Transaction().setHeader(SETTING, limits));
     }
 
-    /** Deletes the runs beyond these limits, and expired results in the cache. */
-    public void apply(RunStore store, long nowMillis) {
+    /** Deletes those of the runs that are beyond these limits, and expired results in the cache. */
+    public void apply(RunStore store, List<RunStore.Stored> runs, long nowMillis) {
         var sizes = new HashMap<String, Long>();
         for (Streams kind : List.of(Streams.RUN, Streams.EVENTS, Streams.COMMANDS))
             store.forEach(kind.of(), stream -> sizes.merge(Streams.lastPart(stream), stream.sizeBytes(), Long::sum));
         store.forEach(
                 Streams.DATA.of(),
                 stream -> sizes.merge(stream.name().split("/", -1)[1], stream.sizeBytes(), Long::sum));
-        List<RunStore.Stored> newestFirst = store.list().stream()
+        List<RunStore.Stored> newestFirst = runs.stream()
                 .filter(run -> run.summary().state().hasEnded())
                 .sorted(Comparator.comparingLong(run -> -run.summary().changedMillis()))
                 .toList();

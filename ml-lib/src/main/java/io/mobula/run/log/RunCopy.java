@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * {@code events}. Each holds records as the journal does, every one after its length in four bytes, the highest first.
  */
 public record RunCopy(RunSummary summary, Optional<Ending> ending, Commands commands, List<byte[]> events) {
-    /** Copies a run, which may go on meanwhile. Empty if it does not exist. */
+    /** Copies a run, which may continue meanwhile. Empty if it does not exist. */
     public static Optional<RunCopy> of(RunStore store, String id) {
         String stream = Streams.EVENTS.of(id);
         for (var run = store.find(id); run.isPresent(); run = store.find(id)) {

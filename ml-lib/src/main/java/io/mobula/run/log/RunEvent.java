@@ -40,7 +40,11 @@ public sealed interface RunEvent {
         }
     }
 
-    /** @param retryAtMillis when the next attempt is due; empty if the step has failed for good */
+    /**
+     * An attempt of a step has failed.
+     *
+     * @param retryAtMillis when the next attempt is due; empty if the step has failed for good
+     */
     record Failed(String path, Failure failure, OptionalLong retryAtMillis, long atMillis) implements RunEvent {
         @Override
         public List<SavedValue.File> files() {

@@ -110,6 +110,17 @@ public record RunStore(Journal journal) {
         change.delete(stream).setHeader(stream, RunCodec.bytes(summary));
     }
 
+    /** Replaces the run's summary, and stores its result or failure. The summary of a failed run gets the failure as its note. */
+    public static void setEnded(Transaction change, RunSummary summary, Ending ending) {
+        boolean failed = summary.state() == RunSummary.State.FAILED;
+        setSummary(
+                change,
+                failed && ending instanceof Ending.Failed(Failure failure, var _)
+                        ? summary.withNote(failure.describe())
+                        : summary);
+        change.append(Streams.RUN.of(summary.id()), RunCodec.bytes(ending));
+    }
+
     /** Stores commands for a run, and tells its decider of them. */
     public static void addCommands(Transaction change, RunSummary run, List<? extends RunCommand> commands) {
         String stream = Streams.COMMANDS.of(run.id());

@@ -37,7 +37,7 @@ public record Values(RunStorage storage, ClassLoader classes, Duration patience)
     }
 
     /** Values whose loads wait for the nodes that have their files, which may be the last to return after a crash. */
-    public static Values patient(RunStorage storage, ClassLoader classes) {
+    public static Values waitingForNodes(RunStorage storage, ClassLoader classes) {
         return new Values(storage, classes, storage.isEmbedded() ? Duration.ZERO : NODE_RETURN);
     }
 

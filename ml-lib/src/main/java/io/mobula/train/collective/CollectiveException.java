@@ -39,15 +39,15 @@ public final class CollectiveException extends RuntimeException {
     }
 
     static CollectiveException of(Reason reason, String message) {
-        return new CollectiveException(reason, null, worded(message, reason), null);
+        return new CollectiveException(reason, null, withCode(message, reason), null);
     }
 
     static CollectiveException of(Reason reason, String message, Throwable cause) {
-        return new CollectiveException(reason, null, worded(message, reason), cause);
+        return new CollectiveException(reason, null, withCode(message, reason), cause);
     }
 
     static CollectiveException blaming(int rank, Reason reason, String message) {
-        return new CollectiveException(reason, rank, worded(message, reason), null);
+        return new CollectiveException(reason, rank, withCode(message, reason), null);
     }
 
     /** The exception for {@link Membership#abort}, which ends the group from outside. */
@@ -55,7 +55,7 @@ public final class CollectiveException extends RuntimeException {
         return of(Reason.ABORTED, why);
     }
 
-    private static String worded(String message, Reason reason) {
+    private static String withCode(String message, Reason reason) {
         return message + " [COLLECTIVE_" + reason + "]";
     }
 

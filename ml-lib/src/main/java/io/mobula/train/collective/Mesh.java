@@ -80,7 +80,7 @@ final class Mesh {
         try {
             return link.flush();
         } catch (IOException e) {
-            throw gone(link, call, e);
+            throw connectionLost(link, call, e);
         }
     }
 
@@ -90,13 +90,13 @@ final class Mesh {
         try {
             ByteBuffer payload = link.poll();
             if (payload == null) return null;
-            if (link.isLeaveNotice()) throw left(link, call);
+            if (link.isLeaveNotice()) throw peerLeft(link, call);
             if (link.isEnd()) throw ended(link, call);
             Call theirs = link.call();
             if (!theirs.equals(call)) throw mismatch(link, call, theirs);
             return payload;
         } catch (IOException e) {
-            throw gone(link, call, e);
+            throw connectionLost(link, call, e);
         }
     }
 
@@ -125,7 +125,7 @@ final class Mesh {
             throw fail(CollectiveException.of(
                     Reason.INTERRUPTED, call.text() + " was interrupted at " + name(topology.rank())));
         }
-        if (System.nanoTime() - start >= timeout.toNanos()) throw late(reads, writes, call);
+        if (System.nanoTime() - start >= timeout.toNanos()) throw timedOut(reads, writes, call);
     }
 
     private static void listen(@Nullable Link reads, @Nullable Link writes) {
@@ -146,7 +146,7 @@ final class Mesh {
         if (writes != null) writes.connection().setInterest(Interest.NOTHING);
     }
 
-    private CollectiveException late(@Nullable Link reads, @Nullable Link writes, Call call) {
+    private CollectiveException timedOut(@Nullable Link reads, @Nullable Link writes, Call call) {
         String what = reads != null ? "nothing came from " + name(reads.peer()) : "";
         String also = writes != null ? (reads != null ? ", and " : "") + name(writes.peer()) + " accepted no data" : "";
         return fail(CollectiveException.of(
@@ -173,7 +173,7 @@ final class Mesh {
                         + " same number of rounds, even if its share of the data is smaller"));
     }
 
-    private CollectiveException left(Link link, Call call) {
+    private CollectiveException peerLeft(Link link, Call call) {
         Link.LeaveNotice notice = link.leaveNotice();
         return fail(CollectiveException.blaming(
                 notice.blamed(),
@@ -186,12 +186,12 @@ final class Mesh {
      * Finds the reason for a closed connection. The neighbour may have sent it before it closed; otherwise
      * {@link #abort} may name it soon.
      */
-    private CollectiveException gone(Link link, Call call, IOException observed) {
+    private CollectiveException connectionLost(Link link, Call call, IOException observed) {
         try {
             while (true) {
                 ByteBuffer payload = link.poll();
                 if (payload == null) break;
-                if (link.isLeaveNotice()) return left(link, call);
+                if (link.isLeaveNotice()) return peerLeft(link, call);
                 if (link.isEnd()) return ended(link, call);
                 link.consumed();
             }

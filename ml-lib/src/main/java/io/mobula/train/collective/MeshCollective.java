@@ -88,7 +88,7 @@ final class MeshCollective implements Collective {
         Call call = begin(Kind.BARRIER, 0);
         var nothing = new Doubles(NOTHING, doubles);
         treeReduce(call, nothing, Op.SUM);
-        treeSpread(call, nothing);
+        copyDownTree(call, nothing);
         end();
     }
 
@@ -96,7 +96,7 @@ final class MeshCollective implements Collective {
         Call call = begin(Kind.ALL_REDUCE, values.length());
         if (isShort(values)) {
             treeReduce(call, values, op);
-            treeSpread(call, values);
+            copyDownTree(call, values);
         } else {
             RingPlan plan = plan(values);
             ring(call, values, op, plan, 0, plan.allSteps());
@@ -122,8 +122,8 @@ final class MeshCollective implements Collective {
         Objects.checkIndex(root, size());
         Call call = begin(Kind.BROADCAST, values.length());
         if (isShort(values)) {
-            treeRaise(call, values, root);
-            treeSpread(call, values);
+            copyUpTree(call, values, root);
+            copyDownTree(call, values);
         } else {
             chain(call, values, root);
         }
@@ -174,7 +174,7 @@ final class MeshCollective implements Collective {
             if (received < end) {
                 ByteBuffer block = mesh.poll(previous, call);
                 if (block != null) {
-                    take(values, op, plan, received++, block);
+                    applyBlock(values, op, plan, received++, block);
                     previous.consumed();
                 }
             }
@@ -185,7 +185,7 @@ final class MeshCollective implements Collective {
         }
     }
 
-    private void take(Values values, Op op, RingPlan plan, int number, ByteBuffer block) {
+    private void applyBlock(Values values, Op op, RingPlan plan, int number, ByteBuffer block) {
         Shard piece = plan.received(number);
         if (plan.reduces(number)) {
             values.reduce(piece, block, op);
@@ -211,7 +211,7 @@ final class MeshCollective implements Collective {
     }
 
     /** Copies the array of rank 0 to all ranks. */
-    private void treeSpread(Call call, Values values) {
+    private void copyDownTree(Call call, Values values) {
         Shard all = new Shard(0, values.length());
         if (rank() != 0) {
             Link parent = mesh.link(topology.parent());
@@ -223,7 +223,7 @@ final class MeshCollective implements Collective {
     }
 
     /** Copies the array of {@code root} up the tree to rank 0. */
-    private void treeRaise(Call call, Values values, int root) {
+    private void copyUpTree(Call call, Values values, int root) {
         if (!topology.isAbove(root)) return;
         Shard all = new Shard(0, values.length());
         if (rank() != root) {

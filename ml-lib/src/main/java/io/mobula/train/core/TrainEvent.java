@@ -44,7 +44,7 @@ public sealed interface TrainEvent {
     record CommitFailed(int attempt, long step, Failure failure) implements OfAttempt {}
 
     /**
-     * Some ranks wait for one another for ever, because their loops make different numbers of collective calls.
+     * Some ranks wait for one another forever, because their loops make different numbers of collective calls.
      *
      * @param text a sentence without its full stop
      */

@@ -91,7 +91,7 @@ final class SweepTransition {
         }
     }
 
-    /** Handles a repeated report of a trial that waits at a rung. If it keeps its task, it goes on waiting for the decision. */
+    /** Handles a repeated report of a trial that waits at a rung. If it keeps its task, it keeps waiting for the decision. */
     private void answerAgain(int trial, TrialState state, WaitMode mode) {
         if (mode == WaitMode.PAUSED) effects.add(new Effect.PauseTrial(trial, state.run()));
     }

@@ -34,13 +34,13 @@ public final class Runner {
     private static final long TICK_NANOS = 200_000;
 
     /** From this number of workers on, another is woken only after a delay, and only if a CPU is free. */
-    private static final int MANY = 64;
+    private static final int MANY_WORKERS = 64;
 
     /**
      * The delay before another worker is woken grows by one tick for each group of this many workers beyond
-     * {@link #MANY}.
+     * {@link #MANY_WORKERS}.
      */
-    private static final int HESITATION = 8;
+    private static final int WORKERS_PER_DELAY_TICK = 8;
 
     private static final int MOST_HESITANT_TICKS = 10;
 
@@ -80,7 +80,7 @@ public final class Runner {
     private volatile long begun;
 
     /** Set by the monitor to ask one worker to sleep. */
-    private volatile boolean surplus;
+    private volatile boolean oneShouldSleep;
 
     /**
      * Whether {@link #runsQueuedBodies} was ever called. Such threads run most bodies, so the monitor acts only when no body
@@ -217,9 +217,9 @@ public final class Runner {
             try {
                 while (!closed) {
                     boolean leaves = false;
-                    while (!leaves && runNext()) leaves = surplus;
-                    if (leaves) surplus = false;
-                    if ((leaves || !search()) && !rest(leaves)) return;
+                    while (!leaves && runNext()) leaves = oneShouldSleep;
+                    if (leaves) oneShouldSleep = false;
+                    if ((leaves || !pollBriefly()) && !sleepUntilWoken(leaves)) return;
                 }
             } finally {
                 workers.remove(this);
@@ -231,7 +231,7 @@ public final class Runner {
          * each other.
          */
         @SuppressWarnings("ThreadPriorityCheck")
-        private boolean search() {
+        private boolean pollBriefly() {
             long end = System.nanoTime() + SPIN_NANOS;
             do {
                 if (!waiting.isEmpty()) return true;
@@ -246,7 +246,7 @@ public final class Runner {
          *
          * @param leaves whether to sleep even if bodies are queued
          */
-        private boolean rest(boolean leaves) {
+        private boolean sleepUntilWoken(boolean leaves) {
             called = false;
             awake.decrementAndGet();
             idle.addFirst(this);
@@ -295,7 +295,7 @@ public final class Runner {
                 LockSupport.parkNanos(this, TICK_NANOS);
                 long now = begun;
                 boolean waits = !waiting.isEmpty();
-                look(now - seen, waits, waited);
+                adjustWorkers(now - seen, waits, waited);
                 quiet = waits ? 0 : quiet + 1;
                 waited = waits;
                 seen = now;
@@ -312,7 +312,7 @@ public final class Runner {
          *
          * @param waited whether bodies were also queued at the previous tick
          */
-        private void look(long bodies, boolean waits, boolean waited) {
+        private void adjustWorkers(long bodies, boolean waits, boolean waited) {
             int busy = awake.get();
             stuck = waits && bodies == 0 ? stuck + 1 : 0;
             boolean few = waited && !hasHelpingThreads && bodies <= (long) WORTH_HELP * busy;
@@ -321,14 +321,14 @@ public final class Runner {
                 wake();
                 stuck = 0;
             } else if (busy > 1 && bodies > (long) TOO_SHORT * busy) {
-                surplus = true;
+                oneShouldSleep = true;
             }
         }
 
         private boolean oneMoreHelps() {
-            int beyond = workers.size() - MANY;
+            int beyond = workers.size() - MANY_WORKERS;
             if (beyond < 0) return true;
-            if (stuck < Math.min(MOST_HESITANT_TICKS, 1 + beyond / HESITATION)) return false;
+            if (stuck < Math.min(MOST_HESITANT_TICKS, 1 + beyond / WORKERS_PER_DELAY_TICK)) return false;
             int busy = 0;
             for (Worker worker : workers)
                 if (worker.getState() == Thread.State.RUNNABLE && ++busy >= CPUS) return false;

@@ -77,14 +77,14 @@ public final class ClusterJournal implements Journal, AutoCloseable {
     @Override
     public List<byte[]> read(String name, long from) {
         if (from < 0) throw JournalErrors.negativeIndex(from);
-        return Encoder.getList(query(Protocol.READ, nameAnd(name, from)), Encoder::getBytes);
+        return Encoder.getList(query(Protocol.READ, encodeNameAndNumber(name, from)), Encoder::getBytes);
     }
 
     @Override
     public CompletableFuture<Void> changed(String name, long version) {
         // The leader ends a watch after its longest wait. This limit is for times without a leader.
         return connection
-                .ask(Protocol.WATCH, nameAnd(name, version))
+                .ask(Protocol.WATCH, encodeNameAndNumber(name, version))
                 .orTimeout(2 * Watches.LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS)
                 .handle((_, _) -> null);
     }
@@ -97,7 +97,7 @@ public final class ClusterJournal implements Journal, AutoCloseable {
         }));
     }
 
-    private static Consumer<Encoder> nameAnd(String name, long number) {
+    private static Consumer<Encoder> encodeNameAndNumber(String name, long number) {
         return out -> {
             out.putText(name);
             out.putLong(number);

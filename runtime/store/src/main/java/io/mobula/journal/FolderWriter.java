@@ -101,13 +101,13 @@ final class FolderWriter {
             while (!stopping || !queue.isEmpty()) {
                 int committedBytes = queue.isEmpty() ? 0 : commit(store, lock, disk);
                 store.wakeWatchers();
-                boolean reclaimed = upkeep(store, lock, committedBytes);
+                boolean reclaimed = catchUpAndReclaim(store, lock, committedBytes);
                 store.wakeWatchers();
                 if (!reclaimed && queue.isEmpty() && !stopping) LockSupport.parkNanos(POLL_NANOS);
             }
         } catch (IOException | RuntimeException | Error e) {
             refuseWrites();
-            Throwable failure = explained(e);
+            Throwable failure = withFolderAndRemedy(e);
             if (!opened.completeExceptionally(failure)) LOG.error("The journal of runs in {} has stopped.", folder, e);
             queue.forEach(pending -> pending.answer().completeExceptionally(failure));
         } finally {
@@ -133,7 +133,7 @@ final class FolderWriter {
             }
             for (int i = 0; i < batch.size(); i++) batch.get(i).answer().complete(answers.get(i));
         } catch (IOException | RuntimeException | Error e) {
-            batch.forEach(pending -> pending.answer().completeExceptionally(explained(e)));
+            batch.forEach(pending -> pending.answer().completeExceptionally(withFolderAndRemedy(e)));
             if (e instanceof Error fatal) throw fatal;
         }
         return bytes;
@@ -149,7 +149,7 @@ final class FolderWriter {
      * Reads the commits of other processes and reclaims space, if that is due. Returns whether it has reclaimed space,
      * in which case there may be more to do.
      */
-    private boolean upkeep(SegmentStore store, WriterLock lock, int committedBytes) {
+    private boolean catchUpAndReclaim(SegmentStore store, WriterLock lock, int committedBytes) {
         if (System.nanoTime() - nextUpkeepNanos < 0) return false;
         try {
             if (committedBytes == 0) store.catchUp();
@@ -160,7 +160,7 @@ final class FolderWriter {
             }
             return true;
         } catch (IOException | MobulaException e) {
-            LOG.warn("{}", explained(e).getMessage());
+            LOG.warn("{}", withFolderAndRemedy(e).getMessage());
             nextUpkeepNanos = System.nanoTime() + PAUSE_AFTER_FAILURE_NANOS;
             return false;
         }
@@ -171,7 +171,7 @@ final class FolderWriter {
         return lock.acquire();
     }
 
-    private Throwable explained(Throwable failure) {
+    private Throwable withFolderAndRemedy(Throwable failure) {
         return failure instanceof IOException io ? JournalErrors.unusable(folder, io) : failure;
     }
 }

@@ -70,7 +70,7 @@ public final class JournalServer implements AutoCloseable {
         try {
             var _ = begin(request, log.get())
                     .whenComplete((ready, failure) -> connection.send(
-                            () -> failure == null ? answer(id, ready, log.get()) : elsewhere(id, failure)));
+                            () -> failure == null ? answer(id, ready, log.get()) : askAnotherNode(id, failure)));
         } catch (IllegalArgumentException | BufferUnderflowException e) {
             connection.send(() -> refusal(id, Protocol.INVALID, e.toString()));
         }
@@ -165,11 +165,11 @@ public final class JournalServer implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             return refusal(id, Protocol.INVALID, e.toString());
         } catch (IOException | SessionException e) {
-            return elsewhere(id, e);
+            return askAnotherNode(id, e);
         }
     }
 
-    private static Message elsewhere(long id, Throwable failure) {
+    private static Message askAnotherNode(long id, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         return refusal(id, Protocol.ASK_ELSEWHERE, Objects.requireNonNullElse(cause.getMessage(), cause.toString()));

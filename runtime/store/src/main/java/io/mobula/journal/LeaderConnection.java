@@ -217,7 +217,7 @@ final class LeaderConnection implements AutoCloseable {
         if (waited.compareTo(WARN_AFTER) < 0 || now - nextWarningNanos < 0) return;
         nextWarningNanos = now + WARN_EVERY.toNanos();
         LOG.warn(
-                "Runs have waited {} s for the leader of the journal ({}). They go on when it answers. `mobula cluster control status` shows the control nodes.",
+                "Runs have waited {} s for the leader of the journal ({}). They continue when it answers. `mobula cluster control status` shows the control nodes.",
                 waited.toSeconds(),
                 String.join("; ", reasons.subList(0, Math.min(REASONS_SHOWN, reasons.size()))));
     }

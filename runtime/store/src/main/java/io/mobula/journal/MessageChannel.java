@@ -23,7 +23,11 @@ final class MessageChannel implements AutoCloseable {
     private static final int PREFIX_BYTES = Long.BYTES + 1 + Integer.BYTES;
     private static final int MOST_BODY_BYTES = 8 << 20;
 
-    /** @param kind a constant of {@link Protocol} */
+    /**
+     * A request or an answer. An answer repeats the id of its request.
+     *
+     * @param kind a constant of {@link Protocol}
+     */
     @SuppressWarnings("ArrayRecordComponent") // never compared or changed
     record Message(long id, int kind, byte[] body) {
         static Message of(long id, int kind, Consumer<Encoder> body) {

@@ -148,15 +148,15 @@ final class SegmentStore implements Closeable {
     private void readUpTo(Head head) throws IOException {
         if (Segment.numberOf(end) + 1 < head.firstSegment() || segments.isEmpty()) {
             // Segments that this process has never read are gone.
-            enter(head.firstSegment());
+            moveToSegment(head.firstSegment());
             index = new StreamIndex();
-            watches.noteAll();
+            watches.markAllChanged();
         }
         while (end < head.end()) apply(active().frame(Segment.offsetOf(end)));
         closeBefore(head.firstSegment());
     }
 
-    private void enter(int number) throws IOException {
+    private void moveToSegment(int number) throws IOException {
         Segment segment;
         try {
             segment = Segment.open(folder, number);
@@ -186,14 +186,14 @@ final class SegmentStore implements Closeable {
         long position = end;
         if (frame.length == 0) {
             active().closeOutput();
-            enter(Segment.numberOf(position) + 1);
+            moveToSegment(Segment.numberOf(position) + 1);
             sealedSizes.put(Segment.numberOf(position), Segment.offsetOf(position));
             sealedBytes += Segment.offsetOf(position);
             return;
         }
         Frame.read(frame, position, (stream, version, item, at) -> {
             index.apply(stream, version, item, at);
-            watches.note(stream, version);
+            watches.markChanged(stream, version);
         });
         lastTransaction = Frame.lastTransaction(frame);
         end = position + Segment.FRAME_PREFIX_BYTES + frame.length;
@@ -354,7 +354,7 @@ final class SegmentStore implements Closeable {
         try (headFile) {
             synchronized (this) {
                 closed = true;
-                watches.noteAll();
+                watches.markAllChanged();
                 closeBefore(Integer.MAX_VALUE);
             }
         } finally {

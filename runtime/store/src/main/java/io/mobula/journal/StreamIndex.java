@@ -51,7 +51,7 @@ final class StreamIndex {
 
     private final NavigableMap<String, Entry> streams = new TreeMap<>();
     /** The number of streams that keep each file. */
-    private final NavigableMap<SavedValue.File, Integer> keepers =
+    private final NavigableMap<SavedValue.File, Integer> streamsOfFile =
             new TreeMap<>(Comparator.comparing(SavedValue.File::sha256).thenComparingLong(SavedValue.File::sizeBytes));
 
     private long keptFingerprint;
@@ -81,7 +81,7 @@ final class StreamIndex {
             case Item.KeptFile(SavedValue.File file) -> {
                 if (entry.filePositions.isEmpty()) entry.filePositions = HashMap.newHashMap(1);
                 if (entry.filePositions.put(file, position) == null) {
-                    if (keepers.merge(file, 1, Integer::sum) == 1) keptFingerprint += fingerprint(file);
+                    if (streamsOfFile.merge(file, 1, Integer::sum) == 1) keptFingerprint += fingerprint(file);
                     entry.sizeBytes += file.sizeBytes();
                     grow(entry, overhead(name) + file.sha256().length());
                 }
@@ -90,7 +90,7 @@ final class StreamIndex {
                 streams.remove(name);
                 liveBytes -= entry.diskBytes;
                 for (SavedValue.File file : entry.filePositions.keySet())
-                    if (keepers.computeIfPresent(file, (_, count) -> count == 1 ? null : count - 1) == null)
+                    if (streamsOfFile.computeIfPresent(file, (_, count) -> count == 1 ? null : count - 1) == null)
                         keptFingerprint -= fingerprint(file);
             }
         }
@@ -168,13 +168,13 @@ final class StreamIndex {
 
     List<SavedValue.File> keptFilesAfter(SavedValue.File after) {
         var page = new ArrayList<SavedValue.File>();
-        for (var file = keepers.higherKey(after);
+        for (var file = streamsOfFile.higherKey(after);
                 file != null && page.size() < PAGE_ITEMS;
-                file = keepers.higherKey(file)) page.add(file);
+                file = streamsOfFile.higherKey(file)) page.add(file);
         return page;
     }
 
     Set<SavedValue.File> keptFiles() {
-        return new HashSet<>(keepers.keySet());
+        return new HashSet<>(streamsOfFile.keySet());
     }
 }

@@ -34,14 +34,14 @@ final class Watches {
         if (futures != null && futures.remove(future) != null && futures.isEmpty()) waiting.remove(stream);
     }
 
-    synchronized void note(String stream, long version) {
+    synchronized void markChanged(String stream, long version) {
         var futures = waiting.get(stream);
         if (futures == null) return;
         futures.entrySet().removeIf(watch -> watch.getValue() != version && due.add(watch.getKey()));
         if (futures.isEmpty()) waiting.remove(stream);
     }
 
-    synchronized void noteAll() {
+    synchronized void markAllChanged() {
         waiting.values().forEach(futures -> due.addAll(futures.keySet()));
         waiting.clear();
     }

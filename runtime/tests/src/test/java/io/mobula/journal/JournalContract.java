@@ -134,7 +134,7 @@ public abstract class JournalContract {
     }
 
     @Test
-    void ofWritersThatExpectOneVersionOneWins() {
+    void onlyOneOfTheWritersThatExpectAVersionSucceeds() {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 30; i++) {
                 Journal journal = i % 2 == 0 ? journal() : other();

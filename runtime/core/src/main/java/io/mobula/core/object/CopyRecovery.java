@@ -108,7 +108,7 @@ final class CopyRecovery {
     }
 
     /** Handles the answer of a process. Returns true if its copy is the value from now on. */
-    boolean told(ProcessId by, CopyKey copy, boolean here, RefEffects out) {
+    boolean copyReported(ProcessId by, CopyKey copy, boolean here, RefEffects out) {
         OwnedRef own = table.owned.get(copy.ref());
         if (own == null || own.search.isEmpty()) return false;
         Search search = own.search.get();

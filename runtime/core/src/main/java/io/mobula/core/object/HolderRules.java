@@ -40,7 +40,7 @@ final class HolderRules {
             if (ref.registration == Registration.HELD) release(ref, out);
         } else if (registered(ref.inside(), ref, _ -> false, out)) {
             if (ref.registration == Registration.HELD) release(ref, out);
-            leave(ref, out);
+            forget(ref, out);
             for (long token : ref.tokens) out.resolved(token, Ownership.freed(ref.key));
             out.shell().forgotten(ref.key);
         }
@@ -64,7 +64,7 @@ final class HolderRules {
         return new CarriedBorrow(ref.key, ref.number);
     }
 
-    private void leave(HeldRef ref, RefEffects out) {
+    private void forget(HeldRef ref, RefEffects out) {
         if (ref.origin != null) table.origins.letGo(ref.origin, out);
         remove(ref);
     }
@@ -174,7 +174,7 @@ final class HolderRules {
                 table.deadOwnerRefs.put(ref.key, new DeadOwnerRef(ref, ref.origin));
                 remove(ref);
             } else {
-                leave(ref, out);
+                forget(ref, out);
                 out.ownerDied(ref.key);
                 answer(ref, ownerDied(ref.key), out);
             }

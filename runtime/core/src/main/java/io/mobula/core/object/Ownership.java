@@ -40,7 +40,7 @@ final class Ownership {
     void sealed(RefKey ref, Outcome outcome, RefEffects out) {
         OwnedRef own = table.owned.get(ref);
         if (own == null) {
-            nobodyWants(ref, outcome, out); // the ref was freed before its task ended
+            dropUnwanted(ref, outcome, out); // the ref was freed before its task ended
             return;
         }
         if (own.outcome.isPresent()) {
@@ -72,7 +72,7 @@ final class Ownership {
         replicas.known(own, out);
     }
 
-    private void nobodyWants(RefKey ref, Outcome outcome, RefEffects out) {
+    private void dropUnwanted(RefKey ref, Outcome outcome, RefEffects out) {
         if (outcome.dependsOnOtherProcesses(table.self)) table.origins.freed(ref, out);
         dropBytes(outcome, out);
     }

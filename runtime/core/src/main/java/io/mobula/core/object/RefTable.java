@@ -23,7 +23,7 @@ final class RefTable {
     final Map<RefKey, DeadOwnerRef> deadOwnerRefs = new LinkedHashMap<>();
 
     final Origins origins = new Origins(owned.keySet());
-    private final ArrayDeque<Reviewable> agenda = new ArrayDeque<>();
+    private final ArrayDeque<Reviewable> toReview = new ArrayDeque<>();
 
     RefTable(ProcessId self) {
         this.self = self;
@@ -114,24 +114,24 @@ final class RefTable {
     void touched(RefEntry ref) {
         if (ref.queued) return;
         ref.queued = true;
-        agenda.add(ref);
+        toReview.add(ref);
     }
 
     void touched(Reviewable pending) {
         switch (pending) {
             case RefEntry ref -> touched(ref);
-            case IncomingMessage message -> agenda.add(message);
+            case IncomingMessage message -> toReview.add(message);
         }
     }
 
     @Nullable
     Reviewable nextTouched() {
-        Reviewable next = agenda.poll();
+        Reviewable next = toReview.poll();
         if (next instanceof RefEntry ref) ref.queued = false;
         return next;
     }
 
     boolean quiet() {
-        return agenda.isEmpty();
+        return toReview.isEmpty();
     }
 }

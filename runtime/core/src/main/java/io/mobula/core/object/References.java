@@ -175,7 +175,7 @@ public final class References {
             else if (!isDead(by)) out.send(by, new Message.Free(List.of(copy)));
             return;
         }
-        if (copyRecovery.told(by, copy, here, out)) replacements.found(copy.ref(), out);
+        if (copyRecovery.copyReported(by, copy, here, out)) replacements.found(copy.ref(), out);
         replicas.copyReported(by, copy, here, out);
     }
 

@@ -44,17 +44,17 @@ final class ReplacementRefs {
             resolveWanted(dead.replacement, token, out);
         } else {
             dead.tokens.add(token);
-            want(dead, out);
+            requestReplacement(dead, out);
         }
     }
 
     /** Starts the search for replacements of the dead process's refs that local requests wait for. */
     void died(ProcessId dead, RefEffects out) {
         for (DeadOwnerRef ref : List.copyOf(table.deadOwnerRefs.values()))
-            if (ref.key.owner().equals(dead) && !ref.tokens.isEmpty()) want(ref, out);
+            if (ref.key.owner().equals(dead) && !ref.tokens.isEmpty()) requestReplacement(ref, out);
     }
 
-    private void want(DeadOwnerRef ref, RefEffects out) {
+    private void requestReplacement(DeadOwnerRef ref, RefEffects out) {
         if (ref.waits) return;
         OwnedRef value = table.owned.get(ref.origin);
         if (value != null && value.outcome.isPresent() && decide(ref, value.outcome.get(), out)) return;

@@ -111,21 +111,21 @@ final class Replicas {
         if (!order.isEmpty()) Collections.rotate(order, -(int) (one.own.key.run() % order.size()));
         one.left.clear();
         one.left.addAll(order);
-        goOn(one, out);
+        advance(one, out);
     }
 
-    private void goOn(ReplicatedValue one, RefEffects out) {
+    private void advance(ReplicatedValue one, RefEffects out) {
         if (one.waitsFor != null || one.own.outcome.isEmpty()) return; // continues when there is an outcome
         switch (one.own.outcome.get()) {
             case Outcome.Failed _ -> end(one, 0, out);
             case Outcome.Inline _ ->
                 end(one, Integer.MAX_VALUE, out); // small values are kept by their owner and sent in messages
-            case Outcome.Stored stored -> spread(one, stored, out);
+            case Outcome.Stored stored -> copyToNextNode(one, stored, out);
         }
     }
 
-    private void spread(ReplicatedValue one, Outcome.Stored value, RefEffects out) {
-        one.isAt(value);
+    private void copyToNextNode(ReplicatedValue one, Outcome.Stored value, RefEffects out) {
+        one.setLocation(value);
         List<ProcessId> staying = one.have.stream()
                 .filter(process -> !replicaNodes.isLeaving(process))
                 .toList();
@@ -189,11 +189,11 @@ final class Replicas {
                     && one.own.outcome.get() instanceof Outcome.Stored stored
                     && stored.copy().equals(copy);
             if (counts) one.have.add(by);
-            goOn(one, out);
+            advance(one, out);
         } else if (lost) {
             begin(one, out);
         }
-        turn(out);
+        startWaiting(out);
     }
 
     void died(ProcessId dead, RefEffects out) {
@@ -210,14 +210,14 @@ final class Replicas {
             forwarded.remove(each.getKey());
             out.shell().persisted(each.getKey(), 0);
         }
-        turn(out);
+        startWaiting(out);
     }
 
     void freed(RefKey ref, RefEffects out) {
         ReplicatedValue one = kept.get(ref);
         if (one == null) return;
         end(one, 0, out);
-        turn(out);
+        startWaiting(out);
     }
 
     private void release(ReplicatedValue one) {
@@ -225,11 +225,11 @@ final class Replicas {
         underWay--;
     }
 
-    private void turn(RefEffects out) {
+    private void startWaiting(RefEffects out) {
         while (underWay < MOST_UNDER_WAY && !waiting.isEmpty()) {
             ReplicatedValue next = waiting.iterator().next();
             waiting.remove(next);
-            goOn(next, out);
+            advance(next, out);
         }
     }
 

@@ -27,16 +27,16 @@ final class ReplicatedValue {
     @Nullable
     ProcessId waitsFor;
 
-    private Optional<CopyKey> making = Optional.empty();
+    private Optional<CopyKey> currentCopy = Optional.empty();
 
     ReplicatedValue(OwnedRef own) {
         this.own = own;
     }
 
     /** Records where the current value is stored. Forgets the copies of an earlier value. */
-    void isAt(Outcome.Stored value) {
-        if (making.filter(value.copy()::equals).isEmpty()) have.clear();
-        making = Optional.of(value.copy());
+    void setLocation(Outcome.Stored value) {
+        if (currentCopy.filter(value.copy()::equals).isEmpty()) have.clear();
+        currentCopy = Optional.of(value.copy());
         if (value.at().isNode()) have.add(value.at());
     }
 
