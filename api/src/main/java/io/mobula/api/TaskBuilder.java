@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 public interface TaskBuilder extends RemoteOptions<TaskBuilder> {
     /**
      * How often the task runs again after a failure of the system, such as a dead node or a lost result. Default 3.
-     * With 0, a task whose node died fails with {@code TASK_MAY_HAVE_RUN}.
+     * With 0, a task whose node died fails with {@code TASK_MAY_HAVE_RUN}. Otherwise the first five attempts that are
+     * lost with a silent node do not count, because that node may only have been slow.
      */
     TaskBuilder maxRetries(int count);
 

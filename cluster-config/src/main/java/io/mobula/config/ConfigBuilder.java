@@ -40,14 +40,17 @@ final class ConfigBuilder {
     MobulaConfig read(ConfigSources sources) {
         NodeConfig node = node();
         CallConfig call = call();
+        ClusterConfig cluster = cluster();
+        ExecutorConfig executor = executor(node);
+        ControlConfig control = control(node);
         return new MobulaConfig(
-                cluster(),
+                cluster,
                 node,
-                executor(node),
-                control(node),
+                executor,
+                control,
                 call,
                 store(call, node.dataDir()),
-                driver(),
+                driver(control),
                 new PlacementConfig(values.duration(
                         "placement.infeasible-grace", time(Duration.ofMillis(100), Duration.ofHours(1)))),
                 new TaskConfig(values.bytes("task.lineage-bytes", Range.bytes(0, TIB))),
@@ -284,9 +287,11 @@ final class ConfigBuilder {
         return Math.toIntExact(size);
     }
 
-    private DriverConfig driver() {
+    private DriverConfig driver(ControlConfig control) {
         return new DriverConfig(
-                values.duration("driver.grace", time(Duration.ofSeconds(1), Duration.ofHours(1))),
+                values.isAuto("driver.grace")
+                        ? DriverConfig.graceFor(control.nodeTimeout())
+                        : values.duration("driver.grace", time(Duration.ofSeconds(1), Duration.ofHours(1))),
                 values.bytes("driver.submit-queue-bytes", Range.bytes(MIB, 16 * GIB)));
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param nodes nodes that keep the log when the cluster first starts, the same list on every node; empty for a cluster of one node
  * @param controlNode whether this node is one of them
- * @param nodeTimeout time without an answer after which a node is declared dead
+ * @param nodeTimeout shortest silence after which a node is declared dead
  */
 public record ControlConfig(
         List<ControlPeer> nodes, boolean controlNode, int pekkoPort, int raftPort, Duration nodeTimeout) {

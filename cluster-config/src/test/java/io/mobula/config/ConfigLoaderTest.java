@@ -77,6 +77,19 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void theGraceOfDriversFollowsTheNodeTimeoutUnlessItIsSet() {
+        assertEquals(Duration.ofSeconds(8), load().driver().grace());
+        assertEquals(
+                Duration.ofSeconds(8), load("control.node-timeout=1 s").driver().grace());
+        assertEquals(
+                Duration.ofSeconds(35),
+                load("control.node-timeout=30 s").driver().grace());
+        assertEquals(
+                Duration.ofSeconds(4),
+                load("control.node-timeout=30 s", "driver.grace=4 s").driver().grace());
+    }
+
+    @Test
     void aProfileThatDoesNotExistIsRefused() {
         assertEquals(
                 List.of(

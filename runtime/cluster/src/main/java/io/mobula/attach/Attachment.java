@@ -343,7 +343,10 @@ public final class Attachment implements AutoCloseable {
                     : new HomeSearch.Try.NoAnswer(
                             String.valueOf(Link.unexpected(node).getMessage()));
         } catch (MobulaException e) {
-            return new HomeSearch.Try.NoAnswer(String.valueOf(e.getMessage()));
+            String failure = String.valueOf(e.getMessage());
+            return e.code() == ErrorCode.CONNECTION_TIMED_OUT
+                    ? new HomeSearch.Try.TimedOut(failure)
+                    : new HomeSearch.Try.NoAnswer(failure);
         }
     }
 

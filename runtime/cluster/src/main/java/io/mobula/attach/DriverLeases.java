@@ -7,6 +7,7 @@ import io.mobula.control.ControlClient;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.place.BrokenPair;
+import io.mobula.probe.LocalProcesses;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -68,7 +69,9 @@ public final class DriverLeases implements AutoCloseable {
         this.control = control;
         this.table = new LeaseTable(
                 hostId,
-                new LeaseTable.Limits(timing.quiet().toNanos(), timing.grace().toNanos(), LOOK_INTERVAL.toNanos()));
+                new LeaseTable.Limits(timing.quiet().toNanos(), timing.grace().toNanos(), LOOK_INTERVAL.toNanos()),
+                // In this process, the thread that asks always runs.
+                pid -> pid != ProcessHandle.current().pid() && LocalProcesses.wantsCpu(pid));
     }
 
     /** A connection's lease of its driver. */
@@ -131,7 +134,7 @@ public final class DriverLeases implements AutoCloseable {
                 confirmed.remove(driver);
                 waits.remove(driver);
                 brokenPairs.remove(driver);
-                control.release(driver);
+                if (!table.outlastsConnection(driver)) control.release(driver);
                 look(); // check at once, because the process may have ended with its connection
             }
         }

@@ -2,16 +2,21 @@ package io.mobula.attach;
 
 import io.mobula.call.Address;
 import io.mobula.core.control.ClusterView;
+import io.mobula.probe.PortProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A driver's search for a new home node. It tries all known nodes, again and again.
  *
- * @param grace the time limit for the whole search
+ * <p>The search ends after the grace. It goes on for up to {@link #MOST_GRACES} while nodes accept connections but answer too late, because a slow cluster gives its drivers more time too.
+ *
+ * @param grace the time limit for the search in a cluster that is not slow
  */
 record HomeSearch(List<Address> given, String hostId, Duration grace) {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
@@ -19,6 +24,18 @@ record HomeSearch(List<Address> given, String hostId, Duration grace) {
 
     /** The time limit for one node. A living node answers sooner, and a dead one must leave time for the others. */
     private static final Duration TRY_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The time limit for one node after the first grace. */
+    private static final Duration SLOW_TRY_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final int MOST_GRACES = 8;
+
+    /** The number of nodes whose ports are probed at the end of a grace, and the time for each. */
+    private static final int PROBED_NODES = 3;
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
+
+    private static final Logger LOG = LoggerFactory.getLogger(HomeSearch.class);
 
     HomeSearch {
         given = List.copyOf(given);
@@ -31,6 +48,8 @@ record HomeSearch(List<Address> given, String hostId, Duration grace) {
         record Refused(String text) implements Try {}
 
         record NoAnswer(String failure) implements Try {}
+
+        record TimedOut(String failure) implements Try {}
     }
 
     sealed interface Outcome {
@@ -47,24 +66,40 @@ record HomeSearch(List<Address> given, String hostId, Duration grace) {
             ClusterView view, Address failed, BooleanSupplier pointless, BiFunction<Address, Duration, Try> ask) {
         List<Address> candidates = NodeAddresses.candidates(view, hostId, given, failed);
         long deadline = System.nanoTime() + grace.toNanos();
-        String lastFailure = "there was no time to try a node";
+        int graces = 1;
+        boolean slow = false;
         for (Duration pause = FIRST_PAUSE; ; pause = longer(pause)) {
             for (Address candidate : candidates) {
                 if (pointless.getAsBoolean()) return new Outcome.GivenUp();
-                Duration left = Duration.ofNanos(deadline - System.nanoTime());
-                if (!left.isPositive()) return new Outcome.NotFound(lastFailure);
-                switch (ask.apply(candidate, left.compareTo(TRY_TIMEOUT) < 0 ? left : TRY_TIMEOUT)) {
+                String failure;
+                switch (ask.apply(candidate, graces == 1 ? TRY_TIMEOUT : SLOW_TRY_TIMEOUT)) {
                     case Try.Taken taken -> {
                         return new Outcome.Found(taken.link());
                     }
                     case Try.Refused refused -> {
                         return new Outcome.Refused(refused.text());
                     }
-                    case Try.NoAnswer none -> lastFailure = none.failure();
+                    case Try.NoAnswer none -> failure = none.failure();
+                    case Try.TimedOut late -> {
+                        failure = late.failure();
+                        slow = true;
+                    }
                 }
+                if (System.nanoTime() - deadline < 0) continue;
+                if (!slow || graces == MOST_GRACES || !anyListens(view)) return new Outcome.NotFound(failure);
+                if (graces++ == 1)
+                    LOG.warn("The cluster's nodes accept connections, but answer too late: {} Still trying.", failure);
+                slow = false;
+                deadline = System.nanoTime() + grace.toNanos();
             }
             LockSupport.parkNanos(this, Math.min(pause.toNanos(), Math.max(0, deadline - System.nanoTime())));
         }
+    }
+
+    private boolean anyListens(ClusterView view) {
+        return NodeAddresses.overTcp(view, given).stream()
+                .limit(PROBED_NODES)
+                .anyMatch(node -> PortProbe.ask(node.host(), node.port(), PROBE_TIMEOUT) == PortProbe.Answer.ACCEPTED);
     }
 
     private static Duration longer(Duration pause) {

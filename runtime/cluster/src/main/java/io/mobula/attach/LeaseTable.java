@@ -18,12 +18,18 @@ import java.util.stream.LongStream;
  * that the driver lives, although the connection keeps its lease. So the leader counts the grace period from the last
  * sign of life. With the next sign, the node confirms again.
  *
+ * <p>A silent driver on this machine is still confirmed while it wants a CPU at every check, because it is starved or collects garbage. That lasts even if the silence ends its connection.
+ *
  * <p>A disconnected driver's process is watched for the grace period. While it runs, only the log's leader may declare
  * the driver dead, because it may have found another home (ATT-3).
  */
 final class LeaseTable {
+    /** The number of graces for which a starved driver is confirmed. */
+    private static final int STARVED_GRACES = 8;
+
     private final String hostId;
     private final Limits limits;
+    private final LongPredicate wantsCpu;
     private final Map<ProcessId, Entry> entries = new TreeMap<>();
     private long lastHolder;
 
@@ -32,7 +38,11 @@ final class LeaseTable {
      *
      * @param holder the number of the connection that holds the lease; later connections have larger numbers
      */
-    private record Entry(LeasedDriver leased, long holder, Phase phase) {}
+    private record Entry(LeasedDriver leased, long holder, Phase phase) {
+        Entry in(Phase next) {
+            return new Entry(leased, holder, next);
+        }
+    }
 
     private sealed interface Phase {
         /** A connection holds the lease. */
@@ -41,6 +51,12 @@ final class LeaseTable {
         record Active(long heardNanos) implements Held {}
 
         record Quiet() implements Held {}
+
+        /** Silent since {@code heardNanos}, but still confirmed. */
+        record Starved(long heardNanos) implements Held {}
+
+        /** Like {@link Starved}, after the loss of the connection. */
+        record StarvedAndDisconnected(long heardNanos) implements Phase {}
 
         record Disconnected(long untilNanos) implements Phase {}
     }
@@ -74,7 +90,9 @@ final class LeaseTable {
      */
     record Limits(long quietNanos, long graceNanos, long lookNanos) {}
 
-    LeaseTable(String hostId, Limits limits) {
+    /** @param wantsCpu tells for a process id whether the process runs or waits for a CPU */
+    LeaseTable(String hostId, Limits limits, LongPredicate wantsCpu) {
+        this.wantsCpu = wantsCpu;
         this.hostId = hostId;
         this.limits = limits;
     }
@@ -104,11 +122,18 @@ final class LeaseTable {
     /** Notes that the holder's connection is lost. @return whether it held the lease until now */
     boolean connectionLost(ProcessId driver, long holder, long nowNanos) {
         if (!holds(driver, holder)) return false;
-        entries.computeIfPresent(
-                driver,
-                (_, entry) ->
-                        new Entry(entry.leased(), holder, new Phase.Disconnected(nowNanos + limits.graceNanos())));
+        Entry entry = entries.get(driver);
+        Phase next = entry.phase() instanceof Phase.Starved(long heardNanos)
+                ? new Phase.StarvedAndDisconnected(heardNanos)
+                : new Phase.Disconnected(nowNanos + limits.graceNanos());
+        entries.put(driver, entry.in(next));
         return true;
+    }
+
+    /** Whether the node goes on confirming this driver although its connection is lost. */
+    boolean outlastsConnection(ProcessId driver) {
+        Entry entry = entries.get(driver);
+        return entry != null && entry.phase() instanceof Phase.StarvedAndDisconnected;
     }
 
     /** Removes a driver that the control log has declared dead. */
@@ -128,9 +153,15 @@ final class LeaseTable {
             switch (entry.getValue().phase()) {
                 case Phase.Quiet _ -> {}
                 case Phase.Active(long heardNanos) -> {
-                    if (nowNanos - heardNanos < limits.quietNanos()) continue;
+                    if (nowNanos - heardNanos >= limits.quietNanos())
+                        entry.setValue(silent(entry.getValue(), heardNanos, nowNanos, verdicts));
+                }
+                case Phase.Starved(long heardNanos) ->
+                    entry.setValue(silent(entry.getValue(), heardNanos, nowNanos, verdicts));
+                case Phase.StarvedAndDisconnected(long heardNanos) -> {
+                    if (isStarved(leased, nowNanos - heardNanos)) continue;
                     verdicts.add(new Verdict.BecameQuiet(leased.process()));
-                    entry.setValue(new Entry(leased, entry.getValue().holder(), new Phase.Quiet()));
+                    entry.setValue(entry.getValue().in(new Phase.Disconnected(nowNanos + limits.graceNanos())));
                 }
                 case Phase.Disconnected(long untilNanos) -> {
                     Optional<Verdict> ended = ended(leased, processRuns);
@@ -140,6 +171,18 @@ final class LeaseTable {
             }
         }
         return verdicts;
+    }
+
+    private Entry silent(Entry entry, long heardNanos, long nowNanos, List<Verdict> verdicts) {
+        if (isStarved(entry.leased(), nowNanos - heardNanos)) return entry.in(new Phase.Starved(heardNanos));
+        verdicts.add(new Verdict.BecameQuiet(entry.leased().process()));
+        return entry.in(new Phase.Quiet());
+    }
+
+    private boolean isStarved(LeasedDriver leased, long silentNanos) {
+        return leased.hostId().equals(hostId)
+                && silentNanos < STARVED_GRACES * limits.graceNanos()
+                && wantsCpu.test(leased.driver().pid());
     }
 
     private Optional<Verdict> ended(LeasedDriver leased, LongPredicate processRuns) {
@@ -155,6 +198,7 @@ final class LeaseTable {
                     case Phase.Quiet _ -> LongStream.empty();
                     case Phase.Active(long heardNanos) ->
                         LongStream.of(Math.max(0, heardNanos + limits.quietNanos() - nowNanos));
+                    case Phase.Starved _, Phase.StarvedAndDisconnected _ -> LongStream.of(limits.quietNanos());
                     case Phase.Disconnected _ -> LongStream.of(limits.lookNanos());
                 })
                 .min();

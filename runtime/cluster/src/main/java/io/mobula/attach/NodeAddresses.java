@@ -13,9 +13,16 @@ final class NodeAddresses {
     private NodeAddresses() {}
 
     private static Optional<Address> of(ClusterView.Node node, String hostId) {
+        if (!node.host().equals(hostId) || node.unixSocket().isEmpty()) return tcp(node);
         try {
-            if (node.host().equals(hostId) && !node.unixSocket().isEmpty())
-                return Optional.of(new Address.Unix(Path.of(node.unixSocket())));
+            return Optional.of(new Address.Unix(Path.of(node.unixSocket())));
+        } catch (IllegalArgumentException invalidPath) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Address> tcp(ClusterView.Node node) {
+        try {
             return Optional.of(Address.Tcp.parse(node.address()));
         } catch (IllegalArgumentException e) {
             return Optional.empty(); // the node announced an invalid address; others may work
@@ -34,5 +41,15 @@ final class NodeAddresses {
         var order = new ArrayList<>(all);
         order.add(failed);
         return order;
+    }
+
+    /** The TCP addresses among those given at the start and those of the view, each once. */
+    static List<Address.Tcp> overTcp(ClusterView view, List<Address> given) {
+        var all = new LinkedHashSet<>(given);
+        for (ClusterView.Node node : view.nodes()) tcp(node).ifPresent(all::add);
+        return all.stream()
+                .filter(Address.Tcp.class::isInstance)
+                .map(Address.Tcp.class::cast)
+                .toList();
     }
 }

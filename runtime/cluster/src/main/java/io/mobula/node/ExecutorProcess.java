@@ -4,6 +4,7 @@ import io.mobula.core.directory.OwnProcess;
 import io.mobula.core.message.Demand;
 import io.mobula.output.ExitCode;
 import io.mobula.output.JobProcesses;
+import io.mobula.probe.LocalProcesses;
 import io.mobula.watch.SpanRing;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -215,10 +216,16 @@ final class ExecutorProcess {
         return killed;
     }
 
-    /** Samples the heartbeat and the CPU time. */
-    StallTracker.Sample sample() {
+    /**
+     * Samples the heartbeat and the CPU time.
+     *
+     * @param before the last sample. The threads are read only if there was no heartbeat since, because that is slow
+     */
+    StallTracker.Sample sample(Optional<StallTracker.Sample> before) {
         Duration cpu = process.info().totalCpuDuration().orElse(Duration.ZERO);
-        return new StallTracker.Sample(HeartbeatFile.read(folder.path()), cpu.toNanos());
+        long heartbeats = HeartbeatFile.read(folder.path());
+        boolean silent = before.filter(last -> last.heartbeats() == heartbeats).isPresent();
+        return new StallTracker.Sample(heartbeats, cpu.toNanos(), silent && LocalProcesses.wantsCpu(process.pid()));
     }
 
     /** Kills the process and its descendants. */

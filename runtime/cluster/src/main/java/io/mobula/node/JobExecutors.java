@@ -18,6 +18,7 @@ import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.output.EndedJobs;
+import io.mobula.output.RestartBackoff;
 import io.mobula.output.TaskOutputs;
 import io.mobula.watch.EventLog;
 import io.mobula.watch.Severity;

@@ -6,6 +6,7 @@ import io.mobula.control.ControlSettings;
 import io.mobula.control.MessageLoss;
 import io.mobula.control.log.LogSettings;
 import io.mobula.control.log.StorageFolder;
+import io.mobula.core.control.SilenceLimits;
 import io.mobula.tls.Credentials;
 import java.time.Duration;
 import java.util.List;
@@ -14,8 +15,6 @@ import java.util.UUID;
 
 /** Builds the settings of the control plane from a node's configuration. */
 final class NodeControlSettings {
-    private static final Duration HEARTBEAT_MAX = Duration.ofMillis(500);
-    private static final int HEARTBEATS_PER_TIMEOUT = 4;
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(60);
 
     private NodeControlSettings() {}
@@ -55,13 +54,12 @@ final class NodeControlSettings {
 
     private static ControlSettings.Timing timing(MobulaConfig config) {
         Duration timeout = config.control().nodeTimeout();
-        // Avoids Duration.dividedBy: it uses BigDecimal, whose first use adds 20 ms to a node's start.
-        Duration share = Duration.ofNanos(timeout.toNanos() / HEARTBEATS_PER_TIMEOUT);
-        Duration heartbeat = share.compareTo(HEARTBEAT_MAX) < 0 ? share : HEARTBEAT_MAX;
+        var limits =
+                new SilenceLimits(timeout.toNanos(), config.driver().grace().toNanos());
         return new ControlSettings.Timing(
                 timeout,
                 config.driver().grace(),
-                heartbeat,
+                Duration.ofNanos(limits.heartbeatNanos()),
                 REQUEST_LIMIT,
                 config.placement().infeasibleGrace());
     }

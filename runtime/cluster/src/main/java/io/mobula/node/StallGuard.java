@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -45,8 +46,8 @@ final class StallGuard implements AutoCloseable {
                 StallTracker before = seen.get(process);
                 long nanos = System.nanoTime();
                 StallTracker after = before == null
-                        ? StallTracker.first(process.sample(), nanos)
-                        : before.after(process.sample(), nanos);
+                        ? StallTracker.first(process.sample(Optional.empty()), nanos)
+                        : before.after(process.sample(Optional.of(before.sample())), nanos);
                 now.put(process, after);
                 if (after.isTooLong() && process.killed().isEmpty())
                     process.kill(new ExecutorProcess.Killed(

@@ -20,8 +20,9 @@ record StallTracker(Sample sample, long checkedNanos, long stalledNanos) {
      *
      * @param heartbeats the counter in its {@link HeartbeatFile}
      * @param cpuNanos the CPU time that it has used
+     * @param wantsCpu whether one of its threads runs or waits for a CPU
      */
-    record Sample(long heartbeats, long cpuNanos) {}
+    record Sample(long heartbeats, long cpuNanos, boolean wantsCpu) {}
 
     static StallTracker first(Sample sample, long nowNanos) {
         return new StallTracker(sample, nowNanos, 0);
@@ -30,8 +31,9 @@ record StallTracker(Sample sample, long checkedNanos, long stalledNanos) {
     /** Adds a sample. A long gap between checks counts as two intervals at most, because the node was paused too, as when the machine sleeps. */
     StallTracker after(Sample now, long nowNanos) {
         long passed = nowNanos - checkedNanos;
-        boolean lives =
-                now.heartbeats != sample.heartbeats || now.cpuNanos - sample.cpuNanos > ACTIVE_CPU_SHARE * passed;
+        boolean lives = now.wantsCpu
+                || now.heartbeats != sample.heartbeats
+                || now.cpuNanos - sample.cpuNanos > ACTIVE_CPU_SHARE * passed;
         long counted = Math.min(passed, 2 * CHECK_INTERVAL.toNanos());
         return new StallTracker(now, nowNanos, lives ? 0 : stalledNanos + counted);
     }

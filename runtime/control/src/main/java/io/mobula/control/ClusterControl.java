@@ -212,6 +212,11 @@ final class ClusterControl extends BaseControlClient {
         return membership.address();
     }
 
+    /** Runs work on the one thread of the control plane's actors. */
+    void runOnActorThread(Runnable work) {
+        membership.system().executionContext().execute(work);
+    }
+
     @Override
     public void close() {
         try {

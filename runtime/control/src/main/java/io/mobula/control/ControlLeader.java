@@ -11,6 +11,7 @@ import io.mobula.core.control.LeaderDecisions;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.PublishedState.UpdateLimit;
 import io.mobula.core.control.Replica;
+import io.mobula.core.control.SilenceLimits;
 import io.mobula.core.id.ProcessId;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +54,7 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
             ControlAddresses contacts,
             UUID cluster,
             String token,
-            LeaderDecisions.Limits limits,
+            SilenceLimits limits,
             Duration infeasibleGrace) {}
 
     static Behavior<LeaderCommand> create(Setup setup) {
@@ -176,10 +177,20 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
         leadership.updateLead();
         leadership.decisions.suspected(setup.membership().unreachable());
         decide(leadership, leadership.decisions.tick(System.nanoTime()));
+        probeSilentNodes(leadership);
         followInPekko(leadership);
         keepReplicas(leadership);
         unblockLaggards(leadership);
         logDirectoryRequests(leadership); // last, so that requests of users never delay the work above
+    }
+
+    private void probeSilentNodes(Leadership leadership) {
+        ActorRef<LeaderCommand> self = getContext().getSelf();
+        Duration timeout = Duration.ofNanos(setup.limits().probeTimeoutNanos());
+        for (ControlState.Member silent : leadership.decisions.beginProbes(System.nanoTime()))
+            new NodeProbe(silent, leadership.ownNode(), timeout)
+                    .start(finding -> self.tell(new LeaderCommand.Later(
+                            () -> leadership.decisions.probed(silent.node().process(), finding, System.nanoTime()))));
     }
 
     private void keepReplicas(Leadership leadership) {

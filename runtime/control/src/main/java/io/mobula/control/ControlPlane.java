@@ -7,9 +7,9 @@ import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.control.log.ControlLog;
 import io.mobula.control.log.LogSettings;
 import io.mobula.control.log.StorageFolder;
-import io.mobula.core.control.LeaderDecisions;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
+import io.mobula.core.control.SilenceLimits;
 import io.mobula.core.id.ProcessId;
 import io.mobula.journal.JournalLog;
 import java.time.Duration;
@@ -30,9 +30,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Starts the control plane of a node: its replica of the control log, if it keeps one, and its Pekko membership. Closes both again if the node cannot join the cluster. */
 public final class ControlPlane {
-    private static final long TICKS_PER_TIMEOUT = 6;
-    private static final Duration TICK_MAX = Duration.ofMillis(250);
-
     private static final Duration TLS_CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final EventFeed feed = new EventFeed();
@@ -138,10 +135,9 @@ public final class ControlPlane {
     private void startLeader(
             ControlSettings settings, MembershipSystem system, ControlAddresses contacts, UUID cluster) {
         if (!leaderStarted.compareAndSet(false, true)) return;
-        Duration timeout = settings.timing().nodeTimeout();
-        long tickNanos = Math.min(timeout.toNanos() / TICKS_PER_TIMEOUT, TICK_MAX.toNanos());
-        var limits = new LeaderDecisions.Limits(
-                tickNanos, timeout.toNanos(), settings.timing().driverGrace().toNanos());
+        var limits = new SilenceLimits(
+                settings.timing().nodeTimeout().toNanos(),
+                settings.timing().driverGrace().toNanos());
         var setup = new ControlLeader.Setup(
                 system,
                 replica.orElseThrow(),

@@ -51,7 +51,7 @@ public record ControlSettings(
     /**
      * The timeouts and intervals of the control plane.
      *
-     * @param nodeTimeout silence after which a node is declared dead
+     * @param nodeTimeout shortest silence after which a node is declared dead; see {@link io.mobula.core.control.SilenceLimits}
      * @param driverGrace time that a driver has to find a new home node before it is declared dead
      * @param heartbeat interval between two heartbeats of a node
      * @param requestLimit longest wait for the leader's answer, for requests and for the start of a node

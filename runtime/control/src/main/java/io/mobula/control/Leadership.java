@@ -7,6 +7,7 @@ import io.mobula.core.control.DirectoryLeader;
 import io.mobula.core.control.LeaderDecisions;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.Replica;
+import io.mobula.core.control.SilenceLimits;
 import io.mobula.core.id.ProcessId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -35,6 +36,9 @@ final class Leadership {
     /** Pekko address of the leader's node, as {@code host:port}. */
     private final String contact;
 
+    /** Pekko's name for the leader's process. */
+    private final String own;
+
     ControlState state;
     ToAgent.Lead lead;
 
@@ -58,14 +62,14 @@ final class Leadership {
             long term,
             ControlState state,
             MembershipSystem membership,
-            LeaderDecisions.Limits limits,
+            SilenceLimits limits,
             Duration infeasibleGrace,
             long nowNanos) {
         this.log = log;
         this.term = term;
         this.state = state;
         this.contact = membership.address();
-        String own = membership.member();
+        this.own = membership.member();
         this.decisions = new LeaderDecisions(own, limits, state, nowNanos);
         this.directoryRequests = new DirectoryRequestQueue(new DirectoryLeader(infeasibleGrace.toNanos()));
         this.pekkoJoin = new PekkoJoin(own, state);
@@ -89,6 +93,13 @@ final class Leadership {
 
     boolean isOwn(Replica replica) {
         return replica.contact().equals(contact);
+    }
+
+    /** The leader's own node; empty until it has joined. */
+    Optional<ControlState.Member> ownNode() {
+        return state.members().values().stream()
+                .filter(one -> one.member().equals(own))
+                .findFirst();
     }
 
     /** The living node with this name. */

@@ -9,6 +9,7 @@ import io.mobula.core.message.Failure;
 import io.mobula.core.message.Failure.CopyLost.Why;
 import io.mobula.core.message.Outcome;
 import io.mobula.core.owner.Shape;
+import io.mobula.core.owner.TaskOptions;
 import java.util.List;
 import java.util.Map;
 
@@ -40,10 +41,17 @@ final class SimChecks {
         if (result.recomputing && ++result.startsInRecomputation > 1) world.reached(SimProbes.LOST_WHILE_MADE_AGAIN);
         boolean mayFail =
                 result.script.failures() > 0 || !result.script.children().isEmpty();
-        int most = 1 + result.maxRetries + (mayFail ? SimTasks.RULE.times() : 0);
+        int most = 1 + result.maxRetries + excused(result) + (mayFail ? SimTasks.RULE.times() : 0);
         if (result.starts > most)
             throw new IllegalStateException("TASK-6, TASK-8: " + result + " may run " + most + " times and was started "
                     + result.starts + " times");
+    }
+
+    /** The most attempts that this task may have lost with silent hosts. */
+    private int excused(SimResult result) {
+        if (result.maxRetries == 0) return 0;
+        long dead = result.hosts.stream().filter(control::isDead).count();
+        return (int) Math.min(dead, TaskOptions.MOST_EXCUSED);
     }
 
     private static void callStarted(HostedTask task, SimResult result) {

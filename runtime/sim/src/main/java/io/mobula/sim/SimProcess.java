@@ -221,7 +221,7 @@ final class SimProcess implements ProcessEffects {
         if (dead.contains(to)) return false;
         if (message instanceof Message.Push push) {
             SimResult result = tasks.results().get(push.task());
-            if (result != null && result.isCall()) result.hosts.add(to);
+            if (result != null) result.hosts.add(to);
         }
         switch (message) {
             case Message.ResultAck ack when ack.verdict() == Verdict.STALE -> world.reached(SimProbes.STALE);

@@ -23,7 +23,7 @@ final class SimResult {
     /** A call's position in its lane. */
     long turn;
 
-    /** The hosts to which a call was sent. */
+    /** The hosts to which the task or call was sent. */
     final Set<ProcessId> hosts = new TreeSet<>();
 
     boolean cancelled;

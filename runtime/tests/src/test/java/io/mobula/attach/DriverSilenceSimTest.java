@@ -12,6 +12,7 @@ import io.mobula.core.control.Job;
 import io.mobula.core.control.LeaderDecisions;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
+import io.mobula.core.control.SilenceLimits;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import java.time.Instant;
@@ -37,7 +38,7 @@ class DriverSilenceSimTest {
     private static final String LEADER = "home#1";
 
     private final LeaseTable table = new LeaseTable(
-            "here", new LeaseTable.Limits(AttachTiming.DEFAULT.quiet().toNanos(), GRACE, 50 * MS));
+            "here", new LeaseTable.Limits(AttachTiming.DEFAULT.quiet().toNanos(), GRACE, 50 * MS), _ -> false);
     private ControlState state = ControlState.EMPTY;
     private ProcessId home = ProcessId.node(1, 1);
     private ProcessId driver = ProcessId.driver(1);
@@ -57,7 +58,7 @@ class DriverSilenceSimTest {
         var description = new NodeDescription("home", "here", "127.0.0.1:1", "", Demand.NONE, 1);
         home = apply(new ControlEntry.NodeJoined(new UUID(1, 1), description, NodeRole.CONTROL, LEADER));
         driver = apply(new ControlEntry.JobStarted(new UUID(1, 2), new Job("job", home, List.of())));
-        leader = new LeaderDecisions(LEADER, new LeaderDecisions.Limits(TICK, 3_000 * MS, GRACE), state, now);
+        leader = new LeaderDecisions(LEADER, new SilenceLimits(3_000 * MS, GRACE), state, now);
         holder = table.take(new LeasedDriver(new HomeDriver(driver, "job", 42, Instant.EPOCH), "elsewhere"), now);
     }
 

@@ -20,7 +20,8 @@ class LeaseTableTest {
     private static final long LOOK = 50;
     private static final ProcessId DRIVER = ProcessId.driver(1);
 
-    private final LeaseTable table = new LeaseTable("here", new LeaseTable.Limits(QUIET, GRACE, LOOK));
+    private boolean wantsCpu;
+    private final LeaseTable table = new LeaseTable("here", new LeaseTable.Limits(QUIET, GRACE, LOOK), _ -> wantsCpu);
 
     private static LeasedDriver on(String hostId) {
         return new LeasedDriver(new HomeDriver(DRIVER, "job", 42, Instant.EPOCH), hostId);
@@ -28,6 +29,33 @@ class LeaseTableTest {
 
     private void assertNothingDue() {
         assertEquals(OptionalLong.empty(), table.untilNextNanos(0));
+    }
+
+    @Test
+    void aStarvedDriverOnThisMachineIsReportedAliveEvenAfterItsConnectionEnds() {
+        wantsCpu = true;
+        long holder = table.take(on("here"), 0);
+        assertEquals(List.of(), table.tick(QUIET, pid -> true));
+        assertTrue(table.connectionLost(DRIVER, holder, 4 * QUIET));
+        assertTrue(table.outlastsConnection(DRIVER));
+        assertEquals(List.of(), table.tick(8 * GRACE - 1, pid -> true));
+        assertEquals(List.of(new BecameQuiet(DRIVER)), table.tick(8 * GRACE, pid -> true));
+    }
+
+    @Test
+    void aStarvedDriverBecomesQuietWhenItWantsNoCpuAnyMore() {
+        wantsCpu = true;
+        table.take(on("here"), 0);
+        assertEquals(List.of(), table.tick(GRACE, pid -> true));
+        wantsCpu = false;
+        assertEquals(List.of(new BecameQuiet(DRIVER)), table.tick(GRACE + QUIET, pid -> true));
+    }
+
+    @Test
+    void theProcessIdOfADriverOnAnotherMachineMeansNothingHere() {
+        wantsCpu = true;
+        table.take(on("elsewhere"), 0);
+        assertEquals(List.of(new BecameQuiet(DRIVER)), table.tick(QUIET, pid -> true));
     }
 
     @Test

@@ -43,9 +43,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -234,13 +237,10 @@ class ControlClusterIT {
 
         b.awaitPekko(a, b, c);
 
-        long crashed = System.nanoTime();
         crash(c);
         Died died = b.awaitDeath(1);
-        long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - crashed);
         assertEquals(C, died.process());
-        assertEquals(Cause.UNREACHABLE, died.cause());
-        assertTrue(tookMillis < 4 * NODE_TIMEOUT.toMillis(), "declared after " + tookMillis + " ms");
+        assertEquals(Cause.CRASHED, died.cause(), "its port refuses connections");
         assertEquals(died, a.awaitDeath(1));
         a.awaitView(A, B);
         b.awaitView(A, B);
@@ -253,6 +253,26 @@ class ControlClusterIT {
         b.control.confirm(driver, 1);
         a.await(heard -> heard.contains(new Settled(1)));
         b.await(heard -> heard.contains(new Settled(1)));
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    void aSilentNodeWhosePortIsOpenGetsAtLeastThreeTimeouts() throws Exception {
+        Node a = startControl();
+        Node b = startWorker("b");
+        a.awaitView(A, B);
+        var stuck = new Semaphore(0);
+        b.control.runOnActorThread(stuck::acquireUninterruptibly);
+        try {
+            Died died = a.awaitDeath(1);
+            assertEquals(Cause.UNREACHABLE, died.cause());
+            Matcher detail = Pattern.compile("no heartbeat for (\\d+) ms; its port is still open")
+                    .matcher(died.detail());
+            assertTrue(detail.find(), died.detail());
+            assertTrue(Long.parseLong(detail.group(1)) >= 3 * NODE_TIMEOUT.toMillis(), died.detail());
+        } finally {
+            stuck.release();
+        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.PushId;
 import io.mobula.node.RunningBodies.Mark;
 import io.mobula.node.RunningBodies.Unfinished;
+import io.mobula.output.RestartBackoff;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -110,16 +111,22 @@ class ExecutorsTest {
     @Test
     void aProcessWithoutActivityIsStalled() {
         long second = StallTracker.CHECK_INTERVAL.toNanos();
-        StallTracker still = StallTracker.first(new StallTracker.Sample(7, 0), 0);
-        for (int i = 1; i < 25; i++) still = still.after(new StallTracker.Sample(7, 0), i * second);
+        StallTracker still = StallTracker.first(new StallTracker.Sample(7, 0, false), 0);
+        for (int i = 1; i < 25; i++) still = still.after(new StallTracker.Sample(7, 0, false), i * second);
         assertFalse(still.isTooLong());
-        assertTrue(still.after(new StallTracker.Sample(7, 0), 25 * second).isTooLong());
-        assertFalse(still.after(new StallTracker.Sample(8, 0), 25 * second).isTooLong(), "its pulse beats");
+        assertTrue(
+                still.after(new StallTracker.Sample(7, 0, false), 25 * second).isTooLong());
         assertFalse(
-                still.after(new StallTracker.Sample(7, second / 2), 25 * second).isTooLong(), "it uses a CPU");
+                still.after(new StallTracker.Sample(8, 0, false), 25 * second).isTooLong(), "its pulse beats");
         assertFalse(
-                StallTracker.first(new StallTracker.Sample(7, 0), 0)
-                        .after(new StallTracker.Sample(7, 0), 3_600 * second)
+                still.after(new StallTracker.Sample(7, second / 2, false), 25 * second)
+                        .isTooLong(),
+                "it uses a CPU");
+        assertFalse(
+                still.after(new StallTracker.Sample(7, 0, true), 25 * second).isTooLong(), "it waits for a CPU");
+        assertFalse(
+                StallTracker.first(new StallTracker.Sample(7, 0, false), 0)
+                        .after(new StallTracker.Sample(7, 0, false), 3_600 * second)
                         .isTooLong(),
                 "the node stood still, too");
     }

@@ -33,25 +33,30 @@ public final class BackgroundUp {
         SupervisorState.delete(
                 folder); // A killed supervisor leaves its state file, which would look like that of the new one.
         Process supervisor = launch(folder, mainClass, arguments);
-        int shown = 0;
-        while (true) {
-            Optional<SupervisorState> state = supervisor.isAlive() ? SupervisorState.read(folder) : Optional.empty();
-            if (state.isPresent() && state.get().phase() == Phase.READY) {
-                ClusterReport.print(folder, state.get(), console);
-                return;
+        ClusterReport.print(folder, awaitReady(folder, supervisor, console), console);
+    }
+
+    private static SupervisorState awaitReady(ClusterFolder folder, Process supervisor, Console console)
+            throws InterruptedException {
+        try (var progress = new StartProgress(console)) {
+            int shown = 0;
+            while (true) {
+                Optional<SupervisorState> state =
+                        supervisor.isAlive() ? SupervisorState.read(folder) : Optional.empty();
+                if (state.isPresent() && state.get().phase() == Phase.READY) return state.get();
+                if (!supervisor.isAlive()) throw new CommandFailed(failureFromLog(folder));
+                List<String> notices = notices(folder);
+                notices.stream().skip(shown).forEach(progress::show);
+                shown = notices.size();
+                Thread.sleep(POLL_EVERY_MILLIS);
             }
-            if (!supervisor.isAlive()) throw new CommandFailed(failureFromLog(folder));
-            List<String> notices = notices(folder);
-            notices.stream().skip(shown).forEach(console::line);
-            shown = notices.size();
-            Thread.sleep(POLL_EVERY_MILLIS);
         }
     }
 
     /** The supervisor's notices about what the start waits for. */
     private static List<String> notices(ClusterFolder folder) {
         try (Stream<String> lines = Files.lines(folder.supervisorLog())) {
-            return lines.filter(line -> line.startsWith(ClusterRun.WAITING)).toList();
+            return lines.filter(line -> line.startsWith(StartProgress.WAITING)).toList();
         } catch (IOException | UncheckedIOException unreadable) {
             return List.of(); // the user misses a notice, not the end of the start
         }
@@ -80,7 +85,7 @@ public final class BackgroundUp {
         try {
             String message = Files.readString(folder.supervisorLog())
                     .lines()
-                    .filter(line -> !line.startsWith(ClusterRun.WAITING))
+                    .filter(line -> !line.startsWith(StartProgress.WAITING))
                     .collect(Collectors.joining("\n"))
                     .strip();
             return message.isEmpty()

@@ -8,6 +8,8 @@ import io.mobula.config.MobulaConfig;
 import io.mobula.output.JobProcesses;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -19,9 +21,6 @@ import java.util.concurrent.TimeUnit;
  * <p>The run ends on SIGTERM or SIGINT, or when every node has ended. It stops all nodes before it ends.
  */
 public final class ClusterRun {
-    /** First words of the lines that say what the start waits for. {@link BackgroundUp} shows these lines to the user. */
-    static final String WAITING = "  Waiting for ";
-
     /** Time for the processes of jobs to end after their nodes have ended. */
     private static final Duration JOBS_GRACE = Duration.ofSeconds(6);
 
@@ -68,10 +67,9 @@ public final class ClusterRun {
         if (request.lifetime() == UpRequest.Lifetime.UNTIL_STDIN_ENDS)
             ParentWatcher.onEnd(System.in, supervisor::requestStop);
         try {
-            supervisor.start(
-                    plans.stream().map(plan -> launch(folder, jvm, plan)).toList());
-            state(Phase.STARTING, folder, plans, supervisor.pids()).write(folder);
-            if (!awaitAllInView(folder, plans, supervisor)) return;
+            try (var progress = new StartProgress(console)) {
+                if (!startAll(plans, jvm, supervisor, progress)) return;
+            }
             supervisor.allowRestarts(RestartBudget.DEFAULT);
             SupervisorState ready = state(Phase.READY, folder, plans, supervisor.pids());
             ready.write(folder);
@@ -113,33 +111,50 @@ public final class ClusterRun {
                 new RollingLog(folder.nodeLog(plan.name()), RollingLog.MAX_FILE_BYTES));
     }
 
-    /** Waits until every node has joined the cluster. Returns false if a stop was requested meanwhile. */
-    private boolean awaitAllInView(ClusterFolder folder, List<NodePlan> plans, Supervisor supervisor)
+    /** Starts the nodes, a few at a time, and waits until all have joined the cluster. Returns false if a stop was requested meanwhile. */
+    private boolean startAll(List<NodePlan> plans, JvmCommand jvm, Supervisor supervisor, StartProgress progress)
             throws InterruptedException {
+        ClusterFolder folder = request.folder();
         String token = Tokens.read(folder.token());
         var timeout = new StartTimeout(System.nanoTime());
+        // No node can join before the keepers of the control log run. The first node is the one that is asked.
+        List<NodePlan> order = plans.stream()
+                .sorted(Comparator.comparing(plan -> !plan.keepsControlLog() && !plan.equals(plans.getFirst())))
+                .toList();
+        int keepers = (int) plans.stream().filter(NodePlan::keepsControlLog).count();
+        int launched = 0;
         int seen = 0;
         while (seen < plans.size()) {
-            switch (supervisor.pump(POLL_EVERY)) {
+            int due = Math.min(plans.size(), Math.max(keepers + 1, seen + Supervisor.STARTS_TOGETHER));
+            if (due > launched) {
+                supervisor.start(order.subList(launched, due).stream()
+                        .map(plan -> launch(folder, jvm, plan))
+                        .toList());
+                launched = due;
+                state(Phase.STARTING, folder, plans, supervisor.pids()).write(folder);
+            }
+            // Each count asks every node, so a larger cluster is asked less often.
+            switch (supervisor.pump(POLL_EVERY.multipliedBy(1 + seen / 3))) {
                 case STOPPED -> {
                     return false;
                 }
                 case NOTHING_LEFT, WATCHING -> refuseEnded(supervisor);
             }
-            seen = nodeCounter.nodesInView(plans.getFirst().address(), token);
-            if (seen < plans.size()) checkTimeout(timeout, seen, plans.size(), supervisor, folder);
+            seen = Math.clamp(nodeCounter.nodesInView(plans.getFirst().address(), token), seen, launched);
+            if (seen < plans.size()) checkTimeout(timeout, seen, plans.size(), supervisor, progress);
         }
         return true;
     }
 
     /** Prints from time to time how many nodes are missing. Throws if the start takes too long. */
-    private void checkTimeout(StartTimeout timeout, int seen, int all, Supervisor supervisor, ClusterFolder folder) {
+    private void checkTimeout(StartTimeout timeout, int seen, int all, Supervisor supervisor, StartProgress progress) {
+        ClusterFolder folder = request.folder();
         long now = System.nanoTime();
         long seconds = timeout.waited(now).toSeconds();
-        switch (timeout.next(seen + supervisor.printedLines(), now)) {
+        switch (timeout.next(seen, supervisor.printedLines(), now)) {
             case WAIT -> {}
             case WAIT_AND_TELL ->
-                console.line(WAITING
+                progress.show(StartProgress.WAITING
                         + "%d of %s to join the cluster, for %d s so far"
                                 .formatted(all - seen, Figures.count(all, "node"), seconds));
             case FAIL_STALLED ->
@@ -178,7 +193,9 @@ public final class ClusterRun {
                             "All nodes have ended, so the cluster is down. To see why, read the logs in %s."
                                     .formatted(folder.logs()));
                 case WATCHING -> {
-                    Map<String, Long> now = supervisor.pids();
+                    Map<String, Long> now = new HashMap<>(known); // a node that waits for its restart stays listed
+                    now.putAll(supervisor.pids());
+                    now.keySet().removeAll(supervisor.ends().keySet());
                     if (!now.equals(known) && wrote(state(Phase.READY, folder, plans, now), folder)) known = now;
                 }
             }

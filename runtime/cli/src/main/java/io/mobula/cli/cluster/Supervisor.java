@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Starts the nodes of a cluster, restarts a node that dies as long as its {@link RestartBudget} allows it, and stops all nodes at the end.
+ * Starts the nodes of a cluster, restarts a node that dies as long as its {@link RestartBudget} allows it and when {@link RestartPacing} says so, and stops all nodes at the end.
  *
  * <p>Thread safety: confined to the thread that calls {@link #start} and then {@link #pump}; only {@link #requestStop} may be called by others.
  */
@@ -43,7 +43,7 @@ final class Supervisor {
 
     /** Result of one step of the supervisor's loop. */
     enum Condition {
-        /** At least one node runs. */
+        /** At least one node runs or waits for its restart. */
         WATCHING,
         /** A stop was requested, and all nodes have ended. */
         STOPPED,
@@ -54,8 +54,8 @@ final class Supervisor {
     /** Time for a node to end after it was asked to; then it is killed. */
     static final Duration STOP_GRACE = Duration.ofSeconds(8);
 
-    /** Pause after the system could not start a process, for example because it was short of memory for a moment. */
-    private static final Duration START_PAUSE = Duration.ofSeconds(1);
+    /** The most nodes that start at the same time. More would only slow each other down. At least five, so that all control nodes start together. */
+    static final int STARTS_TOGETHER = Math.max(5, 2 * Runtime.getRuntime().availableProcessors());
 
     /** Exit code that stands for a process that could not be started, as in a shell. */
     private static final int NOT_STARTED = 126;
@@ -73,6 +73,10 @@ final class Supervisor {
     /** Nodes that ended and are not restarted, each with a description of its exit code. */
     private final Map<String, String> ends = new LinkedHashMap<>();
 
+    /** Nodes that wait for their restart, each with its time. */
+    private final Map<String, Long> restartsNanos = new LinkedHashMap<>();
+
+    private final RestartPacing pacing = new RestartPacing(STARTS_TOGETHER);
     private RestartBudget budget;
     private final LongSupplier nanoClock;
     private final Consumer<String> notices;
@@ -100,7 +104,9 @@ final class Supervisor {
 
     /** Handles the next event, such as the end of a node. Waits for one at most this long. */
     Condition pump(Duration atMost) throws InterruptedException {
-        Event event = events.poll(atMost.toNanos(), TimeUnit.NANOSECONDS);
+        long waitNanos = atMost.toNanos();
+        for (long dueNanos : restartsNanos.values()) waitNanos = Math.min(waitNanos, dueNanos - nanoClock.getAsLong());
+        Event event = events.poll(waitNanos, TimeUnit.NANOSECONDS);
         switch (event) {
             case null -> {}
             case Event.Exited exited -> onExit(exited);
@@ -109,7 +115,9 @@ final class Supervisor {
                 return Condition.STOPPED;
             }
         }
-        return running.isEmpty() ? Condition.NOTHING_LEFT : Condition.WATCHING;
+        for (String node : List.copyOf(restartsNanos.keySet()))
+            if (nanoClock.getAsLong() - restartsNanos.get(node) >= 0) launchAgain(node);
+        return running.isEmpty() && restartsNanos.isEmpty() ? Condition.NOTHING_LEFT : Condition.WATCHING;
     }
 
     /** Asks the loop to stop every node. */
@@ -125,6 +133,7 @@ final class Supervisor {
             node.awaitStopped(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
         }
         running.clear();
+        restartsNanos.clear();
         launches.values().forEach(launch -> launch.log().close());
     }
 
@@ -154,19 +163,18 @@ final class Supervisor {
                 NodeProcess.start(node, (pid, code) -> events.add(new Event.Exited(node.name(), pid, code))));
     }
 
-    private void onExit(Event.Exited exited) throws InterruptedException {
+    private void onExit(Event.Exited exited) {
         NodeProcess current = running.get(exited.node());
         if (current == null || current.pid() != exited.pid()) return;
         running.remove(exited.node());
         decide(exited.node(), exited.exitCode());
     }
 
-    private void decide(String node, int exitCode) throws InterruptedException {
+    private void decide(String node, int exitCode) {
         switch (budgets.get(node).onExit(exitCode, nanoClock.getAsLong())) {
             case Decision.StartAgain _ -> {
-                notices.accept(node + " asked for a restart and is being restarted");
+                notices.accept(node + " asked for a restart and is being restarted" + planRestart(node));
                 launches.computeIfPresent(node, (_, launch) -> launch.after(""));
-                launchAgain(node);
             }
             case Decision.LeaveStopped _ -> {
                 ends.put(node, ExitCode.describe(exitCode));
@@ -185,21 +193,29 @@ final class Supervisor {
             }
             case Decision.Restart(int attempt, RestartBudget left) -> {
                 budgets.put(node, left);
-                notices.accept("%s ended with %s; restart %d of %d"
-                        .formatted(node, ExitCode.describe(exitCode), attempt, budget.maxRestarts()));
+                notices.accept("%s ended with %s; restart %d of %d%s"
+                        .formatted(
+                                node, ExitCode.describe(exitCode), attempt, budget.maxRestarts(), planRestart(node)));
                 launches.computeIfPresent(node, (_, launch) -> launch.after(ExitCode.describe(exitCode)));
-                launchAgain(node);
             }
         }
     }
 
+    /** Returns the words that tell the user about the pause; empty if it is under a second. */
+    private String planRestart(String node) {
+        long nowNanos = nanoClock.getAsLong();
+        Duration pause = pacing.plan(node, nowNanos);
+        restartsNanos.put(node, nowNanos + pause.toNanos());
+        return pause.toSeconds() == 0 ? "" : " in " + pause.toSeconds() + " s";
+    }
+
     /** Starts a node again. If its process cannot be started, that counts as another failure of the node. */
-    private void launchAgain(String node) throws InterruptedException {
+    private void launchAgain(String node) {
+        restartsNanos.remove(node);
         try {
             launch(launches.get(node));
         } catch (CommandFailed failed) {
             notices.accept(failed.getMessage());
-            Thread.sleep(START_PAUSE);
             decide(node, NOT_STARTED);
         }
     }

@@ -14,9 +14,16 @@ final class LogHealth {
     /** Time without any answer after which the disk is considered broken. */
     static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
 
+    /** Checks come several times a second. In a longer gap this process was paused, so the gap counts as this much only. */
+    private static final long LONGEST_GAP_NANOS = 1_000_000_000;
+
     private final long limitNanos;
     private int unanswered;
-    private long waitingSinceNanos;
+
+    /** Time without an answer during which this process was running, until {@link #countedUntilNanos}. */
+    private long waitedNanos;
+
+    private long countedUntilNanos;
     private Optional<String> failure = Optional.empty();
 
     LogHealth(Duration limit) {
@@ -24,13 +31,18 @@ final class LogHealth {
     }
 
     synchronized void submitted(long nowNanos) {
-        if (unanswered++ == 0) waitingSinceNanos = nowNanos;
+        if (unanswered++ == 0) restart(nowNanos);
     }
 
     /** Records that an entry was logged or refused. */
     synchronized void answered(long nowNanos) {
         unanswered--;
-        waitingSinceNanos = nowNanos;
+        restart(nowNanos);
+    }
+
+    private void restart(long nowNanos) {
+        waitedNanos = 0;
+        countedUntilNanos = nowNanos;
     }
 
     /** Records a failed write. Only the first one is kept, because later failures are its consequences. */
@@ -43,7 +55,10 @@ final class LogHealth {
 
     /** The reason why this replica cannot write any more; empty while it can. */
     synchronized Optional<String> failure(long nowNanos) {
-        if (failure.isPresent() || unanswered == 0 || nowNanos - waitingSinceNanos < limitNanos) return failure;
+        if (failure.isPresent() || unanswered == 0) return failure;
+        waitedNanos += Math.min(nowNanos - countedUntilNanos, LONGEST_GAP_NANOS);
+        countedUntilNanos = nowNanos;
+        if (waitedNanos < limitNanos) return failure;
         return Optional.of("an entry was not written within " + limitNanos / 1_000_000_000 + " s");
     }
 }

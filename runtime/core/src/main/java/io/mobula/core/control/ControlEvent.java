@@ -32,7 +32,7 @@ public sealed interface ControlEvent {
     record Directed(DirectoryChange change) implements ControlEvent {}
 
     enum Cause {
-        /** The leader received no heartbeat for the node timeout. */
+        /** The node was silent for too long. Its process may still have been alive. */
         UNREACHABLE,
         /** A new process with the same node name has joined. */
         RESTARTED,
@@ -40,7 +40,7 @@ public sealed interface ControlEvent {
         LEFT,
         /** No node has had a session with the driver for longer than the allowed time. */
         SESSION_LOST,
-        /** The executor's process ended unexpectedly. */
+        /** The process of the executor or node ended unexpectedly. */
         CRASHED,
         /** The executor ran out of memory; {@code ran} contains the task that used it up. */
         OUT_OF_MEMORY,

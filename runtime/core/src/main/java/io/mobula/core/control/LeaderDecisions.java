@@ -12,35 +12,21 @@ import java.util.TreeSet;
 /**
  * Decides which processes are dead and which deaths are settled, as the leader of the control log. Each new leader uses a new instance, so all timeouts start again.
  *
- * <p>A node is dead when it has sent no heartbeat for the timeout. The Pekko membership's failure detector does not influence this; its opinion is only added to the description of the death.
- * The leader's own node is never declared dead, because only the leader itself could do that. A driver is dead when no living node has reported it for the allowed time.
+ * <p>The {@link FailureDetector} judges silence. The opinion of the Pekko membership is only added to the description of a death. The leader's own node is never declared dead, because only the leader
+ * itself could do that.
  */
 public final class LeaderDecisions {
     private final String ownMember;
-    private final Limits limits;
-    private final HeartbeatTimeouts nodes;
-    private final HeartbeatTimeouts drivers;
+    private final FailureDetector detector;
     private final Settlement settlement = new Settlement();
     private Set<String> unreachable = Set.of();
     private ControlState state;
-    private long lastTickNanos;
-
-    /**
-     * The times after which the leader declares nodes and drivers dead.
-     *
-     * @param tickNanos interval between calls of {@link #tick}
-     * @param driverGraceNanos how long a driver may be without a node that reports it
-     */
-    public record Limits(long tickNanos, long nodeTimeoutNanos, long driverGraceNanos) {}
 
     /** @param ownMember the leader process's name in the membership */
-    public LeaderDecisions(String ownMember, Limits limits, ControlState state, long nowNanos) {
+    public LeaderDecisions(String ownMember, SilenceLimits limits, ControlState state, long nowNanos) {
         this.ownMember = ownMember;
-        this.limits = limits;
-        this.nodes = new HeartbeatTimeouts(limits.nodeTimeoutNanos());
-        this.drivers = new HeartbeatTimeouts(limits.driverGraceNanos());
+        this.detector = new FailureDetector(limits, nowNanos);
         this.state = state;
-        this.lastTickNanos = nowNanos;
         applied(state, nowNanos);
     }
 
@@ -50,8 +36,8 @@ public final class LeaderDecisions {
         newer.members().forEach((process, member) -> {
             if (!member.member().equals(ownMember)) watched.add(process);
         });
-        nodes.watch(watched, nowNanos);
-        drivers.watch(newer.jobs().keySet(), nowNanos);
+        detector.watchNodes(watched, nowNanos);
+        detector.watchDrivers(newer.jobs(), nowNanos);
     }
 
     /**
@@ -61,9 +47,9 @@ public final class LeaderDecisions {
      */
     public void heartbeat(ProcessId node, Map<ProcessId, Long> confirmations, long nowNanos) {
         if (state.status(node) != ControlState.ProcessStatus.ALIVE) return;
-        nodes.heard(node, nowNanos);
+        detector.nodeHeard(node, nowNanos);
         confirmations.forEach((process, index) -> {
-            drivers.heard(process, nowNanos);
+            detector.driverReported(process, node, nowNanos);
             settlement.confirmed(process, index);
         });
     }
@@ -73,22 +59,22 @@ public final class LeaderDecisions {
         unreachable = Set.copyOf(members);
     }
 
+    /** The silent nodes to probe now. The caller must pass each result to {@link #probed}. */
+    public List<ControlState.Member> beginProbes(long nowNanos) {
+        return detector.beginProbes(nowNanos).stream()
+                .map(node -> state.members().get(node))
+                .toList();
+    }
+
+    public void probed(ProcessId node, Finding finding, long nowNanos) {
+        detector.probed(node, finding, nowNanos);
+    }
+
     /** The entries to write to the log. Entries that are not committed yet may be returned again, which does no harm. */
     public List<ControlEntry> tick(long nowNanos) {
-        boolean wasPaused = nowNanos - lastTickNanos > limits.tickNanos() + limits.nodeTimeoutNanos() / 2;
-        lastTickNanos = nowNanos;
-        if (wasPaused) {
-            nodes.restartAll(nowNanos);
-            drivers.restartAll(nowNanos);
-        }
         var decided = new ArrayList<ControlEntry>();
-        for (HeartbeatTimeouts.Lost lost : nodes.lost(nowNanos)) {
-            decided.add(new ControlEntry.NodeDown(lost.process(), Cause.UNREACHABLE, nodeDetail(lost)));
-        }
-        for (HeartbeatTimeouts.Lost lost : drivers.lost(nowNanos)) {
-            String detail = "no node has renewed its lease for " + millis(lost.silentNanos()) + " ms";
-            decided.add(new ControlEntry.DriverDown(lost.process(), Cause.SESSION_LOST, detail));
-        }
+        for (FailureDetector.Lost lost : detector.tick(nowNanos))
+            decided.add(lost.process().isNode() ? nodeDown(lost) : driverDown(lost));
         settle().ifPresent(decided::add);
         return decided;
     }
@@ -98,11 +84,20 @@ public final class LeaderDecisions {
         return settlement.decide(state);
     }
 
-    private String nodeDetail(HeartbeatTimeouts.Lost lost) {
-        ControlState.Member member = state.members().get(lost.process());
-        boolean agreed = member != null && unreachable.contains(member.member());
-        return "no heartbeat for " + millis(lost.silentNanos()) + " ms; the other nodes "
+    private ControlEntry nodeDown(FailureDetector.Lost lost) {
+        Optional<Finding> end = lost.finding().filter(Finding::showsEnd);
+        if (end.isPresent()) return new ControlEntry.NodeDown(lost.process(), Cause.CRASHED, end.get().text());
+        boolean agreed =
+                unreachable.contains(state.members().get(lost.process()).member());
+        String detail = "no heartbeat for " + millis(lost.silentNanos()) + " ms; "
+                + lost.finding().map(found -> found.text() + "; ").orElse("") + "the other nodes "
                 + (agreed ? "cannot reach it either" : "have not reported it as unreachable yet");
+        return new ControlEntry.NodeDown(lost.process(), Cause.UNREACHABLE, detail);
+    }
+
+    private static ControlEntry driverDown(FailureDetector.Lost lost) {
+        String detail = "no node has renewed its lease for " + millis(lost.silentNanos()) + " ms";
+        return new ControlEntry.DriverDown(lost.process(), Cause.SESSION_LOST, detail);
     }
 
     private static long millis(long nanos) {

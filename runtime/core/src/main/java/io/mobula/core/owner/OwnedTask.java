@@ -175,14 +175,26 @@ public class OwnedTask {
                 cell);
         copy.attempt = attempt;
         copy.retried = retried;
+        if (excused() > 0) copy.recovery().excused = excused();
         copy.spentNanos = spentNanos;
         copy.push = push;
         return copy;
     }
 
-    /** Whether all attempts that {@code maxRetries} allows are used. Retries of the retry rule do not count. */
+    /** Whether all attempts that {@code maxRetries} allows are used. Retries of the retry rule and excused attempts do not count. */
     boolean isExhausted() {
-        return attempt - retried > options.maxRetries();
+        return attempt - retried - excused() > options.maxRetries();
+    }
+
+    /** Counts an attempt that was lost with a silent host, whose death may be false. Returns false for other deaths, and after so many that this task may be silencing its hosts. */
+    boolean isExcused(TaskEvent.Blame blame) {
+        if (blame != TaskEvent.Blame.UNCERTAIN || excused() == TaskOptions.MOST_EXCUSED) return false;
+        recovery().excused++;
+        return true;
+    }
+
+    private int excused() {
+        return recovery == null ? 0 : recovery.excused;
     }
 
     /** Whether this attempt recomputes a value that was lost. */

@@ -354,7 +354,7 @@ public final class OwnerTasks {
                 queueWhenWhole(task); // this costs no attempt
             } else if (died.ran().contains(task.pushId()) && task.isPoisonous()) {
                 end(task, new Outcome.Failed(new Failure.Poisonous(process, died.why())));
-            } else if (task.isExhausted()) {
+            } else if (!task.isExcused(died.blame()) && task.isExhausted()) {
                 end(task, new Outcome.Failed(new Failure.RetriesExhausted(task.attempt, process, died.why())));
             } else {
                 task.attempt++;

@@ -30,6 +30,9 @@ final class RecoveryState {
     /** Number of processes that another task's body ended while this task was there. */
     int spared;
 
+    /** Number of attempts that were lost with silent hosts and did not count against {@code maxRetries} (TASK-6). */
+    int excused;
+
     /** Refs of the task whose owners have died, and their replacements (REF-11). */
     Map<RefKey, RefKey> renamed = Map.of();
 

@@ -50,6 +50,8 @@ public sealed interface TaskEvent {
         SUSPECTED,
         /** The listed pushes used up the memory and would do so again. */
         OUT_OF_MEMORY,
+        /** The process fell silent. It may only have been slow or cut off. */
+        UNCERTAIN,
         /** No body caused it. */
         NONE
     }

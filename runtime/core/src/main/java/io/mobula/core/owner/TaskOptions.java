@@ -9,4 +9,7 @@ import io.mobula.core.message.Precedence;
  * @param maxRetries number of further attempts after a node has died; 0 means that the task runs at most once (TASK-6)
  */
 public record TaskOptions(
-        String name, Shape shape, int maxRetries, RetryRule retry, Precedence precedence, Lifetime lifetime) {}
+        String name, Shape shape, int maxRetries, RetryRule retry, Precedence precedence, Lifetime lifetime) {
+    /** Most attempts that a task can lose with silent hosts without using up a retry. */
+    public static final int MOST_EXCUSED = 5;
+}

@@ -55,6 +55,9 @@ public final class Placer {
     private final Settings settings;
     /** Number of changes of {@link #hosts}. */
     private int views;
+
+    /** After the death of a host, the grace of infeasible tasks starts no earlier than this, so that the host has time to restart. */
+    private long restartAwaitedUntilNanos = Long.MIN_VALUE;
     /** Number of choices so far. */
     private long choices;
     /** Time when hosts that refused tasks are tried again; {@link Long#MAX_VALUE} if there are none. */
@@ -124,7 +127,7 @@ public final class Placer {
                 }
             }
             case PlaceEvent.HostDied(ProcessId id) -> {
-                if (hosts.remove(id) != null) views++;
+                if (hosts.remove(id) != null) hostLost();
             }
             case PlaceEvent.JobOver(ProcessId job) ->
                 ended(shape -> shape.share().filter(of -> of.job().equals(job)).isPresent());
@@ -335,10 +338,14 @@ public final class Placer {
         if (feasible) {
             queue.infeasibleSinceNanos = Long.MAX_VALUE;
         } else if (queue.infeasibleSinceNanos == Long.MAX_VALUE) {
-            long nowNanos = out.shell().nowNanos();
-            queue.infeasibleSinceNanos = nowNanos;
-            out.shell().checkGraceAt(nowNanos + settings.infeasibleGraceNanos());
+            queue.infeasibleSinceNanos = Math.max(out.shell().nowNanos(), restartAwaitedUntilNanos);
+            out.shell().checkGraceAt(queue.infeasibleSinceNanos + settings.infeasibleGraceNanos());
         }
+    }
+
+    private void hostLost() {
+        views++;
+        restartAwaitedUntilNanos = out.shell().nowNanos() + settings.infeasibleGraceNanos();
     }
 
     private void failIfInfeasible(ShapeQueue queue, long nowNanos) {

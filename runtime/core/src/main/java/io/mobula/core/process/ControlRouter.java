@@ -41,7 +41,8 @@ record ControlRouter(ProcessCore core) {
         return switch (cause) {
             case OUT_OF_MEMORY -> TaskEvent.Blame.OUT_OF_MEMORY;
             case BLAMELESS -> TaskEvent.Blame.NONE;
-            case UNREACHABLE, RESTARTED, LEFT, SESSION_LOST, CRASHED -> TaskEvent.Blame.SUSPECTED;
+            case UNREACHABLE -> TaskEvent.Blame.UNCERTAIN;
+            case RESTARTED, LEFT, SESSION_LOST, CRASHED -> TaskEvent.Blame.SUSPECTED;
         };
     }
 

@@ -34,7 +34,17 @@ class StartTimeoutTest {
         assertEquals(Decision.FAIL_TOO_LONG, at(300, 300));
     }
 
+    @Test
+    void tellsOfJoinsSoonerAndWaitsAsLongAsNodesJoin() {
+        for (int second = 1; second < 600; second++) {
+            Decision wanted = second % 3 == 0 ? Decision.WAIT_AND_TELL : Decision.WAIT;
+            assertEquals(
+                    wanted,
+                    timeout.next(second, 0, START + Duration.ofSeconds(second).toNanos()));
+        }
+    }
+
     private Decision at(int seconds, long progress) {
-        return timeout.next(progress, START + Duration.ofSeconds(seconds).toNanos());
+        return timeout.next(0, progress, START + Duration.ofSeconds(seconds).toNanos());
     }
 }

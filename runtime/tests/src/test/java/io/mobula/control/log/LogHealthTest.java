@@ -20,12 +20,18 @@ class LogHealthTest {
     }
 
     @Test
+    void aPauseOfTheProcessIsNoFailure() {
+        health.submitted(0);
+        assertEquals(Optional.empty(), health.failure(300 * SECOND));
+    }
+
+    @Test
     void anEntryWithoutAnAnswerIsAFailure() {
         health.submitted(0);
         health.submitted(29 * SECOND);
         assertEquals(Optional.empty(), health.failure(29 * SECOND));
         health.answered(29 * SECOND); // slow, but not broken
-        assertEquals(Optional.empty(), health.failure(58 * SECOND));
+        for (int second = 30; second <= 58; second++) assertEquals(Optional.empty(), health.failure(second * SECOND));
         assertEquals(Optional.of("an entry was not written within 30 s"), health.failure(59 * SECOND));
         health.answered(60 * SECOND);
         assertEquals(Optional.empty(), health.failure(120 * SECOND));

@@ -22,7 +22,7 @@ class LeaderDecisionsSimTest {
     private static final long TICK = 250 * MS;
     private static final long TIMEOUT = 3_000 * MS;
     private static final long GRACE = 8_000 * MS;
-    private static final LeaderDecisions.Limits LIMITS = new LeaderDecisions.Limits(TICK, TIMEOUT, GRACE);
+    private static final SilenceLimits LIMITS = new SilenceLimits(TIMEOUT, GRACE);
     private static final String LEADER = "node1#1";
 
     private ControlState state = ControlState.EMPTY;
@@ -33,8 +33,15 @@ class LeaderDecisionsSimTest {
         return new LeaderDecisions(LEADER, LIMITS, state, now);
     }
 
+    /** Ticks in a cluster whose silent nodes are suspended, so that they get exactly the node timeout. */
+    private static List<ControlEntry> tick(LeaderDecisions decisions, long now) {
+        for (ControlState.Member silent : decisions.beginProbes(now))
+            decisions.probed(silent.node().process(), Finding.SUSPENDED, now);
+        return decisions.tick(now);
+    }
+
     private List<ControlEntry> tickAndApply(LeaderDecisions decisions, long now) {
-        List<ControlEntry> decided = decisions.tick(now);
+        List<ControlEntry> decided = tick(decisions, now);
         for (ControlEntry entry : decided) {
             state = state.apply(entry).state();
             state.validate();
@@ -129,8 +136,8 @@ class LeaderDecisionsSimTest {
         cluster(2, 0);
         long now = 100 * TIMEOUT;
         var successor = new LeaderDecisions(LEADER, LIMITS, state, now);
-        for (long at = now + TICK; at < now + TIMEOUT; at += TICK) assertEquals(List.of(), successor.tick(at));
-        assertEquals(1, successor.tick(now + TIMEOUT).size());
+        for (long at = now + TICK; at < now + TIMEOUT; at += TICK) assertEquals(List.of(), tick(successor, at));
+        assertEquals(1, tick(successor, now + TIMEOUT).size());
     }
 
     @Test
@@ -139,8 +146,8 @@ class LeaderDecisionsSimTest {
         decisions.heartbeat(ProcessId.node(2, 1), Map.of(), 0);
         assertEquals(List.of(), decisions.tick(10 * TIMEOUT), "the leader slept");
         long woke = 10 * TIMEOUT;
-        for (long at = woke + TICK; at < woke + TIMEOUT; at += TICK) assertEquals(List.of(), decisions.tick(at));
-        assertFalse(decisions.tick(woke + TIMEOUT).isEmpty());
+        for (long at = woke + TICK; at < woke + TIMEOUT; at += TICK) assertEquals(List.of(), tick(decisions, at));
+        assertFalse(tick(decisions, woke + TIMEOUT).isEmpty());
     }
 
     @Test
@@ -174,7 +181,7 @@ class LeaderDecisionsSimTest {
             tickAndApply(decisions, now);
         }
         assertEquals(
-                "no heartbeat for 3000 ms; the other nodes cannot reach it either",
+                "no heartbeat for 3000 ms; its process is suspended; the other nodes cannot reach it either",
                 state.published().deaths().getFirst().detail());
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mobula.core.InvariantViolation;
 import io.mobula.core.id.ActorId;
+import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Failure;
@@ -90,6 +91,32 @@ class OwnerTasksTest extends OwnerTasksFixture {
         expect("ended at node-1.1", "queue 1", "push 1 to node-2.1 attempt 2 push 2");
         tasks.handle(died(TWO));
         expect("ended at node-2.1", "complete 1 RetriesExhausted");
+    }
+
+    @Test
+    void fiveSilentHostsCostNoRetry() {
+        OwnedTask task = pushed(1, RetryRule.NONE);
+        for (int host = 1; host <= 6; host++) {
+            tasks.handle(fellSilent(ProcessId.node(host, 1)));
+            tasks.handle(new TaskEvent.Assigned(task, ProcessId.node(host + 1, 1)));
+            expect(
+                    "ended at node-" + host + ".1",
+                    "queue 1",
+                    "push 1 to node-%1$d.1 attempt %1$d push %1$d".formatted(host + 1));
+        }
+        tasks.handle(fellSilent(ProcessId.node(7, 1)));
+        expect("ended at node-7.1", "complete 1 RetriesExhausted");
+    }
+
+    @Test
+    void aTaskWithoutRetriesDoesNotRunAgainAfterASilentHost() {
+        pushed(0, RetryRule.NONE);
+        tasks.handle(fellSilent(ONE));
+        expect("ended at node-1.1", "complete 1 MayHaveRun");
+    }
+
+    private static TaskEvent fellSilent(ProcessId host) {
+        return new TaskEvent.ProcessDied(host, "it was silent", List.of(), TaskEvent.Blame.UNCERTAIN);
     }
 
     @Test
