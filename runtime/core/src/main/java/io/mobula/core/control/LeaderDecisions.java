@@ -86,7 +86,9 @@ public final class LeaderDecisions {
 
     private ControlEntry nodeDown(FailureDetector.Lost lost) {
         Optional<Finding> end = lost.finding().filter(Finding::showsEnd);
-        if (end.isPresent()) return new ControlEntry.NodeDown(lost.process(), Cause.CRASHED, end.get().text());
+        if (end.isPresent())
+            return new ControlEntry.NodeDown(
+                    lost.process(), Cause.CRASHED, end.get().text());
         boolean agreed =
                 unreachable.contains(state.members().get(lost.process()).member());
         String detail = "no heartbeat for " + millis(lost.silentNanos()) + " ms; "

@@ -1,0 +1,97 @@
+package io.mobula.bench;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.TaskContext;
+import io.mobula.cli.cluster.SupervisorState;
+import io.mobula.cli.text.Console;
+import java.io.IOException;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** The command {@code mobula bench --nodes N,…}: starts a cluster of each size on this machine and runs 100,000 empty tasks on it. Fails if a process dies. */
+public final class ClusterSizes {
+    private static final int TASKS = 100_000;
+    private static final int FAILED = 1;
+    private static final int USAGE_ERROR = 2;
+
+    private ClusterSizes() {}
+
+    /** The process that ran a task. */
+    private record Host(String node, long pid) implements Serializable {}
+
+    /** @param arguments the sizes, separated by commas; then options for {@code mobula cluster up} */
+    public static void main(String[] arguments) throws InterruptedException {
+        Console console = Console.system(System.getenv());
+        if (arguments.length == 0 || !arguments[0].matches("\\d{1,3}(,\\d{1,3})*")) {
+            console.failure("--nodes needs numbers, such as 3,8,16,32.\nTry 'mobula bench --help'.");
+            System.exit(USAGE_ERROR);
+        }
+        console.line("| nodes | start | 100,000 tasks | nodes that ran tasks | deaths | memory |");
+        console.line("|---|---|---|---|---|---|");
+        String[] options = Arrays.copyOfRange(arguments, 1, arguments.length);
+        long deaths = 0;
+        try (ShutdownGuard guard = ShutdownGuard.install()) {
+            for (String size : arguments[0].split(",", -1)) {
+                guard.check();
+                deaths += measure(Integer.parseInt(size), options, console);
+            }
+        } catch (IOException e) {
+            console.failure(String.valueOf(e.getMessage()));
+            System.exit(FAILED);
+        }
+        if (deaths > 0) System.exit(FAILED);
+    }
+
+    /** Prints one row, and returns the number of deaths. */
+    private static long measure(int nodes, String[] options, Console console) throws IOException, InterruptedException {
+        long begunNanos = System.nanoTime();
+        try (var cluster = LocalCluster.start(nodes, 1, Map.of(), options)) {
+            double startSeconds = secondsSince(begunNanos);
+            List<SupervisorState.Node> before = cluster.nodes();
+            try (Mobula mobula = Mobula.connect(cluster.options())) {
+                long submitNanos = System.nanoTime();
+                Set<Host> hosts = runTasks(mobula);
+                double taskSeconds = secondsSince(submitNanos);
+                double mebibytes = ProcessMemory.idle(List.of(cluster.process()));
+                long used = hosts.stream().map(Host::node).distinct().count();
+                // A dead node or executor ends, so its process id shows the death.
+                var pids = new HashSet<Long>();
+                before.forEach(node -> pids.add(node.pid()));
+                hosts.forEach(host -> pids.add(host.pid()));
+                long ended = pids.stream()
+                        .filter(pid -> ProcessHandle.of(pid).isEmpty())
+                        .count();
+                long deaths = Math.max(ended, nodes - mobula.cluster().nodes().size());
+                console.line(String.format(
+                        Locale.ROOT,
+                        "| %d | %.1f s | %.1f s | %d | %d | %,.0f MiB |",
+                        nodes,
+                        startSeconds,
+                        taskSeconds,
+                        used,
+                        deaths,
+                        mebibytes));
+                return deaths;
+            }
+        }
+    }
+
+    private static Set<Host> runTasks(Mobula mobula) {
+        var refs = new ArrayList<ObjectRef<Host>>();
+        for (int i = 0; i < TASKS; i++)
+            refs.add(mobula.submit(() -> new Host(
+                    TaskContext.current().node(), ProcessHandle.current().pid())));
+        return new HashSet<>(mobula.getAll(refs));
+    }
+
+    private static double secondsSince(long nanos) {
+        return (System.nanoTime() - nanos) / 1e9;
+    }
+}
