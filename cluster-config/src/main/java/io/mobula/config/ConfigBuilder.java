@@ -108,10 +108,13 @@ final class ConfigBuilder {
 
     private NodeConfig node() {
         Path dataDir = values.path("node.data-dir");
+        String name = nodeName();
+        String host = values.isAuto("node.host") ? machine.address().get() : values.text("node.host");
         return new NodeConfig(
-                nodeName(),
-                values.isAuto("node.host") ? machine.address().get() : values.text("node.host"),
+                name,
+                host,
                 values.integer("node.port", PORT),
+                portRange(host),
                 unixSocket(dataDir),
                 dataDir,
                 values.isAuto("node.cpus") ? machine.cpus() : values.number("node.cpus", Range.of(0.01, 4096.0)),
@@ -126,6 +129,17 @@ final class ConfigBuilder {
                         LABEL_PART,
                         "which is not a valid label. Use 1 to 64 letters, digits, '.', '_', '-' or '/' for the name and the"
                                 + " value."));
+    }
+
+    private PortRange portRange(String host) {
+        String key = "node.port-range";
+        if (values.isAuto(key)) return Hosts.isLoopback(host) ? PortRange.ANY : PortRange.DEFAULT;
+        if (values.is(key, "any")) return PortRange.ANY;
+        Optional<PortRange> range = PortRange.parse(values.text(key));
+        if (range.isEmpty() && !values.isRefused(key))
+            values.refuse(
+                    key, "which is not a range of ports. Write FIRST-LAST with ports from 1024 to 65535, or any.");
+        return range.orElse(PortRange.ANY);
     }
 
     private String nodeName() {

@@ -11,6 +11,7 @@ import java.util.TreeMap;
  * Settings of one node: its name, its addresses, and the resources that it offers.
  *
  * @param port port where the node listens; 0 for any free port
+ * @param portRange ports for executors and for connections between tasks
  * @param unixSocket path of the Unix socket; empty if it is off
  * @param flags extra flags for the node's JVM
  * @param resources resources other than CPUs and memory, such as GPUs, with their amounts
@@ -20,6 +21,7 @@ public record NodeConfig(
         String name,
         String host,
         int port,
+        PortRange portRange,
         Optional<Path> unixSocket,
         Path dataDir,
         double cpus,
@@ -33,5 +35,15 @@ public record NodeConfig(
         flags = List.copyOf(flags);
         resources = Collections.unmodifiableMap(new TreeMap<>(resources));
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
+    }
+
+    /** Whether only this machine can reach the node. */
+    public boolean isLoopback() {
+        return Hosts.isLoopback(host);
+    }
+
+    /** The address as {@code host:port}, with an IPv6 host in brackets. */
+    public String address() {
+        return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
     }
 }

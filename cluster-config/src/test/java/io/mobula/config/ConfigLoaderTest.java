@@ -67,6 +67,19 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void theRangeOfPortsIsFixedOnlyBetweenMachines() {
+        assertEquals(PortRange.ANY, load().node().portRange());
+        assertEquals(
+                new PortRange(17_400, 17_999),
+                load("profile=lan", "tls.mode=off").node().portRange());
+        assertEquals(
+                new PortRange(2000, 2009),
+                load("node.port-range=2000 - 2009").node().portRange());
+        for (String wrong : List.of("2009-2000", "80-90", "2000", "2000-70000"))
+            assertTrue(problems("node.port-range=" + wrong).getFirst().contains("FIRST-LAST"), wrong);
+    }
+
+    @Test
     void aProfileLiesBeneathTheFile() {
         MobulaConfig lan = load("profile=lan", "node.port=9000", "tls.mode=off");
 

@@ -41,6 +41,11 @@ public interface MobulaProvider {
     /** Implements {@link RunStorage#of}. */
     RunStorage runStorage(Mobula session);
 
+    /** Implements {@link NodeSockets#of}. */
+    default NodeSockets sockets(Mobula session) {
+        return NodeSockets.PLAIN;
+    }
+
     /** Lends the CPUs of the task on this thread, if there is one, to other tasks until the returned action is run. */
     default Runnable lendCpus() {
         return () -> {};

@@ -5,7 +5,9 @@ import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.cluster.Tokens;
 import io.mobula.cli.job.Target;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,7 +21,7 @@ public final class TargetOption {
             names = "--address",
             paramLabel = "ADDRESS",
             description =
-                    "Address of any node: host:port or unix:/path. Default: MOBULA_ADDRESS, else the cluster that runs from DIR.")
+                    "Address of any node: host:port or unix:/path; of several, separated by commas, the first that answers is used. Default: MOBULA_ADDRESS, else the cluster or the node that runs from DIR.")
     private Optional<String> address = Optional.empty();
 
     public Target target() {
@@ -39,17 +41,35 @@ public final class TargetOption {
         return findAddress(folder()).isPresent();
     }
 
-    /** The first address of {@code MOBULA_ADDRESS} is used, even if it does not answer; {@code --address} selects another. */
     private Optional<String> findAddress(ClusterFolder chosen) {
-        return address.or(() -> variable("MOBULA_ADDRESS").map(list -> list.split(",", 2)[0].strip()))
-                .or(() -> SupervisorState.read(chosen).map(SupervisorState::address));
+        return address.or(() -> variable("MOBULA_ADDRESS"))
+                .or(() -> SupervisorState.read(chosen).map(SupervisorState::address))
+                .or(() -> ownNode(chosen));
+    }
+
+    /** The address of the node that {@code mobula node} runs on this machine, if its settings can be found. */
+    private static Optional<String> ownNode(ClusterFolder chosen) {
+        return variable("MOBULA_CONFIG")
+                .map(Path::of)
+                .or(() -> Optional.of(chosen.dir().resolve("node.conf")))
+                .filter(Files::isReadable)
+                .map(file -> NodeRun.settings(Optional.of(file), List.of()).node())
+                .flatMap(node -> node.port() == 0
+                        ? node.unixSocket().map(socket -> "unix:" + socket)
+                        : Optional.of(node.address()));
     }
 
     private String addressIn(ClusterFolder chosen) {
-        return findAddress(chosen)
-                .orElseThrow(() -> new CommandFailed(
-                        "No cluster runs from %s, and no address was given. Start a cluster with `mobula cluster up`, or pass the address of a node with --address."
-                                .formatted(chosen.dir())));
+        return findAddress(chosen).orElseThrow(() -> new CommandFailed(noAddress(chosen)));
+    }
+
+    private static String noAddress(ClusterFolder chosen) {
+        boolean ofOtherMachines = chosen.ca().isPresent() && chosen.size().isEmpty();
+        return ofOtherMachines
+                ? "No address was given, and %s has no node.conf. Pass the address of a node with --address or MOBULA_ADDRESS, or the settings of this machine's node with MOBULA_CONFIG."
+                        .formatted(chosen.dir())
+                : "No cluster runs from %s, and no address was given. Start a cluster with `mobula cluster up`, or pass the address of a node with --address."
+                        .formatted(chosen.dir());
     }
 
     private static Optional<String> variable(String name) {

@@ -64,7 +64,10 @@ public record NodeStatus(
                             stored.capacityBytes(),
                             stored.objects() + executor.stored.objects(),
                             stored.spilledBytes() + executor.stored.spilledBytes()),
-                    leaving);
+                    leaving.map(own -> executor.leaving
+                            .filter(its -> !its.equals("nothing"))
+                            .map(its -> own + ", " + its)
+                            .orElse(own)));
         }
     }
 

@@ -6,7 +6,6 @@ import io.mobula.cli.job.Target;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.id.ProcessId;
-import io.mobula.driver.ConnectTarget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +16,7 @@ public final class ActorsService implements ActorSource {
 
     @Override
     public List<Actor> actors(Target target) {
-        DirectoryListing listing =
-                DirectoryListing.list(ConnectTarget.parse(target.address()), Accesses.of(target), TIMEOUT);
+        DirectoryListing listing = DirectoryListing.list(NodeChoice.of(target), Accesses.of(target), TIMEOUT);
         return listing.actors().stream()
                 .map(actor -> actor(actor, listing.view()))
                 .toList();

@@ -7,7 +7,6 @@ import io.mobula.cli.job.Target;
 import io.mobula.core.control.Draining;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
-import io.mobula.driver.ConnectTarget;
 import java.time.Duration;
 import java.util.List;
 
@@ -46,7 +45,7 @@ public final class ControlService implements ControlSource {
 
     private static ControlReport operate(Target target, Operation operation) {
         OperationAnswer.Reported done =
-                OperationClient.operate(ConnectTarget.parse(target.address()), Accesses.of(target), operation, TIMEOUT);
+                OperationClient.operate(NodeChoice.of(target), Accesses.of(target), operation, TIMEOUT);
         return new ControlReport(
                 done.leader(),
                 done.term(),

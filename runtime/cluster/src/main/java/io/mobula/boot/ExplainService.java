@@ -3,7 +3,6 @@ package io.mobula.boot;
 import io.mobula.attach.DirectoryListing;
 import io.mobula.cli.job.ExplainSource;
 import io.mobula.cli.job.Target;
-import io.mobula.driver.ConnectTarget;
 import io.mobula.report.ClusterStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,8 +14,7 @@ public final class ExplainService implements ExplainSource {
 
     @Override
     public List<Explained> explain(Target target, String word) {
-        DirectoryListing listing =
-                DirectoryListing.list(ConnectTarget.parse(target.address()), Accesses.of(target), TIMEOUT);
+        DirectoryListing listing = DirectoryListing.list(NodeChoice.of(target), Accesses.of(target), TIMEOUT);
         return new DirectoryExplainer(listing.view(), listing.actors(), listing.groups(), listing.jobs())
                 .of(word).stream()
                         .map(one -> one.what().equals("job") ? withItsWaits(one, target) : one)

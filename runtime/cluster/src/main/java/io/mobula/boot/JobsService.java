@@ -41,7 +41,7 @@ public final class JobsService implements JobService {
     @Override
     public JobList jobs(Target target) {
         Access access = Accesses.of(target);
-        StatusAnswers status = StatusClient.status(ConnectTarget.parse(target.address()), access, TIMEOUT);
+        StatusAnswers status = StatusClient.status(NodeChoice.of(target), access, TIMEOUT);
         var jobs = new ArrayList<Job>();
         var nodes = new ArrayList<JobList.Node>();
         var silent = new ArrayList<String>();
@@ -81,7 +81,7 @@ public final class JobsService implements JobService {
         ProgramJar program = ProgramJar.inspect(request.jar(), request.classPath(), request.mainClass());
         ShippedCode code = read(program);
         Access access = Accesses.of(target);
-        Address first = ConnectTarget.parse(target.address());
+        Address first = NodeChoice.of(target);
         StatusAnswers status = StatusClient.status(first, access, TIMEOUT);
         var submission = new Submission(
                 request.name().orElseGet(() -> nameOf(request.jar())),

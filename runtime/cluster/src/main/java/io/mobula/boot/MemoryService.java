@@ -3,7 +3,6 @@ package io.mobula.boot;
 import io.mobula.attach.MemoryClient;
 import io.mobula.cli.MemorySource;
 import io.mobula.cli.job.Target;
-import io.mobula.driver.ConnectTarget;
 import io.mobula.report.ClusterMemory;
 import java.time.Duration;
 
@@ -13,6 +12,6 @@ public final class MemoryService implements MemorySource {
 
     @Override
     public ClusterMemory memory(Target target, int top) {
-        return new MemoryClient(TIMEOUT, top).memory(ConnectTarget.parse(target.address()), Accesses.of(target));
+        return new MemoryClient(TIMEOUT, top).memory(NodeChoice.of(target), Accesses.of(target));
     }
 }

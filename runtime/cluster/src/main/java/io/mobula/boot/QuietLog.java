@@ -67,6 +67,9 @@ public final class QuietLog extends ContextAwareBase implements Configurator {
         // Pekko warns of heartbeats later than two thirds of the allowed pause. With Mobula's settings that would be
         // every heartbeat.
         logging.getLogger("org.apache.pekko.remote.PhiAccrualFailureDetector").setLevel(Level.ERROR);
+        // While a node is down, Ratis and Pekko warn of each attempt to reach it, several times a second.
+        logging.getLogger("org.apache.ratis.grpc.server.GrpcLogAppender").setLevel(Level.ERROR);
+        logging.getLogger("org.apache.pekko.stream.Materializer").setLevel(Level.ERROR);
         if (kind == Kind.DAEMON) logging.getLogger("io.mobula").setLevel(Level.INFO);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }

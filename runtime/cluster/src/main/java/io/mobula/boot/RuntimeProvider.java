@@ -7,6 +7,7 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.StreamBuffer;
 import io.mobula.api.TaskContext;
 import io.mobula.api.spi.MobulaProvider;
+import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.Outlet;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.core.message.JobShare;
@@ -72,5 +73,10 @@ public final class RuntimeProvider implements MobulaProvider {
     @Override
     public RunStorage runStorage(Mobula session) {
         return JobRuntime.of(session).runStorage();
+    }
+
+    @Override
+    public NodeSockets sockets(Mobula session) {
+        return JobRuntime.of(session).sockets();
     }
 }

@@ -12,7 +12,6 @@ import io.mobula.control.ListedJob;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
-import io.mobula.driver.ConnectTarget;
 import io.mobula.report.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +28,7 @@ public final class StatusService implements StatusSource {
 
     @Override
     public ClusterStatus status(Target target) {
-        var answers = StatusClient.status(ConnectTarget.parse(target.address()), Accesses.of(target), TIMEOUT);
+        var answers = StatusClient.status(NodeChoice.of(target), Accesses.of(target), TIMEOUT);
         var nodes = new ArrayList<ClusterStatus.Node>();
         var drivers = new ArrayList<ClusterStatus.Driver>();
         for (Report report : answers.nodes()) {
@@ -77,8 +76,7 @@ public final class StatusService implements StatusSource {
 
     private static List<ClusterStatus.Wait> ofLingeringJobs(Target target) {
         try {
-            DirectoryListing listing =
-                    DirectoryListing.list(ConnectTarget.parse(target.address()), Accesses.of(target), TIMEOUT);
+            DirectoryListing listing = DirectoryListing.list(NodeChoice.of(target), Accesses.of(target), TIMEOUT);
             return new DirectoryExplainer(listing.view(), listing.actors(), listing.groups(), listing.jobs())
                     .waitsOfLingering().stream()
                             .map(wait -> new ClusterStatus.Wait(

@@ -34,11 +34,11 @@ public final class WatchService implements WatchSource {
             .thenComparing(task -> task.millis().orElse(0L), Comparator.reverseOrder());
 
     static ClusterView view(Target target) {
-        return StatusClient.view(ConnectTarget.parse(target.address()), Accesses.of(target), TIMEOUT);
+        return StatusClient.view(NodeChoice.of(target), Accesses.of(target), TIMEOUT);
     }
 
     private static DirectoryListing directory(Target target) {
-        return DirectoryListing.list(ConnectTarget.parse(target.address()), Accesses.of(target), TIMEOUT);
+        return DirectoryListing.list(NodeChoice.of(target), Accesses.of(target), TIMEOUT);
     }
 
     private static EachNode nodes(Target target, Optional<String> node) {

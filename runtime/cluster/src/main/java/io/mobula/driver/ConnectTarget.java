@@ -31,11 +31,16 @@ public record ConnectTarget(List<Address> nodes, Access access) {
 
     public static ConnectTarget find(String address, ConnectOptions options, Map<String, String> environment) {
         return new ConnectTarget(
-                Stream.of(address.split(","))
-                        .map(String::strip)
-                        .map(ConnectTarget::parse)
-                        .toList(),
-                Access.of(Token.of(token(options, environment)), ca(options, environment)));
+                parseAll(address), Access.of(Token.of(token(options, environment)), ca(options, environment)));
+    }
+
+    /** Parses one address, or several that are separated by commas. */
+    public static List<Address> parseAll(String text) {
+        List<Address> all = Stream.of(text.split(","))
+                .map(String::strip)
+                .map(ConnectTarget::parse)
+                .toList();
+        return all.isEmpty() ? List.of(parse(text)) : all;
     }
 
     /** Parses {@code host:port} or {@code unix:/path}. */

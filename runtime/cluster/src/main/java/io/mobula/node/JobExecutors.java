@@ -338,6 +338,7 @@ final class JobExecutors implements AutoCloseable {
                             "the process that ran this job's tasks on "
                                     + node.description().name() + " has ended: " + why);
         }
+        if (!expected && !handle.hasEnlisted()) tellDriver(handle.job, "this job's process did not start: " + why);
         takeOutput(handle);
         process.leaveSpans(node.spans());
         handle.exited(identity ->
@@ -345,6 +346,13 @@ final class JobExecutors implements AutoCloseable {
         startSpares();
         if (handle.bundle == null) scheduleRestart(handle.job);
         else if (!expected && !handle.hasEnlisted()) giveUp(handle.bundle, "its process did not start: " + why);
+    }
+
+    /** Warns in the job's output. A process that has not registered has no tasks whose failure would tell the program. */
+    private void tellDriver(ProcessId job, String text) {
+        node.outputs()
+                .openStream(job.toString(), "mobula " + node.description().name())
+                .ifPresent(stream -> stream.printError("WARN " + text));
     }
 
     private void takeOutput(ExecutorHandle handle) {

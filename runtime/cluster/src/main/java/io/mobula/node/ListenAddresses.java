@@ -4,6 +4,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
 import io.mobula.call.Address;
 import io.mobula.call.BoundSockets;
+import io.mobula.call.ConfiguredSockets;
 import io.mobula.call.Listener;
 import io.mobula.config.NodeConfig;
 import java.io.IOException;
@@ -40,7 +41,10 @@ record ListenAddresses(String name, String host, int port, Optional<Path> unix, 
      * its port, and drivers dial it as soon as it has joined.
      */
     static ListenAddresses bind(NodeConfig config) {
-        BoundSockets sockets = bind(config.host(), config.port(), config.unixSocket());
+        var range = new ConfiguredSockets(
+                config.portRange().first(), config.portRange().last(), Optional.empty());
+        BoundSockets sockets =
+                BoundSockets.bind(range, config.host(), config.unixSocket().map(Path::toAbsolutePath));
         return new ListenAddresses(
                 config.name(), config.host(), sockets.address().port(), config.unixSocket(), Optional.of(sockets));
     }

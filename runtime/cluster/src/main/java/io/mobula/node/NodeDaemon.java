@@ -10,6 +10,7 @@ import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.Draining;
 import io.mobula.core.control.Operation;
 import io.mobula.core.host.CapacityMode;
+import io.mobula.core.host.HostDrainBlockers;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
@@ -261,13 +262,16 @@ public final class NodeDaemon implements AutoCloseable {
         public Optional<String> blockers() {
             LocalProcess process = tasks.process();
             int runningExecutors = executors.map(JobExecutors::running).orElse(0);
-            return DrainBlockers.describe(
-                    process.reports().drainBlockers(),
+            HostDrainBlockers hosted = process.reports().drainBlockers();
+            return DrainBlockers.describe(new DrainBlockers.Remaining(
+                    hosted.open(),
+                    DrainBlockers.running(process),
+                    DrainBlockers.labels(hosted.actors(), process),
                     process.openTasks(),
                     store.primaries(),
-                    submitted.running(),
+                    submitted.runningNames(),
                     runningExecutors,
-                    durable.map(NodeValues::alone).orElse(0));
+                    durable.map(NodeValues::alone).orElse(0)));
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.mobula.node;
 
 import io.mobula.control.ControlClient;
 import io.mobula.control.ControlPlane;
+import io.mobula.control.ControlSettings;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.host.CapacityMode;
@@ -34,8 +35,14 @@ record NodeRole(NodeSetup setup) implements ProcessRole {
 
     @Override
     public ControlClient join(NodeDescription self, Consumer<String> onEnd) {
-        return ControlPlane.start(
-                NodeControlSettings.settings(setup.config(), setup.cluster(), setup.token(), setup.tls()), self, onEnd);
+        ControlSettings settings =
+                NodeControlSettings.settings(setup.config(), setup.cluster(), setup.token(), setup.tls());
+        // Other machines start when their operators get to them. On one machine, a long wait means a fault.
+        ControlPlane.Wait wait =
+                setup.config().node().isLoopback() ? ControlPlane.Wait.LIMITED : ControlPlane.Wait.UNLIMITED;
+        try (var _ = JoinWait.begin(setup)) {
+            return ControlPlane.start(settings, self, onEnd, wait);
+        }
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.mobula.node;
 
 import com.google.protobuf.ByteString;
+import io.mobula.api.spi.NodeSockets;
 import io.mobula.call.ClusterGate;
+import io.mobula.call.ConfiguredSockets;
 import io.mobula.call.Dialer;
 import io.mobula.call.Gate;
 import io.mobula.call.Identity;
@@ -11,6 +13,7 @@ import io.mobula.call.Token;
 import io.mobula.call.VersionRange;
 import io.mobula.config.MobulaConfig;
 import io.mobula.config.NodeConfig;
+import io.mobula.config.PortRange;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
@@ -68,6 +71,12 @@ record NodeSetup(
                 place.unixText(),
                 capacity,
                 ProcessHandle.current().pid());
+    }
+
+    /** The sockets for connections between tasks. */
+    NodeSockets sockets() {
+        PortRange range = config.node().portRange();
+        return new ConfiguredSockets(range.first(), range.last(), tls);
     }
 
     Token secret() {

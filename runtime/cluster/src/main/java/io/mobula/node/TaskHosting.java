@@ -82,6 +82,7 @@ final class TaskHosting implements AutoCloseable {
 
         sessions = new NodeSessions(
                 node.core(), node.peers().sessions(), stored, code, node.limits(), node.sight(), node::around);
+        sessions.setSockets(node.setup().sockets());
         ProcessRole role = node.role();
         role.prepare(process());
         sessions.onOverdueBody(

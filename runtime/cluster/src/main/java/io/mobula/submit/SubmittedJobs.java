@@ -101,9 +101,13 @@ public final class SubmittedJobs implements AutoCloseable {
         }
     }
 
-    /** The number of jobs whose drivers run here. */
-    public synchronized long running() {
-        return entries.values().stream().filter(JobEntry::isAlive).count();
+    /** The id and the name of each running job. */
+    public synchronized List<String> runningNames() {
+        return entries.values().stream()
+                .filter(JobEntry::isAlive)
+                .map(JobEntry::job)
+                .map(job -> job.id() + " " + job.name())
+                .toList();
     }
 
     /**

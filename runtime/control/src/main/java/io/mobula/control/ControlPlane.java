@@ -39,7 +39,18 @@ public final class ControlPlane {
     private Optional<LocalReplica> replica = Optional.empty();
     private Optional<MembershipSystem> membership = Optional.empty();
 
-    private ControlPlane() {}
+    /** How long a starting node waits for a leader. */
+    public enum Wait {
+        /** For the request limit. */
+        LIMITED,
+        UNLIMITED
+    }
+
+    private final Wait wait;
+
+    private ControlPlane(Wait wait) {
+        this.wait = wait;
+    }
 
     /**
      * Starts the control plane and waits until the log has given this node its identity.
@@ -51,7 +62,13 @@ public final class ControlPlane {
      *     of this control plane; close the client from another thread
      */
     public static ControlClient start(ControlSettings settings, NodeDescription self, Consumer<String> onDeclaredDead) {
-        var plane = new ControlPlane();
+        return start(settings, self, onDeclaredDead, Wait.LIMITED);
+    }
+
+    /** As {@link #start(ControlSettings, NodeDescription, Consumer)}, with a choice of how long to wait. */
+    public static ControlClient start(
+            ControlSettings settings, NodeDescription self, Consumer<String> onDeclaredDead, Wait wait) {
+        var plane = new ControlPlane(wait);
         try {
             return plane.join(settings, self, onDeclaredDead);
         } catch (RuntimeException e) {
@@ -162,7 +179,8 @@ public final class ControlPlane {
     private ProcessId awaitJoined(List<String> controlNodes, ControlSettings settings) {
         Duration limit = settings.timing().requestLimit();
         try {
-            if (!replica.map(LocalReplica::hasFolder).orElse(false)) return awaitOrRefuse(controlNodes, settings);
+            if (wait == Wait.UNLIMITED || !replica.map(LocalReplica::hasFolder).orElse(false))
+                return awaitOrRefuse(controlNodes, settings);
             return joined.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             for (Throwable t = e; t != null; t = t.getCause()) if (t instanceof MobulaException coded) throw coded;
@@ -183,13 +201,16 @@ public final class ControlPlane {
     private ProcessId awaitOrRefuse(List<String> controlNodes, ControlSettings settings)
             throws InterruptedException, ExecutionException, TimeoutException {
         var tlsCheck = new TlsJoinCheck(settings.tls());
+        String own = membership.orElseThrow().address();
+        List<String> others =
+                controlNodes.stream().filter(node -> !node.equals(own)).toList();
         long end = System.nanoTime() + settings.timing().requestLimit().toNanos();
         while (true) {
-            long left = end - System.nanoTime();
+            long left = wait == Wait.UNLIMITED ? Long.MAX_VALUE : end - System.nanoTime();
             try {
                 return joined.get(Math.clamp(left, 1, TLS_CHECK_INTERVAL.toNanos()), TimeUnit.NANOSECONDS);
             } catch (TimeoutException noAnswer) {
-                Optional<String> problem = tlsCheck.problemAt(controlNodes);
+                Optional<String> problem = tlsCheck.problemAt(others);
                 if (problem.isPresent() && !joined.isDone())
                     throw new ConnectionException(
                             ErrorCode.TLS_REFUSED,

@@ -177,7 +177,8 @@ final class ReplicaAgent extends AbstractBehavior<AgentCommand> {
     private void receive(ToAgent.KeeperState keeper) {
         if (!undecided) return;
         var configured = setup.contacts().configured();
-        if (!new HashSet<>(keeper.keepers()).equals(new HashSet<>(configured))) {
+        // The lists matter only to a new cluster. Later they differ for a while whenever a control node is replaced.
+        if (!keeper.formed() && !new HashSet<>(keeper.keepers()).equals(new HashSet<>(configured))) {
             String message =
                     "The cluster cannot start: the control nodes have different lists in mobula.control.nodes: "
                             + configured

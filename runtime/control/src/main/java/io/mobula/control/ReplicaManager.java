@@ -31,6 +31,9 @@ final class ReplicaManager {
     /** A replica that has been silent for longer cannot become the next leader. */
     private static final long SUCCESSOR_SILENCE_MAX_MILLIS = 1_000;
 
+    /** A replica that has been silent for longer is replaced when a new node with its name offers one. */
+    private static final long LOST_AFTER_MILLIS = 5_000;
+
     private final ControlLog log;
     private final String own;
 
@@ -68,6 +71,7 @@ final class ReplicaManager {
         List<Replica> group = log.status().group();
         boolean known = group.contains(replica)
                 || ReplicaRules.returned(group, replica).isPresent()
+                || ReplicaRules.predecessor(group, replica).isPresent()
                 || keepers.contains(replica.contact())
                 || wanted.map(one -> one.joining().contains(replica.contact())).orElse(false);
         if (known) {
@@ -90,11 +94,17 @@ final class ReplicaManager {
 
     private Optional<List<Replica>> target(List<Replica> group, Collection<String> keepers) {
         for (Replica replica : offers.values()) {
-            Optional<List<Replica>> returned = ReplicaRules.returned(group, replica);
+            Optional<List<Replica>> returned = ReplicaRules.returned(group, replica)
+                    .or(() -> ReplicaRules.succeeded(group, replica, this::isLost));
             if (returned.isPresent()) return returned;
         }
         if (!keepers.isEmpty()) return ReplicaRules.founded(group, keepers, offers);
         return wanted.flatMap(one -> ReplicaRules.grown(group, one.leaving(), one.joining(), offers));
+    }
+
+    private boolean isLost(Replica member) {
+        LogStatus.Follower follower = log.status().followers().get(member.id());
+        return follower != null && follower.silentMillis() > LOST_AFTER_MILLIS;
     }
 
     void changed() {
@@ -220,14 +230,8 @@ final class ReplicaManager {
         return log.status().group().stream()
                 .filter(one -> contact.equals(Optional.of(one.contact()))
                         || one.contact().equals(name)
-                        || nodeOf(one).equals(Optional.of(name)))
+                        || one.node().equals(Optional.of(name)))
                 .findFirst();
-    }
-
-    /** Name of the node that the replica was created for. The node may be dead. */
-    private static Optional<String> nodeOf(Replica replica) {
-        int end = replica.id().indexOf('/');
-        return end < 0 ? Optional.empty() : Optional.of(replica.id().substring(0, end));
     }
 
     private static Optional<String> contact(String name, ControlState state) {
@@ -261,7 +265,7 @@ final class ReplicaManager {
             LogStatus.Follower follower =
                     status.followers().getOrDefault(one.id(), new LogStatus.Follower(status.applied(), 0));
             keepers.add(new OperationAnswer.Keeper(
-                    names.getOrDefault(one.contact(), nodeOf(one).orElse(one.contact())),
+                    names.getOrDefault(one.contact(), one.node().orElse(one.contact())),
                     one.contact(),
                     one.id(),
                     leads,

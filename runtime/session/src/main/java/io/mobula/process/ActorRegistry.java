@@ -1,6 +1,7 @@
 package io.mobula.process;
 
 import io.mobula.core.directory.ActorRecord;
+import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.RefKey;
 import java.util.Collection;
@@ -46,6 +47,11 @@ public final class ActorRegistry {
     /** The actor whose last handle was dropped, if the freed ref represented one. */
     Optional<ActorId> freed(RefKey ref) {
         return handles.isEmpty() ? Optional.empty() : Optional.ofNullable(handles.remove(ref));
+    }
+
+    /** The properties of an actor; empty unless it is known to live. */
+    public Optional<ActorSpec> spec(ActorId actor) {
+        return Optional.ofNullable(living.get(actor)).map(ActorRecord::spec);
     }
 
     /** The living actors of all programs. */

@@ -2,6 +2,7 @@ package io.mobula.session;
 
 import io.mobula.api.Cluster.Traffic;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.ProcessId;
@@ -36,6 +37,8 @@ public final class JobRuntime {
 
     /** Where tasks print; null if they print as the process does. */
     private volatile @Nullable TaskOutputs outputs;
+
+    private volatile NodeSockets sockets = NodeSockets.PLAIN;
 
     /** Whether the session belongs to a cluster or to an embedded node. */
     public enum Mode {
@@ -101,6 +104,14 @@ public final class JobRuntime {
     @Nullable
     TaskOutputs outputs() {
         return outputs;
+    }
+
+    public void setSockets(NodeSockets ofNode) {
+        sockets = ofNode;
+    }
+
+    public NodeSockets sockets() {
+        return sockets;
     }
 
     public LocalProcess process() {

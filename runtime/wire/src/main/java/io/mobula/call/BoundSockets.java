@@ -3,6 +3,7 @@ package io.mobula.call;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
+import io.mobula.api.spi.NodeSockets;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -28,9 +29,9 @@ public final class BoundSockets implements AutoCloseable {
     private final Optional<ServerSocketChannel> unix;
     private final Optional<Path> unixPath;
 
-    private BoundSockets(Listener.Places places) throws IOException {
-        this.unixPath = places.unix();
-        this.tcp = bindTcp(places.tcp());
+    private BoundSockets(ServerSocketChannel tcp, Optional<Path> unixPath) throws IOException {
+        this.unixPath = unixPath;
+        this.tcp = tcp;
         try {
             this.unix =
                     unixPath.isEmpty() ? Optional.empty() : Optional.of(UnixSocketFile.bind(unixPath.get(), BACKLOG));
@@ -47,13 +48,22 @@ public final class BoundSockets implements AutoCloseable {
      */
     public static BoundSockets bind(Listener.Places places) {
         try {
-            return new BoundSockets(places);
+            return new BoundSockets(bindTcp(places.tcp()), places.unix());
         } catch (IOException e) {
             throw new ConnectionException(
                     ErrorCode.CONNECTION_REFUSED,
                     "Listener on " + places.tcp() + " cannot be opened: " + e.getMessage()
                             + ". Check the bind address and the directory of the Unix socket.",
                     e);
+        }
+    }
+
+    /** Binds a free port of the node's range and the Unix socket, or neither. */
+    public static BoundSockets bind(NodeSockets range, String host, Optional<Path> unix) {
+        try {
+            return new BoundSockets(range.listen(host, BACKLOG), unix);
+        } catch (IOException e) {
+            throw new StartException(ErrorCode.PORT_IN_USE, "This process cannot listen: " + e.getMessage(), e);
         }
     }
 

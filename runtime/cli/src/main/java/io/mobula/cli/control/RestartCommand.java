@@ -1,5 +1,6 @@
 package io.mobula.cli.control;
 
+import io.mobula.api.spi.PrintableText;
 import io.mobula.cli.StatusSource;
 import io.mobula.cli.TargetOption;
 import io.mobula.cli.cluster.CommandFailed;
@@ -30,6 +31,13 @@ import picocli.CommandLine.Spec;
         footer = {"", "Exit codes: 0 all nodes were restarted, 1 a node could not be restarted, 2 wrong usage."})
 public final class RestartCommand implements Callable<Integer> {
     private static final Duration RETURN_LIMIT = Duration.ofSeconds(90);
+
+    private static final String REMEDIES = """
+
+              Tasks and submitted jobs: give them a longer --deadline, or end the job with `mobula stop`.
+              Replicas of a deployment: they need room on another node; see `mobula serve status`.
+              Other actors: they move only if they were started with maxRestarts; otherwise end them first.
+            Then run the command again.""";
 
     private final Supplier<ControlSource> control;
     private final Supplier<StatusSource> status;
@@ -96,8 +104,8 @@ public final class RestartCommand implements Callable<Integer> {
             if (answers && now.get().incarnation() > before.incarnation()) break;
             if (answers && seen && now.get().leaving().isEmpty())
                 throw new CommandFailed(
-                        "%s was not restarted: after %d s it still had %s. Run the command again with a longer --deadline. The nodes before it were restarted."
-                                .formatted(name, deadline.toSeconds(), last));
+                        "%s was not restarted and takes work again: after %d s it still had %s. The nodes before it were restarted.%s"
+                                .formatted(name, deadline.toSeconds(), PrintableText.of(last), REMEDIES));
             if (answers && !now.get().leaving().isEmpty()) {
                 seen = true;
                 last = now.get().leaving();

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The node that a command connects to, with the secrets to do so.
  *
- * @param address address of the node, as {@code host:port} or {@code unix:/path}
+ * @param address address of the node, as {@code host:port} or {@code unix:/path}; or several, separated by commas
  * @param ca file with the CA certificate that verifies nodes; empty for a connection without TLS, which a node with TLS refuses
  */
 public record Target(String address, String token, Optional<Path> ca) {

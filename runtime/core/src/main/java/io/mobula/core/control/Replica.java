@@ -1,5 +1,7 @@
 package io.mobula.core.control;
 
+import java.util.Optional;
+
 /**
  * A replica of the control log, as it is stored in the log.
  *
@@ -7,4 +9,10 @@ package io.mobula.core.control;
  * @param address {@code host:port} for other replicas
  * @param contact {@code host:port} for nodes
  */
-public record Replica(String id, String address, String contact) {}
+public record Replica(String id, String address, String contact) {
+    /** The name of the node that the replica was created for; empty for replicas of early releases. */
+    public Optional<String> node() {
+        int end = id.indexOf('/');
+        return end < 0 ? Optional.empty() : Optional.of(id.substring(0, end));
+    }
+}

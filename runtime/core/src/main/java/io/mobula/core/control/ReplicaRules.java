@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Decides which nodes keep replicas of the control log.
@@ -23,6 +24,29 @@ public final class ReplicaRules {
         var changed = new ArrayList<Replica>(group);
         changed.replaceAll(one -> isSamePlace(one, knocking) ? knocking : one);
         return changed.equals(group) ? Optional.empty() : Optional.of(changed);
+    }
+
+    /** The member that an earlier node with the same name has kept on another machine. */
+    public static Optional<Replica> predecessor(List<Replica> group, Replica offered) {
+        return group.stream()
+                .filter(one -> !isSamePlace(one, offered)
+                        && one.node().isPresent()
+                        && one.node().equals(offered.node()))
+                .findFirst();
+    }
+
+    /**
+     * Replaces the replica of a node that has started on a new machine, with an empty folder at a new address.
+     *
+     * @param silent whether a member has stopped answering. One that answers stays: two machines then have the same name
+     */
+    public static Optional<List<Replica>> succeeded(List<Replica> group, Replica offered, Predicate<Replica> silent) {
+        if (group.stream().anyMatch(one -> isSamePlace(one, offered))) return Optional.empty();
+        return predecessor(group, offered)
+                .filter(silent)
+                .map(old -> group.stream()
+                        .map(one -> one.equals(old) ? offered : one)
+                        .toList());
     }
 
     private static boolean isSamePlace(Replica one, Replica other) {

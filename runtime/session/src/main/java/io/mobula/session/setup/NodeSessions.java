@@ -1,6 +1,7 @@
 package io.mobula.session.setup;
 
 import io.mobula.api.Cluster.Traffic;
+import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.code.CallerLoader;
@@ -74,6 +75,7 @@ public final class NodeSessions implements JobRuntimes {
     private final JobRuntime.Surroundings surroundings;
     private final LocalProcess process;
     private volatile @Nullable TaskOutputs outputs;
+    private volatile NodeSockets sockets = NodeSockets.PLAIN;
 
     /**
      * The size limits of the sessions in one process.
@@ -167,6 +169,11 @@ public final class NodeSessions implements JobRuntimes {
         outputs = where;
     }
 
+    /** Sets the sockets that libraries get. Must be called before the first task runs. */
+    public void setSockets(NodeSockets ofNode) {
+        sockets = ofNode;
+    }
+
     /** Warns from now on, in the output of their job, when tasks that were submitted here wait for capacity. */
     public void watchCapacity(String node, NodeQuestions questions) {
         var view = new CapacityView(process, surroundings.view(), CapacityUse.Nodes.MAY_JOIN);
@@ -196,6 +203,7 @@ public final class NodeSessions implements JobRuntimes {
         var payloads = new EncodedPayloads(EncodedPayloads.Code.of(loader), store, limits.inlineLimitBytes());
         var runtime = new JobRuntime(process, payloads, surroundings, code.share(job), SessionLifecycle.NEVER);
         runtime.setOutputs(outputs);
+        runtime.setSockets(sockets);
         return runtime;
     }
 

@@ -37,6 +37,16 @@ class ReplicaRulesTest {
     }
 
     @Test
+    void aNodeOnANewMachineReplacesTheSilentReplicaOfItsName() {
+        var offered = new Replica("b/2", "elsewhere:2", "elsewhere:1");
+        List<Replica> group = List.of(A, B, C);
+        assertEquals(Optional.of(List.of(A, offered, C)), ReplicaRules.succeeded(group, offered, B::equals));
+        assertEquals(Optional.empty(), ReplicaRules.succeeded(group, offered, A::equals), "b still answers");
+        assertEquals(Optional.empty(), ReplicaRules.succeeded(group, replica("d", 1), _ -> true));
+        assertEquals(Optional.empty(), ReplicaRules.succeeded(List.of(A, offered, C), offered, _ -> true));
+    }
+
+    @Test
     void anUnknownNodeDoesNotBecomeAReplica() {
         assertEquals(Optional.empty(), ReplicaRules.returned(List.of(A, B, C), replica("d", 1)));
     }
