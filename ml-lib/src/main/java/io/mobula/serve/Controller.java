@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,12 @@ final class Controller implements Restorable<ControllerSnapshot>, AutoCloseable 
                         .factory()));
         loop.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         manager = new DeploymentManager(mobula.withNamespace(Serve.NAMESPACE), loop);
-        var _ = loop.scheduleAtFixedRate(manager::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        BooleanSupplier processEnding = RunningActor.processEnding();
+        Runnable tick = () -> {
+            manager.tick();
+            if (processEnding.getAsBoolean()) manager.answerOpenCalls();
+        };
+        var _ = loop.scheduleAtFixedRate(tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private <R> R inLoop(Callable<R> work) throws Exception {

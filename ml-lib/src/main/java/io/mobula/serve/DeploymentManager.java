@@ -180,6 +180,10 @@ final class DeploymentManager {
         if (monitor != null) monitor.ask();
     }
 
+    void answerOpenCalls() {
+        polls.answerAll();
+    }
+
     void tick() {
         try {
             for (ReplicaMonitor monitor : List.copyOf(replicas.values())) monitor.tick(System.nanoTime());

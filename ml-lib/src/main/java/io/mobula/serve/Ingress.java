@@ -7,11 +7,13 @@ import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.ActorException;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskTimedOutException;
+import io.mobula.api.spi.NodeSockets;
 import io.mobula.serve.http.HttpHandler;
 import io.mobula.serve.http.HttpLimits;
 import io.mobula.serve.http.HttpListener;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -28,21 +30,27 @@ final class Ingress implements Restorable<Table>, AutoCloseable {
     private static final Duration DRAIN = Duration.ofSeconds(30);
 
     private static final long REACH_SECONDS = 30;
+    private static final long FIRST_TABLE_SECONDS = 1;
     /** How long a restarted ingress waits for its port, which the process of the earlier one may still hold if both run on the same host. */
     private static final Duration HANDOVER = Duration.ofSeconds(15);
 
     private static final long BIND_AGAIN_MILLIS = 50;
+    private static final int FREE_PORT_TRIES = 5;
     /** How long a listener on a free port waits for the controller to say which port it had before. */
     private static final Duration EARLIER_PORT_LIMIT = Duration.ofSeconds(30);
 
     /**
      * The address and the limits of a listener.
      *
-     * @param host the address to listen on
+     * @param host the address to listen on, or {@link Serve#NODE_HOST}
      */
     record Settings(String host, int port, HttpLimits limits) {
         String actor() {
             return "ingress " + host + ":" + port;
+        }
+
+        Settings withHost(String other) {
+            return new Settings(other, port, limits);
         }
 
         Settings withPort(int other) {
@@ -63,23 +71,41 @@ final class Ingress implements Restorable<Table>, AutoCloseable {
             throws IOException, InterruptedException {
         this.controller = controller.id();
         Optional<ActorHandle<Ingress>> self = RunningActor.self(Ingress.class);
+        String nodeHost = ListenHosts.of(RunningActor.node(), mobula.cluster().nodes());
+        Settings here = settings.host().equals(Serve.NODE_HOST) ? settings.withHost(nodeHost) : settings;
         var opened = new CompletableFuture<HttpListener>();
         router = Router.own(controller, why -> {
             var _ = opened.thenAcceptAsync(open -> lost(open, self, why), Thread::startVirtualThread);
         });
         try {
+            if (RunningActor.restarts() > 0) awaitTable(router);
             Duration patience = RunningActor.restarts() == 0 ? Duration.ZERO : HANDOVER;
-            listener = reopen(settings, earlierPort(controller, settings), new HttpEndpoints(router), patience);
+            listener = reopen(
+                    here,
+                    earlierPort(controller, settings),
+                    new HttpEndpoints(router),
+                    patience,
+                    sockets(mobula, here));
         } catch (IOException | InterruptedException e) {
             router.close();
             throw e;
         }
         opened.complete(listener);
-        boolean loopback = settings.host().startsWith("127.") || settings.host().equals("localhost");
-        String host = loopback ? settings.host() : RunningActor.host(mobula, RunningActor.node());
-        uri = "http://" + host + ":" + listener.port();
+        uri = ListenHosts.uri(ListenHosts.meansAnyNode(settings.host()) ? nodeHost : settings.host(), listener.port());
         var address = new Listener(settings.actor(), uri);
         registered = CompletableFuture.runAsync(() -> register(controller, address), Thread::startVirtualThread);
+    }
+
+    /** Waits briefly for the routing table, because requests that come before it would be refused. */
+    private static void awaitTable(Router router) {
+        router.reached(1)
+                .completeOnTimeout(false, FIRST_TABLE_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    /** A free port that other machines can reach comes from the node's range, which firewalls know. */
+    private static NodeSockets sockets(Mobula mobula, Settings settings) {
+        return ListenHosts.isLoopback(settings.host()) ? NodeSockets.PLAIN : NodeSockets.of(mobula);
     }
 
     /** Returns the port that a listener on a free port had before its restart; empty if it had none, or if its port is fixed. */
@@ -102,7 +128,8 @@ final class Ingress implements Restorable<Table>, AutoCloseable {
     }
 
     /** Opens the listener on its earlier port. If another program uses that port, opens it as the settings say. */
-    static HttpListener reopen(Settings settings, OptionalInt earlierPort, HttpHandler handler, Duration patience)
+    static HttpListener reopen(
+            Settings settings, OptionalInt earlierPort, HttpHandler handler, Duration patience, NodeSockets sockets)
             throws IOException, InterruptedException {
         if (earlierPort.isPresent()) {
             try {
@@ -115,7 +142,18 @@ final class Ingress implements Restorable<Table>, AutoCloseable {
                         taken.getMessage());
             }
         }
-        return open(settings, handler, patience);
+        if (settings.port() != 0 || sockets.equals(NodeSockets.PLAIN)) return open(settings, handler, patience);
+        for (int tried = 1; ; tried++) {
+            int free;
+            try (ServerSocketChannel probe = sockets.listen(settings.host(), 1)) {
+                free = probe.socket().getLocalPort();
+            }
+            try {
+                return open(settings.withPort(free), handler, Duration.ZERO);
+            } catch (IOException takenSince) {
+                if (tried == FREE_PORT_TRIES) throw takenSince;
+            }
+        }
     }
 
     private static void register(ActorHandle<Controller> controller, Listener address) {

@@ -2,8 +2,10 @@ package io.mobula.serve;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -14,7 +16,7 @@ import java.util.function.Supplier;
 /**
  * The open calls of clients that wait for an event at the controller: a new table, the end of a deploy, the end of a removal. A call is answered when the event happens, or after 5 seconds without news; then the client calls again.
  *
- * <p>The limit also keeps the controller from blocking the drain of its node for longer. All methods run in the controller's loop.
+ * <p>All methods run in the controller's loop.
  */
 final class LongPolls {
     private static final long LONGEST_SECONDS = 5;
@@ -22,6 +24,10 @@ final class LongPolls {
     private static final int OUTCOMES_KEPT = 256;
 
     private final ScheduledExecutorService loop;
+
+    /** For each open call, the action that answers it without news. */
+    private final Set<Runnable> open = new LinkedHashSet<>();
+
     private final List<CompletableFuture<Table>> tables = new ArrayList<>();
     private final Map<Long, List<CompletableFuture<DeployProgress>>> deploys = new LinkedHashMap<>();
     private final Map<String, List<CompletableFuture<Boolean>>> removals = new LinkedHashMap<>();
@@ -70,12 +76,20 @@ final class LongPolls {
         if (polls != null) for (CompletableFuture<Boolean> poll : List.copyOf(polls)) poll.complete(true);
     }
 
+    /** Answers all open calls without news. The controller cannot move to another node while one is open. */
+    void answerAll() {
+        List.copyOf(open).forEach(Runnable::run);
+    }
+
     private <T> CompletionStage<T> waiting(List<CompletableFuture<T>> among, Supplier<T> nothingNew) {
         var poll = new CompletableFuture<T>();
         among.add(poll);
-        Future<?> end = loop.schedule(() -> poll.complete(nothingNew.get()), LONGEST_SECONDS, TimeUnit.SECONDS);
+        Runnable withoutNews = () -> poll.complete(nothingNew.get());
+        open.add(withoutNews);
+        Future<?> end = loop.schedule(withoutNews, LONGEST_SECONDS, TimeUnit.SECONDS);
         var _ = poll.whenComplete((_, _) -> {
             end.cancel(false);
+            open.remove(withoutNews);
             among.removeIf(CompletableFuture::isDone);
         });
         return poll;

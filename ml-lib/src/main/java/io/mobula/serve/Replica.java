@@ -229,7 +229,7 @@ final class Replica {
 
     /** Whether this process is about to end. This is not a field of the report, because a controller of an earlier release could not read a report with another field. */
     boolean isProcessEnding() {
-        return RunningActor.isProcessEnding();
+        return RunningActor.processEnding().getAsBoolean();
     }
 
     /** Refuses new requests. The returned stage completes when all running requests have ended and the user's object is closed. */

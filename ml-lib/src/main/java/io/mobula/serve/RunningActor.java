@@ -2,15 +2,15 @@ package io.mobula.serve;
 
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
-import io.mobula.api.Mobula;
 import io.mobula.api.TaskContext;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Information about the actor that is running on this thread. Runtimes that do not provide it, such as those of some tests, get a default. */
 final class RunningActor {
     private RunningActor() {}
 
-    /** The id of the actor's node; {@code local} if unknown. */
+    /** The name of the actor's node; {@code local} if unknown. */
     static String node() {
         try {
             return TaskContext.current().node();
@@ -37,12 +37,12 @@ final class RunningActor {
         }
     }
 
-    /** Whether the actor's process is about to end; false if unknown. */
-    static boolean isProcessEnding() {
+    /** Tells any thread whether the actor's process is about to end; always false if unknown. */
+    static BooleanSupplier processEnding() {
         try {
-            return ActorContext.current().isProcessEnding();
+            return ActorContext.current()::isProcessEnding;
         } catch (IllegalStateException outside) {
-            return false;
+            return () -> false;
         }
     }
 
@@ -53,16 +53,5 @@ final class RunningActor {
         } catch (IllegalStateException outside) {
             // the caller kills the actor in this case
         }
-    }
-
-    /** The host name in the node's address; {@code localhost} if the address has none. */
-    static String host(Mobula mobula, String node) {
-        return mobula.cluster().nodes().stream()
-                .filter(n -> n.id().equals(node))
-                .map(n -> n.address())
-                .filter(address -> !address.startsWith("unix:") && address.lastIndexOf(':') > 0)
-                .map(address -> address.substring(0, address.lastIndexOf(':')))
-                .findFirst()
-                .orElse("localhost");
     }
 }

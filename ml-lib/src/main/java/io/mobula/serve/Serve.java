@@ -27,6 +27,12 @@ public interface Serve extends AutoCloseable {
     /** The namespace of the actors that run deployments and listeners. */
     String NAMESPACE = "serve";
 
+    /**
+     * The host for {@link #http(String, int)} that stands for the address of the listener's node: loopback on a cluster
+     * of one machine and when embedded, the node's network address on a cluster of several.
+     */
+    String NODE_HOST = "node.host";
+
     /** Connects to the deployments of this cluster. The first call on a cluster starts the controller that manages them. */
     static Serve on(Mobula mobula) {
         return Serving.on(mobula);
@@ -50,7 +56,9 @@ public interface Serve extends AutoCloseable {
     Serve http(int port);
 
     /**
-     * Opens an HTTP listener on an address of a cluster node; {@code 0.0.0.0} stands for all its interfaces.
+     * Opens an HTTP listener on an address of a cluster node. With {@link #NODE_HOST}, or {@code 0.0.0.0} for all
+     * interfaces, the cluster chooses the node, and moves the listener when that node leaves. With the address of a
+     * node, the listener runs on that node whenever it is up. Port 0 selects a free port of {@code node.port-range}.
      *
      * <p>There is no authentication: everyone who can reach the address can use the deployments.
      */
@@ -83,6 +91,8 @@ public interface Serve extends AutoCloseable {
 
     /**
      * Returns the address of the listener that this object opened last. If it has opened none, returns the address of the cluster's newest listener, which another program has opened.
+     *
+     * <p>Cost: one call to the controller, if the listener can move to another machine.
      *
      * <p>Failure: {@code IllegalStateException} if the cluster has no listener.
      */

@@ -1,10 +1,12 @@
 package io.mobula.serve;
 
+import io.mobula.api.Cluster;
 import io.mobula.api.spi.CommandProvider;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The command {@code mobula serve}, which shows and removes the deployments of a cluster. */
@@ -38,10 +40,18 @@ public final class ServeCommand implements CommandProvider {
 
     private static int status(Terminal terminal) {
         Optional<ServeStatus> status = Serve.status(terminal.mobula());
-        for (URI uri : Listener.uris(terminal.mobula())) terminal.out().println("Listener " + uri);
+        List<Cluster.Node> nodes = terminal.mobula().cluster().nodes();
+        for (URI uri : Listener.uris(terminal.mobula()))
+            terminal.out().println("Listener " + uri + remark(uri.getHost(), nodes));
         terminal.out().print(status.map(ServeStatus::print).orElse("Nothing is served on this cluster.\n"));
         terminal.out().flush();
         return 0;
+    }
+
+    private static String remark(@Nullable String host, List<Cluster.Node> nodes) {
+        if (host == null || !ListenHosts.isNetwork(nodes)) return "";
+        if (ListenHosts.isLoopback(host)) return "  (only for programs on its node; `mobula actors` names the node)";
+        return ListenHosts.owner(host, nodes).isEmpty() ? "  (no node with this address is up)" : "";
     }
 
     /** The output of {@code status --json}. */

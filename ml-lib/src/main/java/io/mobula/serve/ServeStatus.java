@@ -51,7 +51,7 @@ public record ServeStatus(List<DeploymentStatus> deployments) {
      *
      * @param version the version that the replica runs
      * @param state {@code STARTING}, {@code READY} or {@code DRAINING}
-     * @param node the id of the replica's node; empty while it starts
+     * @param node the name of the replica's node; empty while it starts
      * @param ongoing the number of requests that the replica is running
      */
     public record ReplicaStatus(String id, long version, String state, String node, int ongoing, Traffic traffic) {}

@@ -1,12 +1,15 @@
 package io.mobula.serve;
 
+import io.mobula.api.ActorBuilder;
 import io.mobula.api.ActorHandle;
+import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
+import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.serve.ServeException.Code;
@@ -15,6 +18,7 @@ import io.mobula.serve.http.HttpLimits;
 import java.io.Serializable;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +35,9 @@ import org.slf4j.LoggerFactory;
 final class Serving implements Serve {
     private static final Logger LOG = LoggerFactory.getLogger(Serving.class);
     private static final Duration FOREVER = Duration.ofDays(10_000);
+
+    /** Longer than any call to a listener takes. It ends the wait if the listener's node leaves during the call. */
+    private static final Duration FIXED_LISTENER_LIMIT = Duration.ofSeconds(40);
 
     private final Mobula mobula;
     private final Mobula namespace;
@@ -42,8 +50,17 @@ final class Serving implements Serve {
     private final Map<Long, String> deployed = new LinkedHashMap<>();
 
     private final Map<String, ActorHandle<Ingress>> ingresses = new LinkedHashMap<>();
+
+    /** The node of each listener that was opened with one node's address, by the id of its actor. */
+    private final Map<String, String> fixedNodes = new HashMap<>();
+
     private HttpLimits limits = HttpLimits.defaults();
-    private @Nullable URI uri;
+    /** The listener that this object opened last. */
+    private @Nullable Listener opened;
+
+    /** Whether that listener gets another address when it moves. */
+    private boolean moves;
+
     private boolean kept;
     private boolean closed;
 
@@ -87,18 +104,21 @@ final class Serving implements Serve {
         Mobula session = mobula;
         ActorHandle<Controller> to = controller;
         namespace.find(Ingress.class, settings.actor()).ifPresent(this::endIfOutlived);
-        ActorHandle<Ingress> ingress = namespace
-                .actor()
+        Optional<Cluster.Node> owner = ListenHosts.owner(host, mobula.cluster().nodes());
+        ActorHandle<Ingress> ingress = placed(host, owner)
                 .name(settings.actor())
                 .maxRestarts(-1)
                 .maxConcurrency(4)
                 .detached()
                 .getOrStart(Ingress.class, () -> new Ingress(session, to, settings));
         try {
-            URI at = URI.create(ingress.callAsync(Ingress::registered).get());
+            String at = ingress.callAsync(Ingress::registered).get();
             synchronized (lock) {
-                uri = at;
+                opened = new Listener(settings.actor(), at);
+                moves = ListenHosts.meansAnyNode(host)
+                        && ListenHosts.isNetwork(mobula.cluster().nodes());
                 ingresses.put(settings.actor(), ingress);
+                owner.ifPresent(node -> fixedNodes.put(ingress.id(), node.name()));
             }
             return this;
         } catch (WaitInterruptedException e) {
@@ -108,9 +128,23 @@ final class Serving implements Serve {
             throw new ServeException(
                     Code.INGRESS_FAILED,
                     "The listener on " + host + ":" + port + " could not start: " + cause.getMessage()
-                            + ". Free the port, or choose another one.",
+                            + ". Free the port or choose another one, and check that the host is the address of a node.",
                     cause);
         }
+    }
+
+    /** Chooses the node of a listener: the one that has its address, or for loopback one on this program's machine. */
+    private ActorBuilder placed(String host, Optional<Cluster.Node> owner) {
+        List<Cluster.Node> nodes = mobula.cluster().nodes();
+        ActorBuilder anywhere = namespace.actor();
+        if (!ListenHosts.isNetwork(nodes)) return anywhere;
+        if (!ListenHosts.isLoopback(host))
+            return owner.map(node -> anywhere.onNode(node.name())).orElse(anywhere);
+        Optional<Cluster.Node> here = nodes.stream().filter(ListenHosts::isHere).findFirst();
+        if (here.isPresent()) return anywhere.preferNode(here.get().name());
+        LOG.warn(
+                "This machine will not reach the listener: it listens on the loopback address of a node. For clients on other machines, use http(Serve.NODE_HOST, port).");
+        return anywhere;
     }
 
     /** Ends a listener that belongs to an earlier controller, which has ended. Such a listener also ends by itself, but may not have noticed yet. Its port is free when this method returns. */
@@ -257,8 +291,27 @@ final class Serving implements Serve {
         synchronized (lock) {
             all = List.copyOf(ingresses.values());
         }
-        for (ActorHandle<Ingress> ingress : all) RetriedCalls.get(() -> ingress.callAsync(i -> i.reached(table)));
+        for (ActorHandle<Ingress> ingress : all)
+            unlessAway(ingress, there -> RetriedCalls.get(() -> there.callAsync(i -> i.reached(table))));
         Router.shared(controller).reached(table).join();
+    }
+
+    /** Makes a call to a listener, unless the listener waits for its own node, which may never return. */
+    private void unlessAway(ActorHandle<Ingress> ingress, Consumer<ActorHandle<Ingress>> call) {
+        String node;
+        synchronized (lock) {
+            node = fixedNodes.get(ingress.id());
+        }
+        if (node == null) {
+            call.accept(ingress);
+            return;
+        }
+        if (mobula.cluster().nodes().stream().noneMatch(up -> up.name().equals(node))) return;
+        try {
+            call.accept(ingress.withTimeout(FIXED_LISTENER_LIMIT));
+        } catch (TaskTimedOutException left) {
+            LOG.warn("The listener on node {} did not answer: {}", node, left.detail());
+        }
     }
 
     @Override
@@ -295,12 +348,23 @@ final class Serving implements Serve {
 
     @Override
     public URI uri() {
+        Listener own;
+        boolean asks;
         synchronized (lock) {
-            if (uri != null) return uri;
+            own = opened;
+            asks = moves && !closed;
         }
+        if (own != null) return URI.create((asks ? current(own) : own).uri());
         List<URI> all = Listener.uris(mobula);
         if (all.isEmpty()) throw new IllegalStateException("The cluster has no listener: call http(port) first");
         return all.getLast();
+    }
+
+    private Listener current(Listener own) {
+        return RetriedCalls.get(() -> controller.call(Controller::listeners)).stream()
+                .filter(listener -> listener.actor().equals(own.actor()))
+                .findFirst()
+                .orElse(own);
     }
 
     @Override
@@ -355,7 +419,7 @@ final class Serving implements Serve {
         }
         for (ActorHandle<Ingress> ingress : all) {
             try {
-                ingress.run(Ingress::close).get();
+                unlessAway(ingress, there -> there.run(Ingress::close).get());
                 ingress.kill();
             } catch (ActorDiedException ended) {
                 LOG.debug("The listener had already ended: {}", ended.getMessage());

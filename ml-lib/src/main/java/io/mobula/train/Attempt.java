@@ -11,6 +11,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.PlacementException;
 import io.mobula.api.resource.PlacementGroup;
+import io.mobula.api.spi.NodeSockets;
 import io.mobula.train.WorkerActor.RankPosition;
 import io.mobula.train.collective.Endpoint;
 import io.mobula.train.collective.Token;
@@ -145,7 +146,7 @@ final class Attempt<R extends @Nullable Object> {
                     .resources(settings.each())
                     .in(bundle)
                     .concurrencyGroup(WorkerActor.CONTROL, 2)
-                    .start(() -> new WorkerActor(node, host, token));
+                    .start(() -> new WorkerActor(node, host, token, NodeSockets.of(Mobula.current())));
             workers.add(worker);
             int self = rank;
             callbacks.on(worker.call(WorkerActor::endpoint), outcome -> started(self, node, outcome));

@@ -1,6 +1,7 @@
 package io.mobula.train;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.NodeSockets;
 import io.mobula.train.collective.CollectiveException;
 import io.mobula.train.collective.Endpoint;
 import io.mobula.train.collective.Hub;
@@ -27,8 +28,8 @@ class WorkerActor implements AutoCloseable {
     private @Nullable RankWorker worker;
     private @Nullable CollectiveException aborted;
 
-    WorkerActor(String node, String host, Token token) {
-        this.hub = Hub.open(node, host, token);
+    WorkerActor(String node, String host, Token token, NodeSockets sockets) {
+        this.hub = Hub.open(node, host, token, sockets);
     }
 
     Endpoint endpoint() {

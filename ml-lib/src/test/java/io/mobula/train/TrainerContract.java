@@ -11,6 +11,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.NodeSockets;
 import io.mobula.train.checkpoint.CheckpointException;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.train.collective.Op;
@@ -327,7 +328,8 @@ abstract class TrainerContract {
     @Test
     void aWorkerThatEndsBeforeItsGroupIsTogetherStopsListening() throws Exception {
         Token token = Token.random();
-        ActorHandle<WorkerActor> worker = mobula.start(() -> new WorkerActor("node", "127.0.0.1", token));
+        ActorHandle<WorkerActor> worker =
+                mobula.start(() -> new WorkerActor("node", "127.0.0.1", token, NodeSockets.PLAIN));
         Path socket = Path.of(worker.call(WorkerActor::endpoint).get().file().orElseThrow());
         assertTrue(Files.exists(socket));
         worker.kill();

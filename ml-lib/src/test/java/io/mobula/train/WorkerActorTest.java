@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.NodeSockets;
 import io.mobula.train.checkpoint.CheckpointFormat;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.train.collective.CollectiveException;
@@ -25,8 +26,8 @@ class WorkerActorTest {
     @Test
     void anAbortWhileTheGroupComesTogetherInterruptsNobodyElse() throws Exception {
         try (var mobula = Mobula.connect(ConnectOptions.embedded());
-                var self = new WorkerActor("node-1", Hosts.LOOPBACK, TOKEN);
-                var absent = new WorkerActor("node-2", Hosts.LOOPBACK, TOKEN)) {
+                var self = new WorkerActor("node-1", Hosts.LOOPBACK, TOKEN, NodeSockets.PLAIN);
+                var absent = new WorkerActor("node-2", Hosts.LOOPBACK, TOKEN, NodeSockets.PLAIN)) {
             var assignment = new Assignment(
                     "lonely",
                     0,

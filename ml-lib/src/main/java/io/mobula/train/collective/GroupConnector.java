@@ -1,11 +1,14 @@
 package io.mobula.train.collective;
 
+import io.mobula.api.spi.NodeSockets;
 import io.mobula.train.collective.CollectiveException.Reason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -14,11 +17,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -39,12 +44,20 @@ final class GroupConnector {
     /** The largest number of handshakes at the same time. Further connections are closed at once. */
     private static final int MAX_HANDSHAKES = 512;
 
+    /** The time limit for opening a TCP connection. The other rank's port is open already, so only the network delays it. */
+    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
+
     private final Token token;
+    private final NodeSockets sockets;
     private final Topology topology;
     private final List<Endpoint> all;
     private final Duration timeout;
     private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
     private final Queue<SocketChannel> unproven = new ConcurrentLinkedQueue<>();
+
+    /** The threads that wait in a TLS handshake, which does not notice that its socket was closed. */
+    private final Set<Thread> securing = ConcurrentHashMap.newKeySet();
+
     private final AtomicInteger handshakes = new AtomicInteger();
     private volatile boolean over;
 
@@ -55,7 +68,8 @@ final class GroupConnector {
         record Refused(int rank, String where, Exception cause) implements Arrival {}
     }
 
-    GroupConnector(Token token, Topology topology, List<Endpoint> all, Duration timeout) {
+    GroupConnector(Token token, NodeSockets sockets, Topology topology, List<Endpoint> all, Duration timeout) {
+        this.sockets = sockets;
         this.token = token;
         this.topology = topology;
         this.all = all;
@@ -81,6 +95,7 @@ final class GroupConnector {
             MemoryListeners.leave(address);
             end();
             unproven.forEach(GroupConnector::close);
+            securing.forEach(Thread::interrupt);
         }
     }
 
@@ -92,15 +107,18 @@ final class GroupConnector {
                     if (missing.remove(rank)) links.put(rank, new Link(rank, connection));
                     else connection.close();
                 }
-                case Arrival.Refused(int rank, String where, Exception cause) ->
-                    throw CollectiveException.of(
-                            Reason.NOT_JOINED,
-                            name(topology.rank()) + " cannot reach " + name(rank) + " at " + where + ": "
-                                    + cause.getMessage()
-                                    + ". Workers connect to one another on free ports: open them between the nodes",
-                            cause);
+                case Arrival.Refused refused -> throw unreachable(refused);
             }
         }
+    }
+
+    private CollectiveException unreachable(Arrival.Refused refused) {
+        return CollectiveException.of(
+                Reason.NOT_JOINED,
+                name(topology.rank()) + " cannot connect to " + name(refused.rank()) + " at " + refused.where() + ": "
+                        + refused.cause().getMessage()
+                        + ". If that node is up, let the firewalls between the nodes pass " + sockets.ports(),
+                refused.cause());
     }
 
     private Arrival next(long deadlineNanos, SortedSet<Integer> missing) {
@@ -110,13 +128,25 @@ final class GroupConnector {
             throw CollectiveException.of(
                     Reason.NOT_JOINED,
                     name(topology.rank()) + " waited " + timeout.toMillis() + " ms for its group, but "
-                            + String.join(", ", missing.stream().map(this::name).toList())
-                            + " did not come. Find out why they did not start, or give more time with startTimeout(…)");
+                            + String.join(
+                                    ", ", missing.stream().map(this::absent).toList())
+                            + ". Check that the nodes reach each other on " + sockets.ports()
+                            + ", or give more time with startTimeout(…)");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw CollectiveException.of(
                     Reason.INTERRUPTED, name(topology.rank()) + " was interrupted while it joined its group", e);
         }
+    }
+
+    private String absent(int rank) {
+        return rank < topology.rank()
+                ? name(rank) + " did not connect to " + address(all.get(topology.rank()))
+                : name(rank) + " did not answer at " + address(all.get(rank));
+    }
+
+    private static String address(Endpoint endpoint) {
+        return (endpoint.host().contains(":") ? "[" + endpoint.host() + "]" : endpoint.host()) + ":" + endpoint.port();
     }
 
     private String name(int rank) {
@@ -140,9 +170,10 @@ final class GroupConnector {
     private void welcome(SocketChannel channel) {
         unproven.add(channel);
         try {
-            int rank = new Handshake(tuned(channel), token, topology).accept();
+            ByteChannel bytes = secured(channel, () -> sockets.secureAccepted(channel, timeout));
+            int rank = new Handshake(bytes, token, topology).accept();
             unproven.remove(channel);
-            arrive(rank, new SocketConnection(channel));
+            arrive(rank, new SocketConnection(channel, bytes));
         } catch (IOException | RuntimeException e) {
             close(channel);
             if (!over) LOG.warn("{} refused a connection: {}", name(topology.rank()), e.toString());
@@ -159,19 +190,29 @@ final class GroupConnector {
         }
         boolean isFile = there.machine().equals(all.get(topology.rank()).machine())
                 && there.file().filter(file -> Files.exists(Path.of(file))).isPresent();
-        String where = isFile ? there.file().orElseThrow() : there.host() + ":" + there.port();
+        String where = isFile ? there.file().orElseThrow() : address(there);
         SocketChannel channel = null;
         try {
             channel = isFile ? SocketChannel.open(StandardProtocolFamily.UNIX) : SocketChannel.open();
             unproven.add(channel);
-            channel.connect(
-                    isFile ? UnixDomainSocketAddress.of(where) : new InetSocketAddress(there.host(), there.port()));
-            new Handshake(tuned(channel), token, topology).dial(peer);
+            if (isFile) channel.connect(UnixDomainSocketAddress.of(where));
+            else connect(channel, there);
+            SocketChannel socket = channel;
+            ByteChannel bytes = secured(socket, () -> sockets.secureDialed(socket, there.host(), timeout));
+            new Handshake(bytes, token, topology).dial(peer);
             unproven.remove(channel);
-            arrive(peer, new SocketConnection(channel));
+            arrive(peer, new SocketConnection(channel, bytes));
         } catch (IOException | RuntimeException e) {
             close(channel);
             arrivals.add(new Arrival.Refused(peer, where, e));
+        }
+    }
+
+    private static void connect(SocketChannel channel, Endpoint there) throws IOException {
+        try {
+            channel.socket().connect(new InetSocketAddress(there.host(), there.port()), (int) CONNECT_LIMIT.toMillis());
+        } catch (SocketTimeoutException silent) {
+            throw new IOException("no answer within " + CONNECT_LIMIT.toSeconds() + " s", silent);
         }
     }
 
@@ -200,11 +241,20 @@ final class GroupConnector {
             if (arrival instanceof Arrival.Joined(int _, Connection connection)) connection.close();
     }
 
-    private static SocketChannel tuned(SocketChannel channel) throws IOException {
-        if (channel.supportedOptions().contains(StandardSocketOptions.TCP_NODELAY)) {
-            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+    private interface TlsHandshake {
+        ByteChannel run() throws IOException;
+    }
+
+    /** Prepares a new connection. Unix sockets need no TLS: only this user can open them. */
+    private ByteChannel secured(SocketChannel channel, TlsHandshake tls) throws IOException {
+        if (channel.getLocalAddress() instanceof UnixDomainSocketAddress) return channel;
+        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        securing.add(Thread.currentThread());
+        try {
+            return tls.run();
+        } finally {
+            securing.remove(Thread.currentThread());
         }
-        return channel;
     }
 
     private static void close(@Nullable SocketChannel channel) {

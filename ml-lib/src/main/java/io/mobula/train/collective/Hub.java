@@ -1,8 +1,8 @@
 package io.mobula.train.collective;
 
+import io.mobula.api.spi.NodeSockets;
 import io.mobula.train.collective.CollectiveException.Reason;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.StandardProtocolFamily;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * of all others, {@link #join} connects them.
  *
  * {@snippet :
- * try (Hub hub = Hub.open("node-1", "10.0.0.5", token)) {
+ * try (Hub hub = Hub.open("node-1", "10.0.0.5", token, sockets)) {
  *   Endpoint mine = hub.endpoint();                                    // send it to the other ranks
  *   Membership member = hub.join(rank, endpoints, joinTimeout, callTimeout);
  * }
@@ -34,10 +34,7 @@ import org.slf4j.LoggerFactory;
  * otherwise over TCP. The hub listens only on the given address, and only until the group is complete.
  *
  * <p>Security: a connection is used only after both sides have proved that they know the group's token. They do so with
- * HMAC over new random numbers; the token itself is not sent. The data that follow are neither encrypted nor
- * authenticated: gradients and weights cross the network as plain text, even if the cluster's own connections use TLS.
- * If you do not trust the network between the nodes, keep the group on one machine ({@code Strategy.STRICT_PACK}) or
- * give the nodes an encrypted network interface.
+ * HMAC over new random numbers; the token itself is not sent. TCP connections use the TLS of the {@link NodeSockets}.
  *
  * <p>Thread safety: one thread.
  */
@@ -49,6 +46,7 @@ public final class Hub implements AutoCloseable {
     private static final String MACHINE = machine();
 
     private final Token token;
+    private final NodeSockets sockets;
     private final Endpoint endpoint;
     private final ServerSocketChannel tcp;
     private final @Nullable ServerSocketChannel unix;
@@ -56,15 +54,22 @@ public final class Hub implements AutoCloseable {
 
     private Hub(
             Token token,
+            NodeSockets sockets,
             Endpoint endpoint,
             ServerSocketChannel tcp,
             @Nullable ServerSocketChannel unix,
             @Nullable Path folder) {
         this.token = token;
+        this.sockets = sockets;
         this.endpoint = endpoint;
         this.tcp = tcp;
         this.unix = unix;
         this.folder = folder;
+    }
+
+    /** Starts to listen on any free port, without TLS. */
+    public static Hub open(String name, String host, Token token) {
+        return open(name, host, token, NodeSockets.PLAIN);
     }
 
     /**
@@ -73,11 +78,12 @@ public final class Hub implements AutoCloseable {
      * @param name the name of this rank in errors
      * @param host the address to listen on; the other ranks connect to it
      * @param token the secret of the group, the same for all ranks
+     * @param sockets chooses the port, and secures TCP connections
      */
-    public static Hub open(String name, String host, Token token) {
+    public static Hub open(String name, String host, Token token, NodeSockets sockets) {
         ServerSocketChannel tcp = null;
         try {
-            tcp = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getByName(host), 0), BACKLOG);
+            tcp = sockets.listen(host, BACKLOG);
             int port = ((InetSocketAddress) tcp.getLocalAddress()).getPort();
             @Nullable Path folder = privateFolder();
             @Nullable ServerSocketChannel unix = folder == null ? null : unixServer(folder.resolve("rank.sock"));
@@ -85,13 +91,12 @@ public final class Hub implements AutoCloseable {
                     ? Optional.empty()
                     : Optional.of(folder.resolve("rank.sock").toString());
             String process = MemoryListeners.ID + "/" + UUID.randomUUID();
-            return new Hub(token, new Endpoint(name, process, MACHINE, file, host, port), tcp, unix, folder);
+            return new Hub(token, sockets, new Endpoint(name, process, MACHINE, file, host, port), tcp, unix, folder);
         } catch (IOException e) {
             close(tcp);
             throw CollectiveException.of(
                     Reason.NOT_JOINED,
-                    "Rank on " + name + " cannot listen at " + host + ": " + e.getMessage()
-                            + ". The address must be one of this host's; set the node's own address in its configuration",
+                    "Node " + name + " cannot open a port at " + host + " for a rank: " + e.getMessage(),
                     e);
         }
     }
@@ -112,7 +117,7 @@ public final class Hub implements AutoCloseable {
         var servers = new ArrayList<ServerSocketChannel>(List.of(tcp));
         if (unix != null) servers.add(unix);
         var topology = new Topology(rank, all.size());
-        var links = new GroupConnector(token, topology, all, joinTimeout).join(servers);
+        var links = new GroupConnector(token, sockets, topology, all, joinTimeout).join(servers);
         return new Membership(
                 new Mesh(topology, all.stream().map(Endpoint::name).toList(), links, callTimeout));
     }
@@ -160,9 +165,11 @@ public final class Hub implements AutoCloseable {
         }
     }
 
+    /** Identifies the running system. A container counts as a machine of its own. */
     private static String machine() {
         try {
-            return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+            return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip() + "/"
+                    + Files.readSymbolicLink(Path.of("/proc/self/ns/pid"));
         } catch (IOException notLinux) {
             return "unknown-" + MemoryListeners.ID;
         }

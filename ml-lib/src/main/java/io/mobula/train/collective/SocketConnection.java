@@ -3,6 +3,7 @@ package io.mobula.train.collective;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -13,20 +14,23 @@ import org.slf4j.LoggerFactory;
 /** A connection to another process: TCP between machines, a Unix socket on the same machine. */
 final class SocketConnection implements Connection {
     private final SocketChannel channel;
+    private final ByteChannel bytes;
     private @Nullable SelectionKey key;
 
-    SocketConnection(SocketChannel channel) {
+    /** @param bytes reads and writes the socket; the socket itself if there is no TLS */
+    SocketConnection(SocketChannel channel, ByteChannel bytes) {
+        this.bytes = bytes;
         this.channel = channel;
     }
 
     @Override
     public int write(ByteBuffer source) throws IOException {
-        return channel.write(source);
+        return bytes.write(source);
     }
 
     @Override
     public int read(ByteBuffer target) throws IOException {
-        return channel.read(target);
+        return bytes.read(target);
     }
 
     @Override
@@ -56,7 +60,7 @@ final class SocketConnection implements Connection {
     @Override
     public void close() {
         try {
-            channel.close();
+            bytes.close();
         } catch (IOException e) {
             LoggerFactory.getLogger(SocketConnection.class)
                     .debug("Closing a connection of the group: {}", e.toString());

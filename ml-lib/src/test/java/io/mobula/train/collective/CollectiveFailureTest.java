@@ -15,6 +15,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -172,8 +173,27 @@ class CollectiveFailureTest {
                     assertThrows(CollectiveException.class, () -> one.join(0, seen, Groups.PATIENCE, SOON));
             assertEquals(Reason.NOT_JOINED, dialed.reason());
             assertTrue(
-                    accepting.join().getMessage().contains("rank 0 (node-0) did not come"),
+                    accepting
+                            .join()
+                            .getMessage()
+                            .contains("rank 0 (node-0) did not connect to 127.0.0.1:"
+                                    + other.endpoint().port()),
                     accepting.join().getMessage());
+        }
+    }
+
+    @Test
+    void aPortThatDoesNotAnswerIsNamed() throws IOException {
+        try (Hub one = Hub.open("node-0", "127.0.0.1", Token.random());
+                SocketChannel notListening =
+                        SocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+            int port = notListening.socket().getLocalPort();
+            var other = new Endpoint("node-1", "other", "other", Optional.empty(), "127.0.0.1", port);
+            String message = assertThrows(
+                            CollectiveException.class,
+                            () -> one.join(0, List.of(one.endpoint(), other), Groups.PATIENCE, SOON))
+                    .getMessage();
+            assertTrue(message.contains("cannot connect to rank 1 (node-1) at 127.0.0.1:" + port), message);
         }
     }
 

@@ -1,5 +1,16 @@
 package io.mobula.train.collective;
 
+import io.mobula.api.spi.NodeSockets;
+import io.mobula.call.ConfiguredSockets;
+import io.mobula.cli.certificate.CertificateFolder;
+import io.mobula.cli.certificate.Certificates;
+import io.mobula.cli.certificate.NodeSubject;
+import io.mobula.tls.BadCertificateException;
+import io.mobula.tls.Credentials;
+import io.mobula.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +30,8 @@ final class Groups {
     enum Way {
         MEMORY,
         UNIX,
-        TCP;
+        TCP,
+        TLS;
 
         /** Changes an endpoint so that other ranks can reach it only over this kind of connection. */
         Endpoint seen(Endpoint endpoint) {
@@ -33,7 +45,7 @@ final class Groups {
                             endpoint.file(),
                             endpoint.host(),
                             endpoint.port());
-                case TCP ->
+                case TCP, TLS ->
                     new Endpoint(
                             endpoint.name(),
                             "other",
@@ -42,6 +54,32 @@ final class Groups {
                             endpoint.host(),
                             endpoint.port());
             };
+        }
+    }
+
+    /** Makes the certificates at the first use. */
+    private static final class Secured {
+        static final NodeSockets SOCKETS = new ConfiguredSockets(0, 0, Optional.of(credentials()));
+
+        private static Credentials credentials() {
+            try {
+                var folder = new CertificateFolder(Files.createTempDirectory("mobula-ca"));
+                var certificates = new Certificates(folder);
+                certificates.createAuthority("test");
+                certificates.issue(
+                        NodeSubject.parse("node=127.0.0.1"), Certificates.NODE_LIFE, Certificates.IfExists.REFUSE);
+                Credentials read = Credentials.ofNode(
+                        new TlsFiles(folder.caCertificate(), folder.certificate("node"), folder.key("node")));
+                for (Path file : List.of(
+                        folder.caCertificate(),
+                        folder.caKey(),
+                        folder.certificate("node"),
+                        folder.key("node"),
+                        folder.dir())) Files.delete(file);
+                return read;
+            } catch (IOException | BadCertificateException e) {
+                throw new IllegalStateException(e);
+            }
         }
     }
 
@@ -60,7 +98,8 @@ final class Groups {
     static <R> List<Future<R>> run(Way way, int size, Duration callTimeout, Body<R> body) {
         Token token = Token.random();
         List<Hub> hubs = IntStream.range(0, size)
-                .mapToObj(rank -> Hub.open("node-" + rank, "127.0.0.1", token))
+                .mapToObj(rank -> Hub.open(
+                        "node-" + rank, "127.0.0.1", token, way == Way.TLS ? Secured.SOCKETS : NodeSockets.PLAIN))
                 .toList();
         List<Endpoint> endpoints =
                 hubs.stream().map(hub -> way.seen(hub.endpoint())).toList();
