@@ -8,6 +8,7 @@ import io.mobula.core.directory.OwnProcess;
 import io.mobula.core.message.Demand;
 import java.io.File;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the command line of an executor. It inherits the node's Java, class path, flags and settings, but has its own heap size, address and folder. Pure.
+ * Builds the command line of an executor. It inherits the node's Java, class path, flags and settings, but has its own heap size, address and folder.
  *
  * @param flags the flags of the node's JVM
  */
@@ -32,6 +33,9 @@ record ExecutorCommand(Path java, String classPath, List<String> flags, MobulaCo
             "-javaagent:",
             "-XX:AOTCacheOutput",
             "-XX:+ExitOnOutOfMemoryError"); // in an executor, only the body that ran out of memory fails
+
+    private static final String CACHE_FLAG = "-XX:AOTCache=";
+    private static final String CACHE_FILE = "mobula-executor.aot";
 
     private static final long MIB = 1L << 20;
 
@@ -49,8 +53,17 @@ record ExecutorCommand(Path java, String classPath, List<String> flags, MobulaCo
         return new ExecutorCommand(
                 Path.of(System.getProperty("java.home"), "bin", "java"),
                 System.getProperty("java.class.path"),
-                ManagementFactory.getRuntimeMXBean().getInputArguments(),
+                ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                        .map(ExecutorCommand::withOwnCache)
+                        .toList(),
                 config);
+    }
+
+    /** Replaces the node's AOT cache by that for executors, if it exists. A JVM loads every class of its cache, and executors need neither Pekko nor Ratis. */
+    static String withOwnCache(String flag) {
+        if (!flag.startsWith(CACHE_FLAG)) return flag;
+        Path own = Path.of(flag.substring(CACHE_FLAG.length())).resolveSibling(CACHE_FILE);
+        return Files.isRegularFile(own) ? CACHE_FLAG + own : flag;
     }
 
     /** The command for an executor of a job. */

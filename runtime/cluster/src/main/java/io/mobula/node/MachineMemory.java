@@ -50,7 +50,8 @@ record MachineMemory(Path root) {
 
     static long figure(List<String> lines, String name) {
         for (String line : lines)
-            if (line.startsWith(name)) return Long.parseLong(line.substring(name.length()).strip().split(" ")[0]);
+            if (line.startsWith(name))
+                return Long.parseLong(line.substring(name.length()).strip().split(" ")[0]);
         return 0;
     }
 }

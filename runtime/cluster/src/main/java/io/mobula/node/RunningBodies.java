@@ -9,10 +9,9 @@ import io.mobula.core.message.PushId;
 import io.mobula.executor.BodyInvoker;
 import io.mobula.executor.BodyRun;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,9 +35,6 @@ final class RunningBodies implements BodyInvoker {
 
     /** The number of slots in the file. When all are in use, further bodies run unrecorded. */
     private static final int SLOTS = 4_096;
-
-    private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED;
-    private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED;
 
     // Byte offsets within a slot. The push is written last, and is 0 in a free slot.
     private static final int TASK = 0;
@@ -78,7 +74,7 @@ final class RunningBodies implements BodyInvoker {
     }
 
     /** A body and the offset of its slot in the file. */
-    private record Slot(long at, long task, int push) {}
+    private record Slot(int at, long task, int push) {}
 
     /** The body that a thread is running, if any. Only that thread uses it. */
     private static final class Current {
@@ -94,7 +90,9 @@ final class RunningBodies implements BodyInvoker {
         }
     };
 
-    private final MemorySegment file;
+    /** A buffer, not a memory segment: a new process interprets this code, and segments are slow until they are compiled. */
+    private final ByteBuffer file;
+
     private final BodyInvoker bodies;
     private final ConcurrentLinkedQueue<Integer> free = new ConcurrentLinkedQueue<>();
 
@@ -102,7 +100,7 @@ final class RunningBodies implements BodyInvoker {
     private Map<Long, Long> allocated = Map.of();
 
     /** The bytes that each thread had allocated before its current task, by the task's slot in the file. Only {@link #measure} uses it. */
-    private final Map<Long, Baseline> baselines = new HashMap<>();
+    private final Map<Integer, Baseline> baselines = new HashMap<>();
 
     private record Baseline(long task, int push, long bytes) {}
 
@@ -114,7 +112,7 @@ final class RunningBodies implements BodyInvoker {
      */
     record Unfinished(PushId push, Optional<ActorId> actor, long allocatedBytes, Mark mark) {}
 
-    private RunningBodies(MemorySegment file, BodyInvoker bodies) {
+    private RunningBodies(ByteBuffer file, BodyInvoker bodies) {
         this.file = file;
         this.bodies = bodies;
         for (int slot = 0; slot < SLOTS; slot++) free.add(slot);
@@ -125,8 +123,8 @@ final class RunningBodies implements BodyInvoker {
         Files.createDirectories(folder);
         try (FileChannel channel = FileChannel.open(
                 folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            MemorySegment mapped = channel.map(FileChannel.MapMode.READ_WRITE, 0, (long) SLOTS * BYTES, Arena.global());
-            return new RunningBodies(mapped, bodies);
+            ByteBuffer mapped = channel.map(FileChannel.MapMode.READ_WRITE, 0, (long) SLOTS * BYTES);
+            return new RunningBodies(mapped.order(ByteOrder.nativeOrder()), bodies);
         }
     }
 
@@ -134,7 +132,7 @@ final class RunningBodies implements BodyInvoker {
     public @Nullable Outcome invoke(HostedTask task, BodyRun run) {
         Integer slot = free.poll();
         if (slot == null) return bodies.invoke(task, run);
-        long at = (long) slot * BYTES;
+        int at = slot * BYTES;
         note(task, at);
         Current here = here();
         Slot outer = here.body; // a body that waits for a task may run it
@@ -143,7 +141,7 @@ final class RunningBodies implements BodyInvoker {
             return bodies.invoke(task, run);
         } finally {
             here.body = outer;
-            file.set(INT, at + PUSH, 0);
+            file.putInt(at + PUSH, 0);
             free.add(slot);
         }
     }
@@ -155,42 +153,42 @@ final class RunningBodies implements BodyInvoker {
         return first;
     }
 
-    private void note(HostedTask task, long at) {
+    private void note(HostedTask task, int at) {
         ActorId actor = task.actor == null ? NO_ACTOR : task.actor.spec.id();
-        file.set(LONG, at + ACTOR_HIGH, actor.high());
-        file.set(LONG, at + ACTOR_LOW, actor.low());
+        file.putLong(at + ACTOR_HIGH, actor.high());
+        file.putLong(at + ACTOR_LOW, actor.low());
         ProcessId owner = task.owner;
-        file.set(LONG, at + TASK, task.push.task());
-        file.set(LONG, at + THREAD, Thread.currentThread().threadId());
-        file.set(LONG, at + ALLOCATED, 0);
-        file.set(INT, at + NUMBER, owner.number());
-        file.set(INT, at + EXECUTOR, owner.executor());
-        file.set(INT, at + INCARNATION, owner.incarnation());
-        file.set(INT, at + KIND, owner.isNode() ? 1 : 0);
-        file.set(INT, at + MARK, Mark.NONE.number);
-        file.set(INT, at + PUSH, task.push.push());
+        file.putLong(at + TASK, task.push.task());
+        file.putLong(at + THREAD, Thread.currentThread().threadId());
+        file.putLong(at + ALLOCATED, 0);
+        file.putInt(at + NUMBER, owner.number());
+        file.putInt(at + EXECUTOR, owner.executor());
+        file.putInt(at + INCARNATION, owner.incarnation());
+        file.putInt(at + KIND, owner.isNode() ? 1 : 0);
+        file.putInt(at + MARK, Mark.NONE.number);
+        file.putInt(at + PUSH, task.push.push());
     }
 
     /** Records the bytes that each running body has allocated. Must run several times a second, because later allocations are unknown after a crash. */
     void measure() {
         if (!(ManagementFactory.getThreadMXBean() instanceof ThreadMXBean threads)) return;
         var now = new HashMap<Long, Long>();
-        var running = new ArrayList<Long>();
-        for (long at = 0; at < file.byteSize(); at += BYTES) if (file.get(INT, at + PUSH) != 0) running.add(at);
+        var running = new ArrayList<Integer>();
+        for (int at = 0; at < file.capacity(); at += BYTES) if (file.getInt(at + PUSH) != 0) running.add(at);
         baselines.keySet().retainAll(running);
-        for (long at : running) {
-            long thread = file.get(LONG, at + THREAD);
+        for (int at : running) {
+            long thread = file.getLong(at + THREAD);
             long bytes = threads.getThreadAllocatedBytes(thread);
             if (bytes < 0) continue; // it has ended
             now.put(thread, bytes);
-            long task = file.get(LONG, at + TASK);
-            int push = file.get(INT, at + PUSH);
+            long task = file.getLong(at + TASK);
+            int push = file.getInt(at + PUSH);
             Baseline before = baselines.get(at);
             if (before == null || before.task != task || before.push != push) {
                 before = new Baseline(task, push, allocated.getOrDefault(thread, 0L));
                 baselines.put(at, before);
             }
-            file.set(LONG, at + ALLOCATED, bytes - before.bytes);
+            file.putLong(at + ALLOCATED, bytes - before.bytes);
         }
         allocated = now;
     }
@@ -198,46 +196,46 @@ final class RunningBodies implements BodyInvoker {
     /** Marks these bodies as the reason why the process exits. */
     void blame(Collection<HostedTask> overdue) {
         for (HostedTask task : overdue) {
-            for (long at = 0; at < file.byteSize(); at += BYTES) {
-                boolean matches = file.get(INT, at + PUSH) == task.push.push()
-                        && file.get(LONG, at + TASK) == task.push.task()
+            for (int at = 0; at < file.capacity(); at += BYTES) {
+                boolean matches = file.getInt(at + PUSH) == task.push.push()
+                        && file.getLong(at + TASK) == task.push.task()
                         && owner(file, at).equals(task.owner);
-                if (matches) file.set(INT, at + MARK, Mark.OVERDUE.number);
+                if (matches) file.putInt(at + MARK, Mark.OVERDUE.number);
             }
         }
     }
 
     /** Blames an uncaught OutOfMemoryError on the body that started the calling thread, if that body still runs. */
     void ranOutOfMemory() {
-        if (!(BODY.get() instanceof Slot(long at, long task, int push))) return;
-        boolean runs = file.get(INT, at + PUSH) == push && file.get(LONG, at + TASK) == task;
-        if (runs) file.set(INT, at + MARK, Mark.OUT_OF_MEMORY.number);
+        if (!(BODY.get() instanceof Slot(int at, long task, int push))) return;
+        boolean runs = file.getInt(at + PUSH) == push && file.getLong(at + TASK) == task;
+        if (runs) file.putInt(at + MARK, Mark.OUT_OF_MEMORY.number);
     }
 
     /** The tasks that ran when the process ended; empty if it never ran any. */
     static List<Unfinished> left(Path folder) throws IOException {
         Path path = folder.resolve(FILE);
         if (!Files.exists(path)) return List.of();
-        MemorySegment file = MemorySegment.ofArray(Files.readAllBytes(path));
+        ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(path)).order(ByteOrder.nativeOrder());
         var running = new ArrayList<Unfinished>();
-        for (long at = 0; at + BYTES <= file.byteSize(); at += BYTES) {
-            int push = file.get(INT, at + PUSH);
+        for (int at = 0; at + BYTES <= file.capacity(); at += BYTES) {
+            int push = file.getInt(at + PUSH);
             if (push == 0) continue;
             running.add(new Unfinished(
-                    new PushId(owner(file, at), file.get(LONG, at + TASK), push),
-                    Optional.of(new ActorId(file.get(LONG, at + ACTOR_HIGH), file.get(LONG, at + ACTOR_LOW)))
+                    new PushId(owner(file, at), file.getLong(at + TASK), push),
+                    Optional.of(new ActorId(file.getLong(at + ACTOR_HIGH), file.getLong(at + ACTOR_LOW)))
                             .filter(actor -> !actor.equals(NO_ACTOR)),
-                    file.get(LONG, at + ALLOCATED),
-                    Mark.of(file.get(INT, at + MARK))));
+                    file.getLong(at + ALLOCATED),
+                    Mark.of(file.getInt(at + MARK))));
         }
         return running;
     }
 
-    private static ProcessId owner(MemorySegment file, long at) {
+    private static ProcessId owner(ByteBuffer file, int at) {
         return new ProcessId(
-                file.get(INT, at + KIND) == 1 ? ProcessId.Kind.NODE : ProcessId.Kind.DRIVER,
-                file.get(INT, at + NUMBER),
-                file.get(INT, at + EXECUTOR),
-                file.get(INT, at + INCARNATION));
+                file.getInt(at + KIND) == 1 ? ProcessId.Kind.NODE : ProcessId.Kind.DRIVER,
+                file.getInt(at + NUMBER),
+                file.getInt(at + EXECUTOR),
+                file.getInt(at + INCARNATION));
     }
 }

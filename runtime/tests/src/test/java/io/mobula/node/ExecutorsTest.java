@@ -14,6 +14,8 @@ import io.mobula.core.message.PushId;
 import io.mobula.node.RunningBodies.Mark;
 import io.mobula.node.RunningBodies.Unfinished;
 import io.mobula.output.RestartBackoff;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -182,6 +184,14 @@ class ExecutorsTest {
         assertTrue(line.indexOf("mobula.node.name=left") < line.indexOf("node.port=0"), "the last word counts");
         assertFalse(line.contains("-Xmx1g"), line.toString());
         assertFalse(line.contains("-XX:+UseSerialGC"), "two collectors are an error: " + line);
+    }
+
+    @Test
+    void aJobsProcessUsesItsOwnAotCacheIfThereIsOne(@TempDir Path dist) throws IOException {
+        String ofNode = "-XX:AOTCache=" + dist.resolve("mobula-node.aot");
+        assertEquals(ofNode, ExecutorCommand.withOwnCache(ofNode));
+        Path own = Files.createFile(dist.resolve("mobula-executor.aot"));
+        assertEquals("-XX:AOTCache=" + own, ExecutorCommand.withOwnCache(ofNode));
     }
 
     @Test

@@ -118,7 +118,8 @@ interface ActorCallsContract extends ContractBase {
         ObjectRef<Long> task = mobula().task().name("two\nlines\u001b[2J").submit(() -> {
             throw new IllegalStateException("no");
         });
-        String message = failure(TaskFailedException.class, ErrorCode.TASK_FAILED, task).getMessage();
+        String message =
+                failure(TaskFailedException.class, ErrorCode.TASK_FAILED, task).getMessage();
         assertTrue(message.startsWith("two\\nlines"), message);
         assertTrue(message.chars().noneMatch(Character::isISOControl), message);
     }

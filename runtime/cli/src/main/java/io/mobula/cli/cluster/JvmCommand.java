@@ -55,6 +55,10 @@ public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, L
             "-XX:Tier3InvokeNotifyFreqLog=13",
             "-XX:Tier3BackedgeNotifyFreqLog=16");
 
+    /** Maps the AOT cache at the address for which it was made. At any other address, each JVM needs its own corrected copy, 40 MB for a node. */
+    private static final List<String> CACHE_IN_PLACE =
+            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
+
     private static final long MIB = 1L << 20;
     /** Heap of a node at its start, enough for an idle node. Without it, the serial collector would start with 1/64 of the machine's memory. */
     private static final int FIRST_HEAP_MIB = 48;
@@ -66,6 +70,7 @@ public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, L
     /** The command for a node: its heap starts small and can grow to the configured size. */
     public static JvmCommand node(NodeConfig node) {
         List<String> flags = new ArrayList<>(COMPILED_LATER);
+        flags.addAll(CACHE_IN_PLACE);
         flags.addAll(List.of(
                 "-Xms" + FIRST_HEAP_MIB + "m",
                 "-Xmx" + Math.max(1, node.heapBytes() / MIB) + "m",

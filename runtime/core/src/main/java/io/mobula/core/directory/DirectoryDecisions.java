@@ -95,7 +95,9 @@ public final class DirectoryDecisions {
             Optional<FreeCapacity.OfNode> room = all.of(spec.job(), cluster).leastLoaded(spec.demand(), others);
             if (room.isPresent()
                     && awaited.contains(spec.job())
-                    && all.leastLoaded(spec.demand(), others).orElseThrow().isBetterThan(room.get(), spec.demand(), others)) {
+                    && all.leastLoaded(spec.demand(), others)
+                            .orElseThrow()
+                            .isBetterThan(room.get(), spec.demand(), others)) {
                 waits(actor, STARTING);
                 return;
             }

@@ -23,7 +23,9 @@ public final class OutOfMemory {
 
     /** Whether memory was really short, so that other threads may have failed too. */
     public static boolean mayHaveHarmed(Throwable thrown) {
-        return in(thrown).filter(error -> !ARRAY_TOO_LONG.equals(error.getMessage())).isPresent();
+        return in(thrown)
+                .filter(error -> !ARRAY_TOO_LONG.equals(error.getMessage()))
+                .isPresent();
     }
 
     /** The {@code OutOfMemoryError} behind a failure, with the sizes; any other failure unchanged. */

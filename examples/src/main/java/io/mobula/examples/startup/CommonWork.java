@@ -1,0 +1,53 @@
+package io.mobula.examples.startup;
+
+import io.mobula.api.ActorHandle;
+import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.TaskBuilder;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+
+/**
+ * Does on each of the named nodes what most programs do. {@code bin/make-aot} runs it while the JVMs record which classes
+ * they load and which methods they run often.
+ */
+public final class CommonWork {
+    private static final int TASKS = 2_000;
+    private static final int CALLS = 500;
+    private static final int STORED_BYTES = 1 << 20;
+
+    private CommonWork() {}
+
+    public static void main(String[] nodes) {
+        try (Mobula mobula = Mobula.connect()) {
+            for (String node : nodes) {
+                runTasks(mobula, mobula.task().onNode(node));
+                callActor(mobula, mobula.actor().onNode(node).start(AtomicLong::new));
+            }
+        }
+    }
+
+    private static void runTasks(Mobula mobula, TaskBuilder tasks) {
+        List<ObjectRef<Integer>> many = IntStream.range(0, TASKS)
+                .mapToObj(number -> tasks.<Integer>submit(() -> number))
+                .toList();
+        mobula.getAll(many);
+
+        ObjectRef<byte[]> stored = mobula.put(new byte[STORED_BYTES]);
+        tasks.submit(() -> stored.get().clone()).get();
+        tasks.submit(() -> Mobula.current().submit(() -> List.of("nested")).get())
+                .get();
+        tasks.submit(() -> {
+                    System.out.println("printed by a task");
+                    return Integer.parseInt("not a number");
+                })
+                .outcome();
+    }
+
+    private static void callActor(Mobula mobula, ActorHandle<AtomicLong> counter) {
+        mobula.getAll(IntStream.range(0, CALLS)
+                .mapToObj(_ -> counter.call(AtomicLong::incrementAndGet))
+                .toList());
+    }
+}
