@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
             "Show the events of a cluster.",
             "",
             "Events are, for example: a node joined or died, a job started or ended, an actor was restarted, a"
-                    + " placement group is ready, an object store is full. Every node keeps its latest 2,000 events,"
+                    + " placement group is ready, an object store is full. Every node keeps its latest 2,000 events of each kind,"
                     + " also over restarts."
         },
         footer = {

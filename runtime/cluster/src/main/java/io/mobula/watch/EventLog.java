@@ -6,9 +6,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,12 +21,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The latest events of a node, in memory and in a bounded folder that survives restarts.
+ * The latest events of a node, in memory and in bounded folders that survive restarts. Each {@link EventKind} has its own limits.
  *
  * <p>Thread safety: any thread. Failure: if the disk is full, events are kept only in memory.
  */
 public final class EventLog implements AutoCloseable {
+    /** The number of events of each kind. */
     static final int KEPT = 2_000;
+
     static final long CAPACITY_BYTES = 4L << 20;
 
     /** The shortest time between two reports of a frequent event. */
@@ -32,28 +37,42 @@ public final class EventLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
 
     private final String source;
-    private final OutputLog file;
+    private final Path folder;
 
     // Guarded by this.
-    private final ArrayDeque<NodeEvent> events = new ArrayDeque<>();
+    private final Map<EventKind, ArrayDeque<NodeEvent>> events = new EnumMap<>(EventKind.class);
+    private final Map<EventKind, OutputLog> files = new EnumMap<>(EventKind.class);
+    private boolean closed;
     private final Set<String> keys = new HashSet<>();
     private final Map<String, Long> toldNanos = new HashMap<>();
     private long sequence;
 
-    private EventLog(String source, OutputLog file) {
+    private EventLog(String source, Path folder) {
         this.source = source;
-        this.file = file;
+        this.folder = folder;
     }
 
     /** @param source the node's name */
     public static EventLog open(Path folder, String source) throws IOException {
-        var log = new EventLog(source, OutputLog.open(folder, CAPACITY_BYTES));
-        log.load();
+        var log = new EventLog(source, folder);
+        // CLUSTER comes first: earlier releases wrote all kinds to its folder.
+        for (EventKind kind : EventKind.values())
+            if (kind == EventKind.CLUSTER || Files.isDirectory(kind.folderIn(folder))) log.load(kind);
         return log;
     }
 
-    private synchronized void load() throws IOException {
-        endCutLine();
+    private OutputLog file(EventKind kind) throws IOException {
+        OutputLog file = files.get(kind);
+        if (file == null) {
+            file = OutputLog.open(kind.folderIn(folder), CAPACITY_BYTES);
+            files.put(kind, file);
+        }
+        return file;
+    }
+
+    private synchronized void load(EventKind kind) throws IOException {
+        OutputLog file = file(kind);
+        endCutLine(file);
         var tail = new ByteArrayOutputStream(); // a line may begin in one chunk and end in the next
         for (long at = file.startOfTail(KEPT); at < file.end(); ) {
             Chunk chunk = file.read(at, (int) CAPACITY_BYTES, Duration.ZERO);
@@ -67,7 +86,7 @@ public final class EventLog implements AutoCloseable {
     }
 
     /** Ends an incomplete last line, which remains if the process ended while it wrote. */
-    private void endCutLine() throws IOException {
+    private static void endCutLine(OutputLog file) throws IOException {
         if (file.end() == 0) return;
         byte[] last = file.read(file.end() - 1, 1, Duration.ZERO).bytes();
         if (last.length == 1 && last[0] != '\n') file.append(ByteBuffer.wrap(new byte[] {'\n'}));
@@ -75,9 +94,10 @@ public final class EventLog implements AutoCloseable {
 
     private void remember(NodeEvent event) {
         sequence = Math.max(sequence, event.sequence());
-        events.add(event);
+        ArrayDeque<NodeEvent> ofKind = events.computeIfAbsent(EventKind.of(event), _ -> new ArrayDeque<>());
+        ofKind.add(event);
         if (!event.key().isEmpty()) keys.add(event.key());
-        if (events.size() > KEPT) keys.remove(events.remove().key());
+        if (ofKind.size() > KEPT) keys.remove(ofKind.remove().key());
     }
 
     /** Adds an event that only this node notices. */
@@ -100,8 +120,10 @@ public final class EventLog implements AutoCloseable {
         if (!key.isEmpty() && keys.contains(key)) return;
         var event = new NodeEvent(sequence + 1, System.currentTimeMillis(), severity, source, subject, text, key);
         remember(event);
+        if (closed) return;
         try {
-            file.append(ByteBuffer.wrap((EventLine.write(event) + "\n").getBytes(StandardCharsets.UTF_8)));
+            file(EventKind.of(event))
+                    .append(ByteBuffer.wrap((EventLine.write(event) + "\n").getBytes(StandardCharsets.UTF_8)));
         } catch (IOException full) {
             LOG.debug("Could not save an event: {}", full.toString());
         }
@@ -112,8 +134,10 @@ public final class EventLog implements AutoCloseable {
      * latest are returned.
      */
     public synchronized List<NodeEvent> after(long last, long sinceEpochMillis, int most) {
-        List<NodeEvent> found = events.stream()
+        List<NodeEvent> found = events.values().stream()
+                .flatMap(ArrayDeque::stream)
                 .filter(event -> event.sequence() > last && event.epochMillis() >= sinceEpochMillis)
+                .sorted(Comparator.comparingLong(NodeEvent::sequence))
                 .toList();
         return found.subList(Math.max(0, found.size() - most), found.size());
     }
@@ -123,11 +147,14 @@ public final class EventLog implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        try {
-            file.close();
-        } catch (IOException unwritable) {
-            LOG.debug("The file of events was not closed: {}", unwritable.toString());
+    public synchronized void close() {
+        closed = true;
+        for (OutputLog file : files.values()) {
+            try {
+                file.close();
+            } catch (IOException unwritable) {
+                LOG.debug("A file of events was not closed: {}", unwritable.toString());
+            }
         }
     }
 }

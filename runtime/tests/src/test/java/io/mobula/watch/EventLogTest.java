@@ -1,8 +1,11 @@
 package io.mobula.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.output.OutputLog;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -44,6 +47,45 @@ class EventLogTest {
                     List.of("event 2008", "event 2009"),
                     log.after(0, 0, 2).stream().map(NodeEvent::text).toList());
         }
+    }
+
+    @Test
+    void aFloodOfOneKindPushesOutNoOtherAlsoOnDisk() throws IOException {
+        List<String> important = List.of("node died", "job began", "job failed", "actor died");
+        String flood = "x".repeat(1_000);
+        try (EventLog log = EventLog.open(folder, "left")) {
+            log.add(Severity.ERROR, "right", important.get(0));
+            log.add(Severity.INFO, "driver-1", important.get(1));
+            log.add(Severity.ERROR, "job-abc", important.get(2));
+            log.add(Severity.ERROR, "actor-0", important.get(3));
+            for (int i = 1; i <= 3 * EventLog.KEPT; i++) log.add(Severity.INFO, "actor-" + i, flood);
+        }
+        try (EventLog log = EventLog.open(folder, "left")) {
+            List<NodeEvent> kept = log.after(0, 0, WatchAsk.MOST);
+            assertEquals(important, kept.stream().limit(4).map(NodeEvent::text).toList());
+            assertEquals(4 + EventLog.KEPT, kept.size());
+            assertEquals(4 + 3 * EventLog.KEPT, log.last());
+        }
+    }
+
+    @Test
+    void eventsThatAnEarlierReleaseKeptInOneFolderAreRead() throws IOException {
+        var old = new NodeEvent(7, 1_000, Severity.INFO, "left", "actor-1", "old", "");
+        try (OutputLog file = OutputLog.open(folder, EventLog.CAPACITY_BYTES)) {
+            file.append(StandardCharsets.UTF_8.encode(EventLine.write(old) + "\n"));
+        }
+        try (EventLog log = EventLog.open(folder, "left")) {
+            log.add(Severity.INFO, "actor-2", "new");
+        }
+        try (EventLog log = EventLog.open(folder, "left")) {
+            assertEquals(List.of("old", "new"), texts(log, 0));
+            assertEquals(8, log.last());
+        }
+    }
+
+    @Test
+    void allKindsFitIntoOneAnswer() {
+        assertTrue(EventKind.values().length * EventLog.KEPT <= WatchAsk.MOST);
     }
 
     @Test
