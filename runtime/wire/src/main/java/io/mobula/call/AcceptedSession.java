@@ -89,7 +89,15 @@ final class AcceptedSession extends SocketSession {
 
     @Override
     void nudge() {
+        Wire now = wire();
+        if (now != null) now.unpark();
         readers.monitor().wake();
+    }
+
+    /** Whether the monitor has nothing to do for this session until it is added again. */
+    boolean needsNoTicks() {
+        Wire now = wire();
+        return isEnded() || (now != null && now.isParked());
     }
 
     /** Always false, because a reader thread of the {@link ServingConnection} reads. */

@@ -5,6 +5,7 @@ import io.mobula.tls.TlsRefusedException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * The dialing end of a session, which also reconnects.
  *
  * <p>One of the waiting threads, the leader, reads for all of them. One background thread connects. While frames move,
- * it writes and reads at every tick. When nothing moves, it waits for input, or sleeps if a leader already does.
+ * it writes and reads at every tick. When nothing moves, it waits for input, or sleeps if a leader already does. After a while it parks the connection and ends.
  */
 final class DialedSession extends SocketSession {
     private static final Logger LOG = LoggerFactory.getLogger(DialedSession.class);
@@ -50,9 +51,8 @@ final class DialedSession extends SocketSession {
     private final Dialer dialer;
     private final PeerAddresses addresses;
     private final Consumer<DialedSession> onStopped;
-    private final Thread background;
+    private final BackgroundThread background;
     private volatile SleepState sleepState = SleepState.AWAKE;
-    private boolean dialing; // guarded by background; while set, an interrupt ends only the dial
     private volatile boolean known; // written by the background thread: whether the acceptor has this session
 
     /** Whether no process listened at the peer's address at the last dial. */
@@ -87,11 +87,7 @@ final class DialedSession extends SocketSession {
         this.dialer = dialer;
         this.addresses = addresses;
         this.onStopped = onStopped;
-        this.background = Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("session-to-" + peer)
-                .unstarted(this::run);
+        this.background = new BackgroundThread("session-to-" + peer, this::run);
     }
 
     void start() {
@@ -100,7 +96,7 @@ final class DialedSession extends SocketSession {
 
     /** For tests of a clean close. */
     Thread background() {
-        return background;
+        return Objects.requireNonNull(background.thread());
     }
 
     @Override
@@ -152,11 +148,12 @@ final class DialedSession extends SocketSession {
 
     @Override
     void nudge() {
-        SleepState before = sleepState;
-        if (before == SleepState.AWAKE) return;
-        sleepState = SleepState.AWAKE;
-        LockSupport.unpark(background);
         Wire now = wire();
+        if (now != null) now.unpark();
+        if (sleepState == SleepState.AWAKE) return;
+        sleepState = SleepState.AWAKE;
+        background.wake();
+        now = wire();
         if (now != null) now.wakeReader();
     }
 
@@ -168,15 +165,12 @@ final class DialedSession extends SocketSession {
     @Override
     void lost() {
         sleepState = SleepState.AWAKE;
-        LockSupport.unpark(background);
+        background.wake();
     }
 
     @Override
     void stopped() {
-        LockSupport.unpark(background);
-        synchronized (background) {
-            if (dialing) background.interrupt();
-        }
+        background.stop();
         onStopped.accept(this);
     }
 
@@ -186,6 +180,7 @@ final class DialedSession extends SocketSession {
      * @param reportAfterNanos the time after which an unreachable peer is reported
      */
     Reach reach(long nowNanos, long reportAfterNanos) {
+        background.retryStart();
         Wire now = wire();
         if (now != null && now.isOpen()) {
             contactNanos = now.heardNanos();
@@ -250,13 +245,18 @@ final class DialedSession extends SocketSession {
     private void run() {
         while (!isEnded()) {
             Wire now = wire();
-            if (now != null && now.isOpen()) serveConnection(now);
-            else if (closing) return;
-            else connect();
+            if (now != null && now.isOpen()) {
+                if (serveConnection(now)) return;
+            } else if (closing) {
+                return;
+            } else {
+                connect();
+            }
         }
     }
 
-    private void serveConnection(Wire connection) {
+    /** Returns whether the connection was parked, so that this thread must end. */
+    private boolean serveConnection(Wire connection) {
         int quiet = 0;
         long before = -1;
         while (!isEnded() && connection.isOpen()) {
@@ -275,9 +275,12 @@ final class DialedSession extends SocketSession {
             before = now;
             if (quiet < QUIET_TICKS) continue;
             announceReceived();
+
+            if (!waiters.any() && parking.tryPark(connection, background::restart)) return true;
             sleepWhileIdle(connection, now);
             quiet = QUIET_TICKS - 2; // a sign of life has woken this thread: sleep again soon unless frames move
         }
+        return false;
     }
 
     /** Sleeps while no frames are sent or received. Threads that append frames see this and wake the background thread. */
@@ -285,7 +288,7 @@ final class DialedSession extends SocketSession {
         if (reading.tryLock()) {
             try {
                 sleepState = SleepState.SELECTING;
-                if (isStill(movement) && !waiters.any()) connection.awaitInput();
+                if (isStill(movement) && !waiters.any()) connection.awaitInput(parking.patienceNanos());
             } catch (IOException e) {
                 lose(connection, e);
             } finally {
@@ -399,16 +402,12 @@ final class DialedSession extends SocketSession {
     }
 
     private Dialer.Dialed interruptibly(Dial dial) throws IOException, FrameInvalidException, RejectedException {
-        synchronized (background) {
-            dialing = !isEnded();
-        }
+        background.setInterruptible(true);
         try {
+            if (isEnded()) throw new IOException("the session has ended");
             return dial.go();
         } finally {
-            synchronized (background) {
-                dialing = false;
-                Thread.interrupted();
-            }
+            background.setInterruptible(false);
         }
     }
 

@@ -95,6 +95,18 @@ final class FrameReader {
         return available - Integer.BYTES >= length;
     }
 
+    /** Whether the next frame is complete and is only an acknowledgement. */
+    boolean hasSignOfLife() throws FrameInvalidException {
+        return hasFrame()
+                && buffer.getInt(parsed) == Outbound.HEADER - Integer.BYTES
+                && buffer.getLong(parsed + Integer.BYTES) == 0;
+    }
+
+    /** Whether all received bytes were parsed. */
+    boolean isEmpty() {
+        return parsed == end;
+    }
+
     long sequence() {
         return sequence;
     }

@@ -168,7 +168,7 @@ final class HandshakeAcceptor {
                 hello.from().sender().isEmpty()
                         ? anonymous("a connection to the journal")
                         : new Plan.Welcome(self, 0, channel -> services.bulk().accept(channel, hello));
-            case Purpose.Attach attach ->
+            case Purpose.Attach _, Purpose.Relay _ ->
                 new Plan.Welcome(self, 0, channel -> services.attach().accept(channel, hello));
         };
     }

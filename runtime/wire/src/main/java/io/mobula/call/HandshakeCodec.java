@@ -46,6 +46,7 @@ final class HandshakeCodec {
                         .setSession(resume.session())
                         .setReceived(resume.received()));
             case Purpose.Bulk bulk -> proto.setBulk(BulkProto.newBuilder().setTo(CommonProtos.process(bulk.to())));
+            case Purpose.Relay relay -> proto.setRelay(CommonProtos.process(relay.to()));
             case Purpose.Journal journal ->
                 proto.setJournal(JournalProto.newBuilder().setTo(CommonProtos.process(journal.to())));
             case Purpose.Attach attach -> proto.setAttach(AttachProto.getDefaultInstance());
@@ -89,6 +90,7 @@ final class HandshakeCodec {
                         proto.getResume().getSession(),
                         proto.getResume().getReceived());
             case BULK -> new Purpose.Bulk(CommonProtos.process(proto.getBulk().getTo()));
+            case RELAY -> new Purpose.Relay(CommonProtos.process(proto.getRelay()));
             case JOURNAL ->
                 new Purpose.Journal(CommonProtos.process(proto.getJournal().getTo()));
             case ATTACH -> new Purpose.Attach();

@@ -36,6 +36,9 @@ public sealed interface Purpose {
     /** Carries requests to the journal of runs. */
     record Journal(ProcessId to) implements ToProcess {}
 
+    /** Carries requests about drivers between two processes of the cluster. It is served like {@link Attach}. */
+    record Relay(ProcessId to) implements ToProcess {}
+
     /** Connects a driver or a command line to any node. */
     record Attach() implements Purpose {}
 }

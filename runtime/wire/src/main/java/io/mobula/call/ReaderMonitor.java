@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks all accepted sessions at every tick, on one thread per process. Sleeps while all are quiet, and never blocks
+ * Checks the accepted sessions that are not parked at every tick, on one thread per process. Sleeps while all are quiet, and never blocks
  * on a socket.
  */
 final class ReaderMonitor implements AutoCloseable {
@@ -84,13 +84,19 @@ final class ReaderMonitor implements AutoCloseable {
         boolean moved = false;
         for (AcceptedSession session : sessions) {
             try {
-                moved |= session.tick();
+                if (session.needsNoTicks()) drop(session);
+                else moved |= session.tick();
                 // probably no thread could be started; the other sessions still need this monitor
             } catch (RuntimeException | Error e) {
                 LOG.error("The periodic check of the session with {} failed", session.peer(), e);
             }
         }
         return moved;
+    }
+
+    private void drop(AcceptedSession session) {
+        sessions.remove(session);
+        if (!session.needsNoTicks()) add(session); // it was added just before the removal
     }
 
     @Override

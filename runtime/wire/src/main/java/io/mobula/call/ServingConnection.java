@@ -84,12 +84,13 @@ final class ServingConnection {
     /**
      * Reads until the handler has received a frame. Signs of life and acknowledgements bring no tasks.
      *
-     * @return false when the connection is closed
+     * @return false when the connection is closed or parked
      */
     private boolean readWork() {
         while (wire.isOpen()) {
             if (readNext()) return true;
             session.flush();
+            if (session.parking.tryPark(wire, this::resume)) return false;
         }
         return false;
     }
@@ -97,10 +98,15 @@ final class ServingConnection {
     private boolean readNext() {
         session.reading.lock();
         try {
-            return session.receiver.read(wire, Long.MAX_VALUE);
+            return session.receiver.read(wire, session.parking.patienceNanos());
         } finally {
             session.releaseReading();
         }
+    }
+
+    private void resume() {
+        monitor.add(session);
+        passOn();
     }
 
     private void help() {

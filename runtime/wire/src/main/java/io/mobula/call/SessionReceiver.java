@@ -52,6 +52,24 @@ final class SessionReceiver {
         }
     }
 
+    /**
+     * Handles the available input up to the first frame that is no acknowledgement. Requires the reading role.
+     *
+     * @return whether that was all input
+     */
+    boolean readSignsOfLife(Wire from) {
+        try {
+            from.fill();
+            while (from.frames.hasSignOfLife() && from.frames.next()) session.acknowledge(from.frames.acknowledged());
+            return !from.hasUnread() && !from.frames.next(); // lets the buffer begin again
+        } catch (IOException e) {
+            session.lose(from, e);
+        } catch (FrameInvalidException e) {
+            session.end("the peer broke the protocol: " + e.getMessage());
+        }
+        return false;
+    }
+
     private boolean deliver(Wire from) throws FrameInvalidException {
         if (delivering) return false;
         boolean any = false;

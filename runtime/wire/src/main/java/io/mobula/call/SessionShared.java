@@ -1,4 +1,5 @@
 package io.mobula.call;
 
 /** The parts that all sessions of a process share. */
-record SessionShared(SessionHandler handler, SessionLimits limits, SilenceRule silence, ChunkPool chunks) {}
+record SessionShared(
+        SessionHandler handler, SessionLimits limits, SilenceRule silence, ChunkPool chunks, IdleWires idle) {}

@@ -56,7 +56,7 @@ public final class Sessions implements AutoCloseable {
             SilenceRule rule) {
         this.dialer = dialer;
         this.addresses = addresses;
-        this.shared = new SessionShared(handler, limits, rule, new ChunkPool());
+        this.shared = new SessionShared(handler, limits, rule, new ChunkPool(), new IdleWires());
         var spares = new ReaderThreads();
         this.readers = new AcceptedSession.Readers(work, spares, new ReaderMonitor(spares));
         readers.monitor().start();
@@ -159,5 +159,6 @@ public final class Sessions implements AutoCloseable {
         ending.forEach(Session::close);
         readers.monitor().close();
         readers.spares().close();
+        shared.idle().close();
     }
 }

@@ -18,6 +18,11 @@ public record SilenceRule(Duration pingAfter, Duration lostAfter) {
                     + " leaves no room for a late sign of life after " + pingAfter);
     }
 
+    /** The time without a frame after which a connection gives up its thread (SES-7). */
+    Duration parkAfter() {
+        return pingAfter;
+    }
+
     /** The time between two checks of a connection. */
     public Duration checkInterval() {
         return pingAfter.dividedBy(2);

@@ -59,6 +59,7 @@ abstract sealed class SocketSession implements Session permits DialedSession, Ac
     final WaitingThreads waiters = new WaitingThreads();
     final Inbound inbound = new Inbound();
     final SessionReceiver receiver;
+    final Parking parking;
     private final ProcessId peer;
     final SessionHandler handler;
     private final ReentrantLock writing = new ReentrantLock();
@@ -90,6 +91,7 @@ abstract sealed class SocketSession implements Session permits DialedSession, Ac
         this.silence = shared.silence();
         this.outbound = new Outbound(shared.chunks());
         this.receiver = new SessionReceiver(this, inbound, handler);
+        this.parking = new Parking(this, shared.idle());
     }
 
     /** Wakes the thread that flushes, because a frame was appended or a received one needs an acknowledgement. */
@@ -243,7 +245,7 @@ abstract sealed class SocketSession implements Session permits DialedSession, Ac
         boolean mayRead = reading.isHeldByCurrentThread() || (!waiters.any() && !reading.hasQueuedThreads());
         if (mayRead && reading.tryLock()) {
             try {
-                from.fill();
+                if (from.fill()) from.unpark();
                 from.awaitWritable(SelectionKey.OP_READ, RECHECK_NANOS);
             } catch (FrameInvalidException e) {
                 end(e.getMessage());

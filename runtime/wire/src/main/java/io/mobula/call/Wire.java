@@ -12,13 +12,14 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One connection of a session: a non-blocking conduit, its received frames, and methods to wait for it.
  *
  * <p>Thread safety: reading requires the session's reading role, writing its writing role. Any thread may call {@link
- * #close} and {@link #wakeReader}.
+ * #close}, {@link #wakeReader} and {@link #unpark}.
  */
 final class Wire implements Closeable {
     final FrameReader frames;
@@ -36,6 +37,16 @@ final class Wire implements Closeable {
 
     private final SilenceDetector silence;
     private final boolean overNetwork;
+
+    /** Gives the connection a thread again. Set only while it is parked. */
+    private final AtomicReference<@Nullable Runnable> resume = new AtomicReference<>();
+
+    /** The registration with {@link IdleWires}; null until the connection is parked for the first time. */
+    private volatile @Nullable SelectionKey idleKey;
+
+    // The session's frame count, and since when it has been the same. Used by the connection's thread.
+    private long frameCount = -1;
+    private long frameCountSinceNanos;
 
     Wire(Conduit channel, SessionLimits limits, SilenceRule rule) throws IOException {
         this.channel = channel;
@@ -84,9 +95,49 @@ final class Wire implements Closeable {
         return fill();
     }
 
-    /** Sleeps until there is input or {@link #wakeReader} is called. */
-    void awaitInput() throws IOException {
-        if (!channel.hasBuffered()) select(readable, Long.MAX_VALUE);
+    /** Sleeps until there is input, {@link #wakeReader} is called or the time is over. */
+    void awaitInput(long timeoutNanos) throws IOException {
+        if (!channel.hasBuffered()) select(readable, timeoutNanos);
+    }
+
+    /** Whether received bytes wait in this process, where no selector sees them. */
+    boolean hasUnread() {
+        return !frames.isEmpty() || channel.hasBuffered();
+    }
+
+    /** The time since the session's frame count last changed, as far as the calls of this method have seen it. */
+    long idleNanos(long framesNow) {
+        long now = System.nanoTime();
+        if (framesNow != frameCount) frameCountSinceNanos = now;
+        frameCount = framesNow;
+        return now - frameCountSinceNanos;
+    }
+
+    /**
+     * Leaves the waiting for input to {@code idle}. Unless this throws, the calling thread no longer serves the connection.
+     *
+     * @param onResume run once, by the thread that calls {@link #unpark} first
+     */
+    void park(IdleWires idle, Runnable onInput, Runnable onResume) throws IOException {
+        idleKey = idle.watch(channel.socket(), onInput); // first: otherwise the interest could outlast an early unpark
+        resume.set(onResume);
+    }
+
+    boolean isParked() {
+        return resume.get() != null;
+    }
+
+    /** Gives a parked connection a thread. Does nothing for any other. */
+    void unpark() {
+        Runnable onResume = isParked() ? resume.getAndSet(null) : null;
+        SelectionKey key = idleKey;
+        if (onResume == null || key == null) return;
+        try {
+            key.interestOps(0);
+        } catch (CancelledKeyException closedMeanwhile) {
+            // The new thread finds the connection closed.
+        }
+        onResume.run();
     }
 
     /**
@@ -109,6 +160,7 @@ final class Wire implements Closeable {
 
     void wakeReader() {
         readable.wakeup();
+        unpark();
     }
 
     int write(ByteBuffer bytes) throws IOException {
@@ -170,5 +222,8 @@ final class Wire implements Closeable {
         } catch (IOException e) {
             // Nothing more can be done about a connection whose closing fails.
         }
+        SelectionKey key = idleKey;
+        if (key != null) key.selector().wakeup(); // the socket stays open until that selector has dropped it
+        unpark();
     }
 }
