@@ -58,9 +58,12 @@ final class AttachCodec {
             case ToNode.Memory(int top) -> proto.setMemory(top);
             case ToNode.Submitted(var ask) -> proto.setSubmitted(SubmitCodec.encode(ask));
             case ToNode.Watch(var ask) -> proto.setWatch(WatchCodec.encode(ask));
-            case ToNode.Listen(var how) -> proto.setListen(PrintedCodec.encode(how));
+            case ToNode.Listen(var how) -> proto.setListen(RelayCodec.encode(how));
             case ToNode.TellPrinted _ -> proto.setTellPrinted(true);
             case ToNode.BrokenPairs(var pairs) -> proto.setBrokenPairs(StatusCodec.encode(pairs));
+            case ToNode.CallDriver call -> proto.setCallDriver(RelayCodec.encode(call));
+            case ToNode.Lines lines -> proto.setLines(RelayCodec.encode(lines));
+            case ToNode.SendPrinted(var driver) -> proto.setSendPrinted(CommonProtos.process(driver));
             case ToNode.Waits(var texts) ->
                 proto.setWaits(ToNodeProto.Waits.newBuilder().addAllTexts(texts));
         }
@@ -91,9 +94,12 @@ final class AttachCodec {
                 case SUBMITTED -> new ToNode.Submitted(SubmitCodec.ask(proto.getSubmitted()));
                 case OPERATE -> new ToNode.Operate(OperationCodec.decode(proto.getOperate()));
                 case WATCH -> new ToNode.Watch(WatchCodec.ask(proto.getWatch()));
-                case LISTEN -> new ToNode.Listen(PrintedCodec.decode(proto.getListen()));
+                case LISTEN -> new ToNode.Listen(RelayCodec.decode(proto.getListen()));
                 case TELL_PRINTED -> new ToNode.TellPrinted();
                 case BROKEN_PAIRS -> new ToNode.BrokenPairs(StatusCodec.decode(proto.getBrokenPairs()));
+                case CALL_DRIVER -> RelayCodec.decode(proto.getCallDriver());
+                case LINES -> RelayCodec.decode(proto.getLines());
+                case SEND_PRINTED -> new ToNode.SendPrinted(CommonProtos.process(proto.getSendPrinted()));
                 case WAITS -> new ToNode.Waits(proto.getWaits().getTextsList());
                 case ASK_NOT_SET -> throw new AttachProtocolException("a message of an unknown kind");
             };
@@ -198,11 +204,14 @@ final class AttachCodec {
                 proto.setEvents(list);
             }
             case ToDriver.Ping _ -> proto.setPing(true);
+            case ToDriver.Listens(var how) -> proto.setListens(RelayCodec.encode(how));
+            case ToDriver.NotHome _ -> proto.setNotHome(true);
+            case ToDriver.Dial dial -> proto.setDial(RelayCodec.encode(dial));
             case ToDriver.Operated(var answer) -> proto.setOperated(OperationCodec.encode(answer));
             case ToDriver.Memory memory -> proto.setMemory(MemoryCodec.encode(memory));
             case ToDriver.Submitted(var answer) -> proto.setSubmitted(SubmitCodec.encode(answer));
             case ToDriver.Watched(var answer) -> proto.setWatched(WatchCodec.encode(answer));
-            case ToDriver.Printed printed -> proto.setPrinted(PrintedCodec.encode(printed));
+            case ToDriver.Printed printed -> proto.setPrinted(RelayCodec.encode(printed));
         }
         return proto.build().toByteArray();
     }
@@ -228,11 +237,14 @@ final class AttachCodec {
                             proto.getFailed().getCode(), proto.getFailed().getText());
                 case EVENTS -> events(proto.getEvents());
                 case PING -> new ToDriver.Ping();
+                case LISTENS -> new ToDriver.Listens(RelayCodec.decode(proto.getListens()));
+                case NOT_HOME -> new ToDriver.NotHome();
+                case DIAL -> RelayCodec.decode(proto.getDial());
                 case MEMORY -> MemoryCodec.decode(proto.getMemory());
                 case SUBMITTED -> new ToDriver.Submitted(SubmitCodec.answer(proto.getSubmitted()));
                 case OPERATED -> new ToDriver.Operated(OperationCodec.decode(proto.getOperated()));
                 case WATCHED -> new ToDriver.Watched(WatchCodec.answer(proto.getWatched()));
-                case PRINTED -> PrintedCodec.decode(proto.getPrinted());
+                case PRINTED -> RelayCodec.decode(proto.getPrinted());
                 case MESSAGE_NOT_SET -> throw new AttachProtocolException("a message of an unknown kind");
             };
             return new Numbered<>(proto.getId(), message);

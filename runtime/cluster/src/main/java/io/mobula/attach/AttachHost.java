@@ -7,7 +7,6 @@ import io.mobula.code.Manifest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
-import io.mobula.output.PendingLines;
 import io.mobula.report.ClusterMemory;
 import io.mobula.submit.SubmitAnswer;
 import io.mobula.submit.SubmitAsk;
@@ -44,8 +43,11 @@ public interface AttachHost {
     /** Answers a question about present and past events on this node. */
     WatchAnswer watch(WatchAsk ask);
 
-    /** The lines that tasks of this driver's job print on this node; empty if the driver does not want them. */
-    Optional<PendingLines> listen(ProcessId driver, Listening how);
+    /** Sends the queued lines of this driver's job to its home, and returns when they were passed on. */
+    default void sendPrinted(ProcessId driver) {}
+
+    /** Calls {@link #sendPrinted} in another process. Returns, too, if that process does not answer. */
+    default void collectPrinted(ProcessId printer, ProcessId driver) {}
 
     /** Called when a driver has started its job with this node as its home. */
     void begun(HomeDriver driver);

@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
  * Serves drivers and command lines that are attached to this node. {@link io.mobula.call.Listener} has accepted their
  * connections.
  *
- * <p>Thread safety: any thread. Each connection keeps the thread on which it was accepted.
+ * <p>Thread safety: any thread. Each connection has a virtual thread that reads it.
  */
 public final class AttachServer implements ConnectionConsumer, AutoCloseable {
     /** The largest number of attached drivers and command lines. */
@@ -37,7 +37,8 @@ public final class AttachServer implements ConnectionConsumer, AutoCloseable {
             Capabilities capabilities,
             AttachTiming timing,
             Announcements announcements,
-            ExecutorService answers) {}
+            ExecutorService answers,
+            HomeRelay relay) {}
 
     public AttachServer(AttachHost host, ControlClient control, DriverLeases leases, Capabilities capabilities) {
         this(host, control, leases, capabilities, AttachTiming.DEFAULT);
@@ -50,14 +51,9 @@ public final class AttachServer implements ConnectionConsumer, AutoCloseable {
             Capabilities capabilities,
             AttachTiming timing) {
         var announcements = new Announcements();
+        ExecutorService answers = Executors.newVirtualThreadPerTaskExecutor();
         services = new SharedServices(
-                host,
-                control,
-                leases,
-                capabilities,
-                timing,
-                announcements,
-                Executors.newVirtualThreadPerTaskExecutor());
+                host, control, leases, capabilities, timing, announcements, answers, new HomeRelay(host, answers));
         control.subscribe(event -> {
             // first: a connection that takes an ended lease must see that the driver is dead
             announcements.learn(event);
@@ -67,7 +63,13 @@ public final class AttachServer implements ConnectionConsumer, AutoCloseable {
 
     @Override
     public void accept(Conduit channel, Hello hello) {
-        Thread.currentThread().setName("attach-" + hello.from());
+        Thread.ofVirtual()
+                .inheritInheritableThreadLocals(false)
+                .name("attach-" + hello.from())
+                .start(() -> serve(channel, hello));
+    }
+
+    private void serve(Conduit channel, Hello hello) {
         var connection = new Connection(channel, services.timing());
         var served = new ServedConnection(services, connection, hello.from());
         connections.add(served);

@@ -26,7 +26,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,11 +63,18 @@ public final class Attachment implements AutoCloseable {
 
     private long confirmed;
     private Link link;
+
+    /** The latest link on which a node has accepted this driver. During a search, {@link #link} is a candidate. */
+    private Link accepted;
+
     private volatile boolean closed;
     private volatile Supplier<List<BrokenPair>> brokenPairs = List::of;
 
     /** Keeps the reports of broken pairs in order. */
     private final Object reporting = new Object();
+
+    /** Asks a home to pass on messages of other processes; null before {@link #listen}. Guarded by this. */
+    private @Nullable Function<Link, CompletableFuture<?>> subscription;
 
     /** Holds events back that a link delivers while it is still being opened. */
     private static final class Inbox implements Consumer<List<ControlEvent>> {
@@ -89,6 +98,7 @@ public final class Attachment implements AutoCloseable {
         this.timing = timing;
         this.started = started;
         this.link = link;
+        this.accepted = link;
         this.feed = new EventFeed();
         this.grace = started.driverGrace();
         this.homeSearch = new HomeSearch(given, job.host().id(), grace);
@@ -224,6 +234,37 @@ public final class Attachment implements AutoCloseable {
         feed.subscribe(listener);
     }
 
+    /**
+     * Makes this home, and each later one, pass on the calls and printed lines of other processes. The future completes
+     * when the present home has answered or is lost.
+     */
+    public CompletableFuture<?> listen(Listening how, RelayListener listener) {
+        Function<Link, CompletableFuture<?>> subscribe = home -> {
+            home.onRelayed(message -> {
+                switch (message) {
+                    case ToDriver.Printed(ProcessId from, var lines) -> listener.printed(from, lines);
+                    case ToDriver.Dial(ProcessId by, DriverNeed need) -> listener.dialWanted(by, need);
+                }
+            });
+            return home.request(new ToNode.Listen(how)).handle((_, _) -> home);
+        };
+        Link home;
+        synchronized (this) {
+            subscription = subscribe;
+            home = accepted;
+        }
+        return subscribe.apply(home);
+    }
+
+    /** Completes when the lines that were printed before this call have arrived, as far as their processes answer. */
+    public CompletableFuture<?> collectPrinted() {
+        Link home;
+        synchronized (this) {
+            home = accepted;
+        }
+        return home.request(new ToNode.TellPrinted());
+    }
+
     /** Reports that this driver has handled all deaths up to this index (REF-7). Repeated to each new home. */
     public void confirm(long index) {
         Link current;
@@ -314,8 +355,14 @@ public final class Attachment implements AutoCloseable {
     private void settle(Link found) {
         LOG.info("{} is connected to the cluster again, through the node at {}.", driver(), found.node());
         long handled;
+        Function<Link, CompletableFuture<?>> subscribe;
         synchronized (this) {
             handled = confirmed;
+            accepted = found;
+            subscribe = subscription;
+        }
+        if (subscribe != null) {
+            var _ = subscribe.apply(found);
         }
         // the new home may have dropped confirmations that were sent before it accepted the driver
         found.tell(new ToNode.Confirm(handled));

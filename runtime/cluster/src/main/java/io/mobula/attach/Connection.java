@@ -69,7 +69,8 @@ final class Connection implements AutoCloseable {
     private void ping(byte[] ping) {
         try {
             while (!closed) {
-                write(ping);
+                Optional<IOException> failure = write(frame(ping)); // nobody interrupts this thread
+                if (failure.isPresent()) throw failure.get();
                 LockSupport.parkNanos(this, timing.ping().toNanos());
             }
         } catch (IOException e) {
@@ -154,13 +155,17 @@ final class Connection implements AutoCloseable {
         if (message.length > MAX_MESSAGE_BYTES)
             throw new AttachProtocolException(
                     "a message of " + message.length + " bytes is too long, allowed are " + MAX_MESSAGE_BYTES);
-        ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + message.length)
-                .putInt(message.length)
-                .put(message)
-                .flip();
+        ByteBuffer frame = frame(message);
         Optional<IOException> failure = CompletableFuture.supplyAsync(() -> write(frame), Connection::start)
                 .join();
         if (failure.isPresent()) throw new IOException(failure.get().getMessage(), failure.get());
+    }
+
+    private static ByteBuffer frame(byte[] message) {
+        return ByteBuffer.allocate(Integer.BYTES + message.length)
+                .putInt(message.length)
+                .put(message)
+                .flip();
     }
 
     private static void start(Runnable work) {

@@ -11,7 +11,6 @@ import io.mobula.call.Purpose;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
-import io.mobula.output.Printed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -36,7 +35,7 @@ final class Link implements AutoCloseable {
     private final ProcessId process;
     private final Connection connection;
     private final Consumer<List<ControlEvent>> events;
-    private final Consumer<List<Printed>> printed;
+    private volatile Consumer<ToDriver.Relayed> relayed = _ -> {};
     private volatile LoanNotifier loans = NO_LOANS;
     private final AtomicLong lastId = new AtomicLong(AttachCodec.NO_ID);
     private final Map<Long, CompletableFuture<ToDriver.Answer>> asked = new ConcurrentHashMap<>();
@@ -50,35 +49,22 @@ final class Link implements AutoCloseable {
         public void wantedBack(Demand units) {}
     };
 
-    private Link(
-            Address node,
-            ProcessId process,
-            Connection connection,
-            Consumer<List<ControlEvent>> events,
-            Consumer<List<Printed>> printed) {
+    private Link(Address node, ProcessId process, Connection connection, Consumer<List<ControlEvent>> events) {
         this.process = process;
         this.node = node;
         this.connection = connection;
         this.events = events;
-        this.printed = printed;
     }
 
     /** @throws ConnectionException if the handshake fails or takes too long */
     static Link open(
             Dialer dialer, Address node, Duration timeout, AttachTiming timing, Consumer<List<ControlEvent>> events) {
-        return open(dialer, node, timeout, timing, events, _ -> {});
+        return over(dialer.dial(node, new Purpose.Attach(), timeout), node, timing, events);
     }
 
-    /** Opens a link that also receives output: {@code printed} gets printed lines on the same thread as {@code events}. */
-    static Link open(
-            Dialer dialer,
-            Address node,
-            Duration timeout,
-            AttachTiming timing,
-            Consumer<List<ControlEvent>> events,
-            Consumer<List<Printed>> printed) {
-        Dialer.Dialed dialed = dialer.dial(node, new Purpose.Attach(), timeout);
-        var link = new Link(node, dialed.welcome().self(), new Connection(dialed.channel(), timing), events, printed);
+    /** Uses a connection after its handshake. */
+    static Link over(Dialer.Dialed dialed, Address node, AttachTiming timing, Consumer<List<ControlEvent>> events) {
+        var link = new Link(node, dialed.welcome().self(), new Connection(dialed.channel(), timing), events);
         link.connection.startPings(AttachCodec.encode(AttachCodec.NO_ID, new ToNode.Ping()));
         Thread.ofVirtual()
                 .inheritInheritableThreadLocals(false)
@@ -95,6 +81,11 @@ final class Link implements AutoCloseable {
     /** Sets the receiver of messages about lent resources. Must be called before any are requested. */
     void setLoanNotifier(LoanNotifier borrower) {
         loans = borrower;
+    }
+
+    /** Sets the receiver of messages that the home passes on. Must be called before {@link ToNode.Listen} is sent. */
+    void onRelayed(Consumer<ToDriver.Relayed> receiver) {
+        relayed = receiver;
     }
 
     /** Completes with the reason when the link no longer works. */
@@ -130,7 +121,7 @@ final class Link implements AutoCloseable {
         switch (message.message()) {
             case ToDriver.Ping _ -> {}
             case ToDriver.Events pushed -> events.accept(pushed.events());
-            case ToDriver.Printed pushed -> printed.accept(pushed.lines());
+            case ToDriver.Relayed pushed -> relayed.accept(pushed);
             case ToDriver.Lent(Demand units) -> loans.lent(units);
             case ToDriver.WantedBack(Demand units) -> loans.wantedBack(units);
             case ToDriver.Answer answer -> {

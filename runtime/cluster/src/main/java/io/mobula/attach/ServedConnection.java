@@ -49,10 +49,10 @@ final class ServedConnection {
     private final AttachServer.SharedServices services;
     private final Connection connection;
     private final Identity.Host peer;
-    /** The driver that this connection has proven to be; empty if none. */
-    private final Optional<ProcessId> proven;
+    /** The node or executor at the other end; empty for all others. */
+    private final Optional<ProcessId> member;
 
-    private Optional<PrintedPush> printed = Optional.empty();
+    private Optional<Thread> pusher = Optional.empty();
     /** The process that this node represents while it is heard on this connection. */
     private Optional<Attached> attached = Optional.empty();
 
@@ -60,7 +60,7 @@ final class ServedConnection {
         this.services = services;
         this.connection = connection;
         this.peer = from.host();
-        this.proven = from.sender().filter(sender -> !sender.isNode());
+        this.member = from.sender().filter(ProcessId::isNode);
     }
 
     void close() {
@@ -91,6 +91,8 @@ final class ServedConnection {
             LOG.debug("An attached connection of pid {} on {} has ended: {}", peer.pid(), peer.id(), reason);
         } finally {
             connection.close();
+            pusher.ifPresent(Thread::interrupt);
+            attached.ifPresent(who -> services.relay().connectionLost(who.process()));
             attached.ifPresent(Attached::connectionLost);
         }
     }
@@ -130,10 +132,15 @@ final class ServedConnection {
             case ToNode.Memory(int top) -> answer(message.id(), memory(top));
             case ToNode.Submitted(SubmitAsk ask) -> answer(message.id(), submitted(ask));
             case ToNode.Watch(WatchAsk ask) -> answer(message.id(), watch(ask));
-            case ToNode.Listen(Listening how) -> listen(message.id(), how);
-            case ToNode.TellPrinted _ -> {
-                if (printed.isPresent()) printed.get().sendAll();
+            case ToNode.Listen(Listening how) -> {
+                services.relay().listen(identity("asked for printed lines"), connection, how);
                 answer(message.id(), new ToDriver.Done());
+            }
+            case ToNode.TellPrinted _ ->
+                answerLater(message.id(), services.relay().collectPrinted(identity("asked for printed lines")));
+            case ToNode.AboutDriver about -> {
+                if (member.isEmpty()) throw new AttachProtocolException("it sent a message that only nodes may send");
+                answerLater(message.id(), services.relay().answer(member.get(), about));
             }
             case ToNode.Stop _ -> {
                 answer(message.id(), new ToDriver.Done());
@@ -307,9 +314,7 @@ final class ServedConnection {
      * and the other end slow to read.
      */
     private void ask(long id, DirectoryRequest request) throws AttachProtocolException {
-        if (attached.isEmpty())
-            throw new AttachProtocolException("it sent a request to the directory without an identity in the cluster");
-        String what = "The directory did not answer " + attached.get().process();
+        String what = "The directory did not answer " + identity("sent a request to the directory");
         var _ = services.control()
                 .ask(request)
                 .<ToDriver.Answer>thenApply(ToDriver.Replied::new)
@@ -389,35 +394,32 @@ final class ServedConnection {
         }
     }
 
-    private void listen(long id, Listening how) throws IOException {
-        if (proven.isEmpty())
-            throw new AttachProtocolException("it asked for printed lines without proving which driver it is");
-        if (printed.isPresent()) throw new AttachProtocolException("it asked for printed lines a second time");
-        printed = services.host().listen(proven.get(), how).map(lines -> new PrintedPush(connection, lines));
-        answer(id, new ToDriver.Done());
-        printed.ifPresent(push -> Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("attach-printed-" + proven.get())
-                .start(() -> push.run(services.timing().ping())));
+    private ProcessId identity(String what) throws AttachProtocolException {
+        if (attached.isEmpty()) throw new AttachProtocolException("it " + what + " without an identity in the cluster");
+        return attached.get().process();
+    }
+
+    private void answerLater(long id, CompletableFuture<ToDriver.Answer> answer) {
+        var _ = answer.exceptionally(failure -> failed("Could not pass a message on", Failures.cause(failure)))
+                .thenAcceptAsync(ready -> deliver(id, ready), services.answers());
     }
 
     /**
      * Starts to send events. Called after the answer, so that a driver knows its identity before it learns of deaths.
      */
     private void pushFrom(Progress known) {
-        if (attached.isPresent())
-            Thread.ofVirtual()
-                    .inheritInheritableThreadLocals(false)
-                    .name("attach-push-" + attached.get().process())
-                    .start(() -> push(known));
+        pusher = attached.map(who -> Thread.ofVirtual()
+                .inheritInheritableThreadLocals(false)
+                .name("attach-push-" + who.process())
+                .start(() -> push(known)));
     }
 
     private void push(Progress known) {
-        long waitNanos = services.timing().ping().toNanos();
+
         Progress told = known;
         try {
             while (connection.isOpen()) {
-                PublishedState latest = services.announcements().await(told, waitNanos);
+                PublishedState latest = services.announcements().await(told, Long.MAX_VALUE);
                 List<ControlEvent> events = latest.since(told, UpdateLimit.MESSAGE);
                 if (events.isEmpty()) continue;
                 connection.write(AttachCodec.encode(AttachCodec.NO_ID, new ToDriver.Events(events)));

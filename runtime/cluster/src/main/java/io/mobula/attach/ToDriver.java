@@ -81,8 +81,20 @@ sealed interface ToDriver {
         }
     }
 
-    /** Lines printed by the job's tasks. */
-    record Printed(List<io.mobula.output.Printed> lines) implements ToDriver {
+    /** This node is the driver's home, and has passed the call on. */
+    record Listens(Listening how) implements Answer {}
+
+    /** The driver does not listen at this node. */
+    record NotHome() implements Answer {}
+
+    /** A message that a home passes on to its driver. */
+    sealed interface Relayed extends ToDriver {}
+
+    /** A process asks the driver to dial it. */
+    record Dial(ProcessId process, DriverNeed need) implements Relayed {}
+
+    /** Lines that the job's tasks have printed in one process. */
+    record Printed(ProcessId from, List<io.mobula.output.Printed> lines) implements Relayed {
         public Printed {
             lines = List.copyOf(lines);
         }

@@ -10,6 +10,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
+import io.mobula.output.Printed;
 import io.mobula.submit.SubmitAsk;
 import io.mobula.watch.WatchAsk;
 import java.util.List;
@@ -87,13 +88,30 @@ sealed interface ToNode {
     }
 
     /**
-     * Requests the lines that the job's tasks print. Allowed only for a proven driver. Answered by {@link
-     * ToDriver.Done}, followed by {@link ToDriver.Printed} if lines are wanted.
+     * A driver asks its home to pass on calls and printed lines of other processes. Answered by {@link ToDriver.Done}.
      */
     record Listen(Listening how) implements ToNode {}
 
-    /** Answered by {@link ToDriver.Done} after all earlier lines were sent. */
+    /** A driver asks its home for all lines printed so far. Answered by {@link ToDriver.Done} after they were sent. */
     record TellPrinted() implements ToNode {}
+
+    /** A message about a driver, from one process of the cluster to another. */
+    sealed interface AboutDriver extends ToNode {
+        ProcessId driver();
+    }
+
+    /** Tells a driver's home what the sender needs. Answered by {@link ToDriver.Listens} or {@link ToDriver.NotHome}. May be repeated. */
+    record CallDriver(ProcessId driver, DriverNeed need) implements AboutDriver {}
+
+    /** Gives a driver's home printed lines. Answered by {@link ToDriver.Done} when they were passed on, or by {@link ToDriver.NotHome}. */
+    record Lines(ProcessId driver, List<Printed> lines) implements AboutDriver {
+        public Lines {
+            lines = List.copyOf(lines);
+        }
+    }
+
+    /** A home asks for the queued lines of its driver. Answered by {@link ToDriver.Done} after they were sent. */
+    record SendPrinted(ProcessId driver) implements AboutDriver {}
 
     /**
      * Asks for the contents of the object store. Answered by {@link ToDriver.Memory}.

@@ -6,7 +6,7 @@
  *
  * <p>May depend on {@code call}, {@code control} (without Pekko), {@code code.Manifest} and {@code code.ClassVersion}, {@code core.control}, {@code core.id}, {@code report}, {@code api.error}, Protobuf, slf4j.
  *
- * <p>Concurrency: blocking IO. A connection has one thread that reads, and virtual ones that ping and watch; the server adds one that pushes. {@link io.mobula.attach.LeaseTable} decides and is
+ * <p>Concurrency: blocking IO. A connection has virtual threads that read, ping and watch; the server adds one that pushes. {@link io.mobula.attach.LeaseTable} decides and is
  * confined to the lock of its {@link io.mobula.attach.DriverLeases}.
  *
  * <ol>
@@ -16,6 +16,7 @@
  *   <li>ATT-4 A node declares a driver dead itself only on a fact: a goodbye, or the end of its process on the same host.
  *   <li>ATT-5 An invalid or huge message from a peer costs at most the peer's connection and {@link io.mobula.attach.Connection#MAX_MESSAGE_BYTES}.
  *   <li>ATT-6 A driver shows its capability with every connection; {@link io.mobula.attach.DriverGate} checks it first.
+ *   <li>ATT-7 A process that needs a driver calls it through its home ({@link io.mobula.attach.DriverCalls}, {@link io.mobula.attach.HomeRelay}), until the driver has dialed or is dead.
  * </ol>
  */
 @NullMarked

@@ -9,8 +9,10 @@ import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.resource.Bytes;
 import io.mobula.attach.Attachment;
 import io.mobula.attach.CapacityQuestions;
+import io.mobula.attach.DriverNeed;
 import io.mobula.attach.JobRequest;
 import io.mobula.attach.Listening;
+import io.mobula.attach.RelayListener;
 import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
 import io.mobula.call.SessionLimits;
@@ -32,6 +34,7 @@ import io.mobula.link.JournalDialer;
 import io.mobula.link.Reachability;
 import io.mobula.link.SessionLinks;
 import io.mobula.link.ViewAddresses;
+import io.mobula.output.Printed;
 import io.mobula.runstorage.ClusterRunStorage;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.setup.DriverSession;
@@ -99,7 +102,8 @@ public final class ClusterDriver implements AutoCloseable {
         addresses.viewed(attachment.view());
         var dialer = new Dialer(
                 VersionRange.CURRENT, identity, target.access().tls().map(tls -> tls.withNames(addresses::nameOf)));
-        output = ClusterOutput.open(dialer, self, submittedAs(), settings.output());
+        var listening = new Listening(submittedAs(), settings.output());
+        output = new ClusterOutput(attachment, listening);
         store = ObjectStore.ofProgram(settings.storeCapacity());
         var reachability = new Reachability(self, addresses);
         reachability.onChange(() -> attachment.tellBrokenPairs(reachability::brokenPairs));
@@ -126,9 +130,12 @@ public final class ClusterDriver implements AutoCloseable {
                 stored, journal, saved -> new ClusterDriver(target, settings, saved, loader).session.mobula());
         JobRuntime.of(session.mobula()).setRunStorage(runtime -> new ClusterRunStorage(runtime, code.manifest(), runs));
         links.serve(session.process());
+        links.onNewHost(bulk::greet); // the host may fetch arguments and code from here
+        var listened = attachment.listen(listening, new Relayed());
         session.process().onDeathsHandled(attachment::confirm);
         heard(new ControlEvent.Viewed(attachment.view()));
         upload(code);
+        var _ = listened.join();
         attachment.subscribe(this::heard);
         attachment.onLost(this::lost);
         session.watchCapacity(new CapacityQuestions(
@@ -198,12 +205,9 @@ public final class ClusterDriver implements AutoCloseable {
         switch (event) {
             case ControlEvent.Viewed(ClusterView view) -> {
                 addresses.viewed(view);
-                for (ClusterView.Node node : view.processes()) {
-                    links.greet(node.process());
-                    bulk.greet(node.process());
-                }
+
                 ClusterView own = view.of(session.process().self());
-                output.viewed(own);
+
                 session.process().handleControlEvent(new ControlEvent.Viewed(own));
                 return;
             }
@@ -212,11 +216,26 @@ public final class ClusterDriver implements AutoCloseable {
                 links.died(died.process());
                 bulk.died(died.process());
                 store.freeAllOf(died.process());
-                output.died(died.process());
             }
             case ControlEvent.Settled _, ControlEvent.Directed _ -> {}
         }
         session.process().handleControlEvent(event);
+    }
+
+    private final class Relayed implements RelayListener {
+        @Override
+        public void printed(ProcessId from, List<Printed> lines) {
+            output.printed(addresses.nameOf(from).orElse(from.toString()), lines);
+        }
+
+        @Override
+        public void dialWanted(ProcessId by, DriverNeed need) {
+            switch (need) {
+                case SESSION -> links.greet(by);
+                case BULK -> bulk.redial(by);
+                case LINES -> {}
+            }
+        }
     }
 
     private Traffic traffic() {

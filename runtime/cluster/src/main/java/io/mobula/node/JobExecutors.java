@@ -123,6 +123,16 @@ final class JobExecutors implements AutoCloseable {
         return handles.stream().map(handle -> handle.process).toList();
     }
 
+    /** Starts the first executor of a job that has work for this node. Later ones wait for {@link #scheduleRestart}. */
+    synchronized void wanted(ProcessId job) {
+        if (!restarts.containsKey(job)) ensureStarted(job);
+    }
+
+    /** Called when a driver has this node as its first home. The only node of a cluster need not wait for the job's work. */
+    void jobBegan(ProcessId job) {
+        if (control.view().nodes().size() == 1) wanted(job);
+    }
+
     /** Starts an executor for the job, if it needs one and has none. */
     synchronized void ensureStarted(ProcessId job) {
         if (!perJob || closed || ended.contains(job)) return;
@@ -263,7 +273,7 @@ final class JobExecutors implements AutoCloseable {
     /** Reverts {@link #endJob} for a job that turns out to have a living detached actor. */
     synchronized void resumeJob(ProcessId job) {
         ended.remove(job);
-        ensureStarted(job);
+        if (handles.stream().anyMatch(handle -> handle.job.equals(job) && handle.bundle == null)) wanted(job);
     }
 
     /** Polls the control log until the job is gone or resumed. The executor may host a detached actor that this node does not know of yet. */

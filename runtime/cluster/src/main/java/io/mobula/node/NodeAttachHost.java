@@ -3,11 +3,11 @@ package io.mobula.node;
 import io.mobula.attach.AttachHost;
 import io.mobula.attach.Attached;
 import io.mobula.attach.ExecutorRegistration;
-import io.mobula.attach.Listening;
 import io.mobula.attach.LoanNotifier;
 import io.mobula.attach.MemoryReports;
 import io.mobula.attach.NodeStatus;
 import io.mobula.attach.NodeStatus.HomeDriver;
+import io.mobula.attach.PrintedSenders;
 import io.mobula.code.CodeStore;
 import io.mobula.code.Manifest;
 import io.mobula.core.host.HostLoad;
@@ -15,7 +15,6 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
-import io.mobula.output.PendingLines;
 import io.mobula.process.LocalProcess;
 import io.mobula.report.ClusterMemory;
 import io.mobula.store.ObjectStore;
@@ -44,7 +43,8 @@ final class NodeAttachHost implements AttachHost {
             NodeRecords records,
             SubmittedJobs submitted,
             Optional<JobExecutors> executors,
-            NodeDrain drain) {}
+            NodeDrain drain,
+            PrintedSenders printed) {}
 
     private final Node node;
     private final NodeWatch watch;
@@ -118,8 +118,13 @@ final class NodeAttachHost implements AttachHost {
     }
 
     @Override
-    public Optional<PendingLines> listen(ProcessId driver, Listening how) {
-        return node.records().listen(driver, how);
+    public void sendPrinted(ProcessId driver) {
+        node.printed().sendAll(driver);
+    }
+
+    @Override
+    public void collectPrinted(ProcessId printer, ProcessId driver) {
+        node.printed().collect(printer, driver);
     }
 
     @Override
@@ -135,6 +140,7 @@ final class NodeAttachHost implements AttachHost {
     @Override
     public void begun(HomeDriver driver) {
         node.records().begun(driver);
+        node.executors().ifPresent(jobs -> jobs.jobBegan(driver.process()));
     }
 
     @Override

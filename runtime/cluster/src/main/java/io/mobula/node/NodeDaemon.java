@@ -2,6 +2,7 @@ package io.mobula.node;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
+import io.mobula.attach.PrintedSenders;
 import io.mobula.code.CodeStore;
 import io.mobula.config.MobulaConfig;
 import io.mobula.control.ControlClient;
@@ -9,6 +10,7 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.Draining;
 import io.mobula.core.control.Operation;
+import io.mobula.core.directory.AwaitedHosts;
 import io.mobula.core.host.CapacityMode;
 import io.mobula.core.host.HostDrainBlockers;
 import io.mobula.core.host.HostedTask;
@@ -104,6 +106,8 @@ public final class NodeDaemon implements AutoCloseable {
             records = NodeRecords.open(config, role);
             CodeStore code = ClusterAccess.openCode(config.code());
             peers = new PeerLinks(setup, control, store, code);
+            var printed = new PrintedSenders(peers.drivers(), records.outputs());
+            records.outputs().setSender(printed);
             durable = role.isNode() ? Optional.of(NodeDurables.open(config, peers, control, code)) : Optional.empty();
             tasks = new TaskHosting(
                     new TaskHosting.NodeParts(setup, role, control, store, code, peers, records), durable);
@@ -112,7 +116,7 @@ public final class NodeDaemon implements AutoCloseable {
             submitted.setListener(records::submitted);
             drain = new NodeDrain(control.self(), new DrainActions());
             var answering = new NodeAttachHost.Node(
-                    setup, peers, tasks.process(), store, code, records, submitted, executors, drain);
+                    setup, peers, tasks.process(), store, code, records, submitted, executors, drain, printed);
             server = new NodeServer(setup, control, peers, new NodeAttachHost(answering, startNanos, this::close));
             followLog();
             server.listen(executors);
@@ -143,6 +147,7 @@ public final class NodeDaemon implements AutoCloseable {
                 });
         var started = new JobExecutors(node, control);
         process.setProcessStarter(started::startFor);
+        process.onExecutorWanted(started::wanted);
         return started;
     }
 
@@ -186,6 +191,9 @@ public final class NodeDaemon implements AutoCloseable {
         tasks.process().handleControlEvent(event instanceof ControlEvent.Viewed(var view) ? ofJob(view) : event);
         if (event instanceof ControlEvent.Died died) store.freeAllOf(died.process());
         jobEnds.heard(event);
+        if (event instanceof ControlEvent.Directed(var change))
+            executors.ifPresent(
+                    jobs -> AwaitedHosts.jobsWaitingFor(control.self(), change).forEach(jobs::wanted));
     }
 
     /** The cluster view for this process's job, in which the job's executors replace their nodes. */

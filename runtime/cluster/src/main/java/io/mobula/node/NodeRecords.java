@@ -1,6 +1,5 @@
 package io.mobula.node;
 
-import io.mobula.attach.Listening;
 import io.mobula.attach.NodeStatus.HomeDriver;
 import io.mobula.config.MobulaConfig;
 import io.mobula.core.control.ControlEvent;
@@ -173,18 +172,6 @@ final class NodeRecords implements AutoCloseable {
                         job.id(),
                         title + " has failed: " + job.cause().orElse(""));
         }
-    }
-
-    Optional<PendingLines> listen(ProcessId driver, Listening how) {
-        String job = driver.toString();
-        how.submittedAs().ifPresent(name -> outputs.named(job, name));
-        return switch (how.wish()) {
-            case LINES -> outputs.listen(job);
-            case NAMES_ONLY -> {
-                outputs.mute(job);
-                yield Optional.empty();
-            }
-        };
     }
 
     @Override

@@ -50,13 +50,7 @@ final class NodeServer implements AutoCloseable {
      */
     void listen(Optional<JobExecutors> executors) {
         var services = new Listener.Services(
-                executors
-                        .<Gate>map(jobs -> new DriverReportingGate(gate, jobs::ensureStarted))
-                        .orElse(gate),
-                peers.sessions().sessions(),
-                this::serveData,
-                attach,
-                executors.map(_ -> peers.forwarder()));
+                gate, peers.sessions().sessions(), this::serveData, attach, executors.map(_ -> peers.forwarder()));
         listener = Listener.open(
                 setup.place().sockets(),
                 VersionRange.CURRENT,

@@ -1,6 +1,8 @@
 package io.mobula.node;
 
 import io.mobula.attach.CapacityQuestions;
+import io.mobula.attach.DriverCalls;
+import io.mobula.attach.DriverNeed;
 import io.mobula.call.Access;
 import io.mobula.call.Dialer;
 import io.mobula.call.Forwarder;
@@ -36,6 +38,7 @@ final class PeerLinks implements AutoCloseable {
     private final BulkLinks bulk;
     private final BulkNodes nodes;
     private final ClusterJournal journal;
+    private final DriverCalls drivers;
 
     /**
      * @param store the objects that peers may fetch here
@@ -55,6 +58,10 @@ final class PeerLinks implements AutoCloseable {
         bulk = new BulkLinks(dialer, reachability, served);
         nodes = new BulkNodes(bulk, control::view);
         journal = new ClusterJournal(new JournalDialer(dialer, addresses, reachability));
+
+        drivers = new DriverCalls(control, dialer, reachability, sessions::isDead);
+        sessions.setDriverCaller((driver, missing) -> drivers.askToDial(driver, DriverNeed.SESSION, missing));
+        bulk.setDriverCaller((driver, missing) -> drivers.askToDial(driver, DriverNeed.BULK, missing));
     }
 
     SessionLinks sessions() {
@@ -74,6 +81,10 @@ final class PeerLinks implements AutoCloseable {
 
     ClusterJournal journal() {
         return journal;
+    }
+
+    DriverCalls drivers() {
+        return drivers;
     }
 
     BulkLinks bulk() {
@@ -106,6 +117,7 @@ final class PeerLinks implements AutoCloseable {
             case ControlEvent.Died died -> {
                 sessions.died(died.process());
                 bulk.died(died.process());
+                drivers.died(died.process());
             }
             case ControlEvent.Directed _, ControlEvent.Settled _ -> {}
         }
@@ -113,6 +125,7 @@ final class PeerLinks implements AutoCloseable {
 
     @Override
     public void close() {
+        drivers.close();
         journal.close();
         sessions.close();
         bulk.close();

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connections for large data, one per peer. Between two nodes, the one that needs the connection dials. A driver always
- * dials and is never dialed.
+ * Connections for large data, one per peer. Between two nodes, the one that needs the connection dials. A driver is never
+ * dialed: a node that needs its data asks it to dial.
  */
 public final class BulkLinks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BulkLinks.class);
@@ -53,12 +53,18 @@ public final class BulkLinks implements AutoCloseable {
     private final Set<ProcessId> dialing = ConcurrentHashMap.newKeySet();
     private final Set<ProcessId> rechecking = ConcurrentHashMap.newKeySet();
     private final Set<ProcessId> dead = ConcurrentHashMap.newKeySet();
+    private volatile DriverCaller caller = DriverCaller.NONE;
     private volatile boolean closed;
 
     public BulkLinks(Dialer dialer, Reachability addresses, ServedData host) {
         this.dialer = dialer;
         this.addresses = addresses;
         this.host = host;
+    }
+
+    /** Sets the way to drivers whose data this process needs. */
+    public void setDriverCaller(DriverCaller other) {
+        caller = other;
     }
 
     public BulkPeer peer(ProcessId id) {
@@ -83,14 +89,24 @@ public final class BulkLinks implements AutoCloseable {
         peer.attach(channel);
     }
 
-    /** Connects to a node before data is needed, so that the node can fetch from this process. */
+    /** Connects to a node that may soon fetch from this process, unless there is a connection. */
     public void greet(ProcessId node) {
-        down(peer(node), "it is new");
+        if (!peer(node).isConnected()) redial(node);
+    }
+
+    /** Connects to a node that reports no connection, even if this end still has one. */
+    public void redial(ProcessId node) {
+        down(peer(node), "the node needs it");
     }
 
     private void down(BulkPeer peer, String reason) {
         ProcessId id = peer.peer();
-        if (closed || !id.isNode() || dead.contains(id) || !dialing.add(id)) return;
+        if (closed || dead.contains(id)) return;
+        if (!id.isNode()) {
+            if (peer.lacksConnection()) caller.call(id, peer::lacksConnection);
+            return;
+        }
+        if (!dialing.add(id)) return;
         Thread.ofVirtual()
                 .inheritInheritableThreadLocals(false)
                 .name("mobula-bulk-dial")

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class SessionLinks implements Links, SessionHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SessionLinks.class);
 
-    /** The largest number of messages kept for a driver that has not dialed yet. It dials every node in its view. */
+    /** The largest number of messages kept for a driver that was asked to dial and has not done so yet. */
     private static final int MAX_WAITING = 100_000;
 
     private final ProcessId self;
@@ -44,6 +45,8 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
     private final Set<ProcessId> dead = ConcurrentHashMap.newKeySet();
     private final Reachability reachability;
     private volatile @Nullable LocalProcess process;
+    private volatile DriverCaller caller = DriverCaller.NONE;
+    private volatile Consumer<ProcessId> onNewHost = _ -> {};
 
     public SessionLinks(ProcessId self, Dialer dialer, Reachability reachability, SessionLimits limits) {
         this.self = self;
@@ -57,6 +60,20 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
         process = local;
     }
 
+    /** Sets the way to drivers for which this process has messages, but no session. */
+    public void setDriverCaller(DriverCaller other) {
+        caller = other;
+    }
+
+    /** Sets the listener for peers that are about to get tasks or calls. It may hear a peer several times, and must not block. */
+    public void onNewHost(Consumer<ProcessId> listener) {
+        onNewHost = listener;
+    }
+
+    public boolean isDead(ProcessId peer) {
+        return dead.contains(peer);
+    }
+
     private LocalProcess process() {
         return Objects.requireNonNull(process, "a frame arrived before the process was set");
     }
@@ -65,7 +82,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
         return sessions;
     }
 
-    /** Opens the session with a node before it is needed, so that the node can send to this process. */
+    /** Opens the session with a node that has messages for this process. */
     public void greet(ProcessId node) {
         if (!dead.contains(node)) dialed(node).greet();
     }
@@ -79,6 +96,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
             case Message.AboutRefs _, Message.CancelRequest _ -> to.isNode();
         };
         if (dials) {
+            if (message instanceof Message.Declare || message instanceof Message.Bind) onNewHost.accept(to);
             MessageChannel channel = dialed(to);
             channel.send(message);
             if (message instanceof Message.Cancel)
@@ -103,11 +121,12 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
         return channel;
     }
 
-    /** Keeps a message for a driver, which dials this node as soon as it sees it. */
+    /** Keeps a message for a driver, and asks the driver to dial. */
     private void keep(ProcessId driver, Message message) {
         ArrayDeque<Message> queue = waiting.computeIfAbsent(driver, _ -> new ArrayDeque<>());
         synchronized (queue) {
             MessageChannel channel = accepted.get(driver);
+            if (channel == null && queue.isEmpty()) caller.call(driver, () -> !accepted.containsKey(driver));
             if (channel != null) channel.send(message);
             else if (queue.size() < MAX_WAITING) queue.add(message);
             else

@@ -43,6 +43,7 @@ final class LocalEffects implements ProcessEffects {
     volatile Consumer<HostedTask> ended = _ -> {};
 
     volatile LongConsumer confirmed = _ -> {};
+    volatile Consumer<ProcessId> executorWanted = _ -> {};
 
     /** The node that lends resources to this process. Set only in an executor, before its first task. */
     volatile @Nullable NodeLender lender;
@@ -64,6 +65,11 @@ final class LocalEffects implements ProcessEffects {
     public void giveBack(Demand units) {
         Objects.requireNonNull(lender, "this process has no node to return resources to")
                 .giveBack(units);
+    }
+
+    @Override
+    public void startExecutor(ProcessId job) {
+        executorWanted.accept(job);
     }
 
     @Override

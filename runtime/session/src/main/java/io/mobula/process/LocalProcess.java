@@ -264,6 +264,11 @@ public final class LocalProcess implements AutoCloseable {
         processes = starter;
     }
 
+    /** Sets the listener that is told of jobs whose owners ask for an executor. Used only on a node. */
+    public void onExecutorWanted(Consumer<ProcessId> listener) {
+        effects.executorWanted = listener;
+    }
+
     /** Sends a request to the directory without waiting for the answer. */
     public void tell(DirectoryRequest request) {
         OwnProcesses starter = processes;

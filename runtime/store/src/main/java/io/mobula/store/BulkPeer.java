@@ -91,6 +91,15 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
         return peer;
     }
 
+    public synchronized boolean isConnected() {
+        return connection.isPresent();
+    }
+
+    /** Whether transfers wait for a connection. */
+    public synchronized boolean lacksConnection() {
+        return connection.isEmpty() && closed.isEmpty() && isWaitedFor();
+    }
+
     /** Uses this connection from now on and closes the previous one. The handshake must be done, and the socket must be in blocking mode. */
     public void attach(Conduit socket) {
         var fresh = new BulkConnection(socket, served, this, silence, this::ended);
@@ -221,7 +230,7 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
             requests.removeIf(request -> request.done.isDone()); // completed or cancelled by its caller
             boolean asking = true;
             while (asking && connection.isPresent()) asking = sendRequest() || sendChunkRequest();
-            down = connection.isEmpty() && closed.isEmpty() && isWaitedFor();
+            down = lacksConnection();
         }
         if (down) awaitNext("a transfer needs a connection");
     }

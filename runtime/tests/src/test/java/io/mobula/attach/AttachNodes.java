@@ -33,7 +33,6 @@ import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
-import io.mobula.output.PendingLines;
 import io.mobula.report.ClusterMemory;
 import io.mobula.store.ObjectStore;
 import io.mobula.submit.SubmitAnswer;
@@ -246,11 +245,6 @@ final class AttachNodes implements AutoCloseable {
         @Override
         public WatchAnswer watch(WatchAsk ask) {
             throw new IllegalStateException("nobody is watched here");
-        }
-
-        @Override
-        public Optional<PendingLines> listen(ProcessId driver, Listening how) {
-            return Optional.empty();
         }
 
         @Override

@@ -95,12 +95,26 @@ class WatchCodecTest {
 
     @Test
     void printedLinesArriveAsTheyWerePrinted() throws Exception {
-        var printed = new ToDriver.Printed(List.of(
-                new Printed.Line(Std.ERR, 5, "fit left", ""),
-                new Printed.LeftOut(90_000),
-                new Printed.Line(Std.OUT, 6, "Counter actor hits left", "grüße ✓")));
+        var printed = new ToDriver.Printed(
+                ProcessId.node(2, 3),
+                List.of(
+                        new Printed.Line(Std.ERR, 5, "fit left", ""),
+                        new Printed.LeftOut(90_000),
+                        new Printed.Line(Std.OUT, 6, "Counter actor hits left", "grüße ✓")));
         assertEquals(
                 printed, AttachCodec.toDriver(AttachCodec.encode(0, printed)).message());
+        var lines = new ToNode.Lines(ProcessId.driver(4), printed.lines());
+        for (ToNode message : List.of(
+                lines, new ToNode.SendPrinted(lines.driver()), new ToNode.CallDriver(lines.driver(), DriverNeed.BULK)))
+            assertEquals(
+                    message, AttachCodec.toNode(AttachCodec.encode(1, message)).message());
+        for (ToDriver message : List.of(
+                new ToDriver.NotHome(),
+                new ToDriver.Dial(printed.from(), DriverNeed.SESSION),
+                new ToDriver.Listens(new Listening(Optional.of("job-abc"), Listening.Mode.LINES))))
+            assertEquals(
+                    message,
+                    AttachCodec.toDriver(AttachCodec.encode(1, message)).message());
         for (Listening how : List.of(
                 new Listening(Optional.empty(), Listening.Mode.LINES),
                 new Listening(Optional.of("job-abc"), Listening.Mode.NAMES_ONLY)))

@@ -130,6 +130,8 @@ class JobExecutorsTest {
             executors.ensureStarted(JOB);
             assertEquals(0, executors.running());
             executors.resumeJob(JOB);
+            assertEquals(0, executors.running(), "its detached actor may be on another node");
+            executors.wanted(JOB);
             assertEquals(1, executors.running());
         }
     }

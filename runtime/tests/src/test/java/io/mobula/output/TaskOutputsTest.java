@@ -9,8 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,12 +56,17 @@ class TaskOutputsTest {
     @Test
     void aJobsLinesAreKeptAndToldWithWhoseTheyAre() throws IOException {
         try (TaskOutputs outputs = open(1 << 20, 1 << 20)) {
+            var queues = new HashMap<String, PendingLines>();
+            outputs.setSender((job, lines) -> {
+                queues.put(job, lines);
+                return CompletableFuture.completedFuture(null);
+            });
             print(outputs, "driver-1", "one");
             print(outputs, "driver-2", "other");
             assertEquals(List.of("(fit a) one"), kept(outputs, "driver-1"));
             assertEquals(
                     List.of(new Printed.Line(Std.OUT, 1, "fit a", "one")),
-                    outputs.listen("driver-1").orElseThrow().take(ALL));
+                    queues.get("driver-1").take(ALL));
         }
     }
 
@@ -94,7 +101,6 @@ class TaskOutputsTest {
     void aJobThatPrintsNothingLeavesNoFiles() throws IOException {
         try (TaskOutputs outputs = open(1 << 20, 1 << 20)) {
             outputs.named("driver-1", "job-abc");
-            outputs.listen("driver-1");
             outputs.ended("driver-1");
         }
         try (Stream<Path> files = Files.list(folder)) {

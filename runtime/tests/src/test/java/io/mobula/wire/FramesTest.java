@@ -155,6 +155,7 @@ class FramesTest {
                                 process(), new JobShare(random.nextInt(1, 9_000), random.nextInt(1, 1_000_001))))),
                 new Message.Grant(push, random.nextInt(1, 1000)),
                 new Message.Load(random.nextInt(5_000)),
+                new Message.StartExecutor(process()),
                 new Message.Recall(push, random.nextInt(1, 1000)),
                 new Message.Revoke(push, random.nextInt(1, 1000)),
                 new Message.Refused(task, push, oneOf(Message.Refused.Reason.values()), List.of(ref())),

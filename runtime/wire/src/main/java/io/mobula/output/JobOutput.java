@@ -11,6 +11,9 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Output of one job's tasks and actors in this process. Writes it to a log on disk and queues it for the driver. Thread safe. */
 final class JobOutput {
@@ -37,6 +40,11 @@ final class JobOutput {
     private final Path folder;
     private final Room room;
     private final PendingLines pending;
+    private final Function<PendingLines, CompletableFuture<Void>> announcer;
+
+    /** Completes when lines no longer wait for the announcement; null before the first line. Written with the lock of this object. */
+    private volatile @Nullable CompletableFuture<Void> announced;
+
     private volatile Stamp stamp = Stamp.of(0);
 
     // Written with the lock of this object, read without it: the code that makes room on disk reads it while it holds
@@ -45,7 +53,13 @@ final class JobOutput {
     private volatile Optional<String> submittedAs = Optional.empty();
     private boolean over;
 
-    JobOutput(Path folder, Room room, PendingLines.Bound bound) {
+    /** @param announcer called for the first line; see {@link TaskOutputs.Sender} */
+    JobOutput(
+            Path folder,
+            Room room,
+            PendingLines.Bound bound,
+            Function<PendingLines, CompletableFuture<Void>> announcer) {
+        this.announcer = announcer;
         this.folder = folder;
         this.room = room;
         this.pending = new PendingLines(bound);
@@ -79,6 +93,14 @@ final class JobOutput {
             // The disk is full, for example. The driver still gets the line.
         }
         pending.add(line);
+        CompletableFuture<Void> known = announced;
+        (known == null ? announce() : known).join();
+    }
+
+    private synchronized CompletableFuture<Void> announce() {
+        CompletableFuture<Void> known = announced;
+        if (known == null) announced = known = announcer.apply(pending);
+        return known;
     }
 
     private String time(long millis) {

@@ -60,24 +60,34 @@ public final class PendingLines {
                 : 0;
     }
 
-    /** Drops all lines, present and future, because the driver does not want them. */
-    void mute() {
+    /** Drops all lines, present and future, because the driver does not want them or is gone. */
+    public void mute() {
         lock.lock();
         try {
             muted = true;
             queue.clear();
             leftOut = 0;
+            notEmpty.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
-    /** Waits at most this long for a line; returns whether there is one. */
+    public boolean isMuted() {
+        lock.lock();
+        try {
+            return muted;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Waits at most this long for a line, and not at all if the queue is muted. Returns whether there is a line. */
     public boolean await(long nanos) throws InterruptedException {
         lock.lock();
         try {
             long left = nanos;
-            while (queue.isEmpty() && left > 0) left = notEmpty.awaitNanos(left);
+            while (queue.isEmpty() && !muted && left > 0) left = notEmpty.awaitNanos(left);
             return !queue.isEmpty();
         } finally {
             lock.unlock();

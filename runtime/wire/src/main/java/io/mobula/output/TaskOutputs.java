@@ -12,13 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
  * Output of tasks and actors in this process, separate for each job. Each job has a log on disk and a queue of lines for its driver. The size of each log, of all logs together and of each queue is limited.
  *
- * <p>Thread safety: any thread. A task that prints waits only for the write to its log.
+ * <p>Thread safety: any thread. A task that prints waits only for the write to its log, and at the job's first line for the {@link Sender}.
  */
 public final class TaskOutputs implements AutoCloseable {
     /** Smallest size of a job's log, even if the total size is used up. */
@@ -33,6 +34,14 @@ public final class TaskOutputs implements AutoCloseable {
      */
     public record Limits(long jobBytes, long totalBytes, PendingLines.Bound pending) {}
 
+    /** Sends the lines of jobs to their drivers. */
+    @FunctionalInterface
+    public interface Sender {
+        /** Called for the first line of a job, and must not block. Tasks that print wait for the future, which must complete soon and never fail. */
+        CompletableFuture<Void> begin(String job, PendingLines lines);
+    }
+
+    private volatile Sender sender = (_, _) -> CompletableFuture.completedFuture(null);
     private final Path folder;
     private final int number;
     private final Limits limits;
@@ -80,8 +89,10 @@ public final class TaskOutputs implements AutoCloseable {
 
     private synchronized Optional<JobOutput> output(String job) {
         if (closed || ended.contains(job)) return Optional.empty();
-        return Optional.of(
-                open.computeIfAbsent(job, name -> new JobOutput(folderOf(name), this::room, limits.pending())));
+        return Optional.of(open.computeIfAbsent(
+                job,
+                name -> new JobOutput(
+                        folderOf(name), this::room, limits.pending(), lines -> sender.begin(name, lines))));
     }
 
     private Path folderOf(String job) {
@@ -146,14 +157,9 @@ public final class TaskOutputs implements AutoCloseable {
         }
     }
 
-    /** The queue of lines for the driver of this job; empty if the job has ended or the node stops. */
-    public Optional<PendingLines> listen(String job) {
-        return output(job).map(JobOutput::pending);
-    }
-
-    /** Stops queueing lines for the job's driver, which does not want them. The log on disk continues. */
-    public void mute(String job) {
-        output(job).map(JobOutput::pending).ifPresent(PendingLines::mute);
+    /** Must be called before the first task prints. */
+    public void setSender(Sender other) {
+        sender = other;
     }
 
     /** Records the id of a submitted job, so that users can ask for its output by this id. */

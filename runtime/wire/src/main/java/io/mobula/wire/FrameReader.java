@@ -140,6 +140,7 @@ public final class FrameReader {
                 yield change >= 0 ? new Message.Grant(shape, change) : new Message.Revoke(shape, -change);
             }
             case LOAD -> new Message.Load(frame.getLoad().getThousandths());
+            case START_EXECUTOR -> new Message.StartExecutor(CommonProtos.process(frame.getStartExecutor()));
             case RECALL ->
                 new Message.Recall(
                         frame.getRecall().getShape(), frame.getRecall().getCount());

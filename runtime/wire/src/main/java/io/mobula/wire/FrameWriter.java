@@ -125,6 +125,7 @@ public final class FrameWriter {
                 frame.setWindow(WindowProto.newBuilder().setShape(shape).setChange(-credits));
             case Message.Load(int thousandths) ->
                 frame.setLoad(LoadProto.newBuilder().setThousandths(thousandths));
+            case Message.StartExecutor(ProcessId job) -> frame.setStartExecutor(CommonProtos.process(job));
             case Message.Recall(int shape, int count) ->
                 frame.setRecall(RecallProto.newBuilder().setShape(shape).setCount(count));
             case Message.Refused refused ->

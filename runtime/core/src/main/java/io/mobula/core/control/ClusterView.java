@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param nodes the living nodes, sorted by id
  * @param draining the living nodes that accept no new work
  * @param executors the living executors, sorted by id
- * @param starting nodes where the job's executor is still starting; only in the view of a single job
+ * @param starting nodes where the job has no executor yet; only in the view of a single job
  */
 public record ClusterView(
         long version, List<Node> nodes, List<Draining> draining, List<Executor> executors, List<Node> starting) {
@@ -54,7 +54,7 @@ public record ClusterView(
             if (executor.isForOneBundle() || (executor.job().equals(job) && !isReplaced(executor.process())))
                 hosts.add(executor.host());
         hosts.sort(Comparator.comparing(Node::process));
-        return new ClusterView(version, hosts, draining, List.of(), nodesWithoutOneOf(job));
+        return new ClusterView(version, hosts, draining, List.of(), job.isNode() ? List.of() : nodesWithoutOneOf(job));
     }
 
     /** Whether the job has a later executor on the same node, which gets all new work. */

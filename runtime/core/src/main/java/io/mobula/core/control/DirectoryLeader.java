@@ -38,7 +38,7 @@ public final class DirectoryLeader {
             updated = updated.apply(step, cluster).directory();
             steps.add(step);
         }
-        Decisions decisions = DirectoryDecisions.decide(updated, cluster, awaited.jobs(updated, cluster, nowNanos));
+        Decisions decisions = DirectoryDecisions.decide(updated, cluster, awaited.at(nowNanos, cluster));
         steps.addAll(decisions.entries());
         steps.addAll(timeouts.expired(decisions.infeasible(), nowNanos));
         return steps;

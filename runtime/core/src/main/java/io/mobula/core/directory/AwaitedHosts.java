@@ -1,58 +1,85 @@
 package io.mobula.core.directory;
 
-import io.mobula.core.id.ActorId;
-import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Decides for which starting processes the placement of actors and groups should wait.
+ * The executors that actors and groups wait for.
  *
- * <p>On some nodes the processes of a job may still be starting. Actors and groups are distributed better if they wait for these instead of all going to the first node that is ready. After a
- * time limit, the available nodes are used. This state belongs to the leader of the control log and is lost with it. Confined.
+ * <p>A node starts an executor only for a job that has work for it. If such a node is the best place for an actor or
+ * group, the reason for waiting names the node, and the node reads it there. After a time limit, other nodes are used.
+ * The times belong to the leader of the control log and are lost with it. Confined.
  */
 public final class AwaitedHosts {
-    private final long limitNanos;
-    private final Map<ProcessId, Long> sinceNanos = new HashMap<>();
+    private static final String REASON = "its job's executors are being started on ";
+    private static final Pattern NODE = Pattern.compile("node-(\\d+)\\.(\\d+)");
 
-    /** @param limitNanos maximum time to wait for the processes of a job */
+    /** How long an overdue executor is remembered, as a multiple of the time limit. Its job may have ended. */
+    private static final int REMEMBERED_LIMITS = 40;
+
+    private record Executor(ProcessId job, ProcessId node) {}
+
+    private final long limitNanos;
+    private final Map<Executor, Long> sinceNanos = new HashMap<>();
+    private long nowNanos;
+
+    /** @param limitNanos maximum time to wait for an executor if another node would do */
     public AwaitedHosts(long limitNanos) {
         this.limitNanos = limitNanos;
     }
 
-    /** The jobs whose actors or groups should wait because processes of the job are still starting. Jobs that have reached the time limit are not included. */
-    public Set<ProcessId> jobs(Directory directory, ClusterInfo cluster, long nowNanos) {
-        var awaited = new HashSet<ProcessId>();
-        var seen = new HashSet<ProcessId>();
-        for (Subject subject : directory.waiting().values()) {
-            ProcessId job = job(directory, subject);
-            if (!seen.add(job)) continue;
-            if (!lacksHosts(cluster, job)) {
-                sinceNanos.remove(job);
-                continue;
-            }
-            Long known = sinceNanos.putIfAbsent(job, nowNanos);
-            if (known == null || nowNanos - known < limitNanos) awaited.add(job);
-        }
-        sinceNanos.keySet().removeIf(job -> !seen.contains(job) && !cluster.lives(job));
-        return awaited;
+    /** Sets the time for the next pass of decisions, and forgets executors that have started or never will. */
+    public AwaitedHosts at(long timeNanos, ClusterInfo cluster) {
+        nowNanos = timeNanos;
+        sinceNanos
+                .keySet()
+                .removeIf(one -> cluster.node(one.node()).isEmpty()
+                        || cluster.host(one.node(), one.job()).isPresent());
+        sinceNanos.values().removeIf(since -> timeNanos - since >= REMEMBERED_LIMITS * limitNanos);
+        return this;
     }
 
-    private static ProcessId job(Directory directory, Subject subject) {
-        return switch (subject) {
-            case Subject.OfActor(ActorId id) ->
-                directory.view().actors().get(id).spec().job();
-            case Subject.OfGroup(GroupId id) ->
-                directory.view().groups().get(id).spec().job();
-        };
+    /** Whether the node was asked for this executor so long ago that it is no longer worth waiting for. */
+    boolean isOverdue(ProcessId job, ProcessId node) {
+        Long since = sinceNanos.get(new Executor(job, node));
+        return since != null && nowNanos - since >= limitNanos;
     }
 
-    private static boolean lacksHosts(ClusterInfo cluster, ProcessId job) {
-        for (ClusterInfo.Site site : cluster.nodes())
-            if (cluster.takesNew(site.node()) && cluster.host(site.node(), job).isEmpty()) return true;
-        return false;
+    /** Notes that the job waits for executors on these nodes. Returns the reason for waiting that makes them start. */
+    String await(ProcessId job, Collection<ProcessId> nodes) {
+        for (ProcessId node : nodes) sinceNanos.putIfAbsent(new Executor(job, node), nowNanos);
+        return nodes.stream()
+                .distinct()
+                .sorted()
+                .map(ProcessId::toString)
+                .collect(Collectors.joining(", ", REASON, ""));
+    }
+
+    /** The nodes that a reason for waiting names; none if it is another reason. */
+    static List<ProcessId> nodesIn(String why) {
+        if (!why.startsWith(REASON)) return List.of();
+        return NODE.matcher(why)
+                .results()
+                .map(id -> ProcessId.node(Integer.parseInt(id.group(1)), Integer.parseInt(id.group(2))))
+                .toList();
+    }
+
+    /** The jobs whose actors or groups, according to this change, wait for an executor on the node. */
+    public static List<ProcessId> jobsWaitingFor(ProcessId node, DirectoryChange change) {
+        Stream<ProcessId> ofActors = change.actors().stream()
+                .filter(actor -> actor.state() instanceof ActorRecord.Waiting(String why)
+                        && nodesIn(why).contains(node))
+                .map(actor -> actor.spec().job());
+        Stream<ProcessId> ofGroups = change.groups().stream()
+                .filter(group -> group.state() instanceof GroupRecord.Waiting(String why)
+                        && nodesIn(why).contains(node))
+                .map(group -> group.spec().job());
+        return Stream.concat(ofActors, ofGroups).distinct().toList();
     }
 }

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Chooses nodes for waiting actors and groups. The oldest come first; those that do not fit are skipped.
@@ -26,13 +25,11 @@ public final class DirectoryDecisions {
     /** Maximum number of placements in one pass, which keeps log entries small. The next pass continues. */
     static final int PER_PASS = 256;
 
-    private static final String STARTING = "its job's executors are being started";
     private static final String AGAIN = "; it had a node before, and waits until one like it is back";
 
     private final Directory directory;
     private final ClusterInfo cluster;
-    /** Jobs whose starting processes are worth waiting for. */
-    private final Set<ProcessId> awaited;
+    private final AwaitedHosts awaited;
 
     private final JobCapacities capacities;
     private final List<DirectoryEntry.Decided> decided = new ArrayList<>();
@@ -54,7 +51,7 @@ public final class DirectoryDecisions {
      */
     public record Decisions(List<DirectoryEntry.Decided> entries, List<Infeasible> infeasible) {}
 
-    private DirectoryDecisions(Directory directory, ClusterInfo cluster, Set<ProcessId> awaited) {
+    private DirectoryDecisions(Directory directory, ClusterInfo cluster, AwaitedHosts awaited) {
         this.directory = directory;
         this.cluster = cluster;
         this.awaited = awaited;
@@ -62,11 +59,11 @@ public final class DirectoryDecisions {
     }
 
     public static Decisions decide(Directory directory, ClusterInfo cluster) {
-        return decide(directory, cluster, Set.of());
+        return decide(directory, cluster, new AwaitedHosts(Long.MAX_VALUE));
     }
 
-    /** @param awaited jobs with starting processes, from {@link AwaitedHosts}; their actors and groups wait if that improves the placement */
-    public static Decisions decide(Directory directory, ClusterInfo cluster, Set<ProcessId> awaited) {
+    /** @param awaited the executors that were asked for; actors and groups wait for one if that improves the placement */
+    public static Decisions decide(Directory directory, ClusterInfo cluster, AwaitedHosts awaited) {
         if (directory.waiting().isEmpty()) return new Decisions(List.of(), List.of());
         var pass = new DirectoryDecisions(directory, cluster, awaited);
         for (Subject subject : directory.waiting().values()) {
@@ -90,27 +87,7 @@ public final class DirectoryDecisions {
         JobCapacity capacity = capacities.of(spec.job());
         String obstacle = capacity.obstacles().get(spec.demand());
         if (obstacle == null) {
-            FreeCapacity all = capacity.rooms().from(spec.id().low());
-            Siblings others = siblingsOf(spec);
-            Optional<FreeCapacity.OfNode> room = all.of(spec.job(), cluster).leastLoaded(spec.demand(), others);
-            if (room.isPresent()
-                    && awaited.contains(spec.job())
-                    && all.leastLoaded(spec.demand(), others)
-                            .orElseThrow()
-                            .isBetterThan(room.get(), spec.demand(), others)) {
-                waits(actor, STARTING);
-                return;
-            }
-            if (room.isPresent()) {
-                room.get().take(spec.demand());
-                others.add(spec.name(), room.get().node());
-                placed(actor, host(room.get().node(), spec.job()));
-                return;
-            }
-            if (all.leastLoaded(spec.demand(), others).isPresent()) {
-                waits(actor, STARTING);
-                return;
-            }
+            if (placeOrAwait(actor, capacity.rooms().from(spec.id().low()))) return;
             obstacle = Feasibility.obstacle(spec.demand(), capacity.sites())
                             .orElseGet(
                                     () -> "no node has " + spec.demand() + " left beside its other actors and bundles")
@@ -126,6 +103,40 @@ public final class DirectoryDecisions {
         return Siblings.prefix(actor)
                 .map(prefix -> siblings.computeIfAbsent(prefix, _ -> Siblings.of(prefix, directory)))
                 .orElseGet(Siblings::new);
+    }
+
+    /** Chooses a node, and has it start an executor if the job has none there. Returns false if no node has room. */
+    private boolean placeOrAwait(ActorRecord actor, FreeCapacity all) {
+        ActorSpec spec = actor.spec();
+        Demand demand = spec.demand();
+        Siblings others = siblingsOf(spec);
+        FreeCapacity expected = expected(all, spec.job());
+        List<ProcessId> asked =
+                actor.state() instanceof ActorRecord.Waiting(String why) ? AwaitedHosts.nodesIn(why) : List.of();
+        Optional<FreeCapacity.OfNode> best = expected.leastLoaded(demand, others);
+        Optional<FreeCapacity.OfNode> room = expected.only(asked::contains)
+                .leastLoaded(demand, others) // an earlier choice stands
+                .or(() -> all.of(spec.job(), cluster)
+                        .leastLoaded(demand, others)
+                        .filter(ready -> !best.orElseThrow().isBetterThan(ready, demand, others)))
+                .or(() -> best);
+        if (room.isEmpty()) {
+            Optional<FreeCapacity.OfNode> overdue = all.leastLoaded(demand, others);
+            overdue.ifPresent(late -> waits(actor, awaited.await(spec.job(), List.of(late.node()))));
+            return overdue.isPresent();
+        }
+        ProcessId node = room.get().node();
+        room.get().take(demand); // also while it waits, so that the next actors have other nodes start at once
+        others.add(spec.name(), node);
+        cluster.host(node, spec.job())
+                .ifPresentOrElse(
+                        host -> placed(actor, host), () -> waits(actor, awaited.await(spec.job(), List.of(node))));
+        return true;
+    }
+
+    /** The nodes that have an executor for the job, or can be expected to start one soon. */
+    private FreeCapacity expected(FreeCapacity all, ProcessId job) {
+        return all.only(node -> !awaited.isOverdue(job, node));
     }
 
     /**
@@ -182,25 +193,15 @@ public final class DirectoryDecisions {
         FreeCapacity rooms = capacity.rooms();
         boolean apart = spec.process().isPresent();
         FreeCapacity hosting = apart ? rooms : rooms.of(spec.job(), cluster);
-        if (!apart && awaited.contains(spec.job()) && isBetterOnAll(spec, kept, hosting, rooms)) {
-            waits(group, STARTING);
-            return;
-        }
+        FreeCapacity expected = expected(rooms, spec.job());
+        if (!apart && isBetterOnAll(spec, kept, hosting, expected) && placeOrAwait(group, kept, expected)) return;
         Optional<List<ProcessId>> nodes = GroupPlan.make(spec, kept, hosting);
         if (nodes.isPresent()) {
-            var hosts = new ArrayList<ProcessId>();
-            for (int i = 0; i < nodes.get().size(); i++) {
-                ProcessId node = nodes.get().get(i);
-                hosts.add(kept.node(i).orElseGet(() -> apart ? node : host(node, spec.job())));
-            }
-            decided.add(new DirectoryEntry.GroupPlaced(group.id(), group.epoch(), hosts));
+            placed(group, kept, nodes.get());
             return;
         }
         if (hosting.all().size() < rooms.all().size()
-                && GroupPlan.make(spec, kept, rooms.copy()).isPresent()) {
-            waits(group, STARTING);
-            return;
-        }
+                && (placeOrAwait(group, kept, expected) || placeOrAwait(group, kept, rooms))) return;
         String why = Feasibility.obstacle(spec, capacity.sites())
                 .map(never -> neverFits(new Subject.OfGroup(group.id()), group.epoch(), never + capacity.limit()))
                 .orElseGet(() -> "there is no room for all its bundles at once ("
@@ -208,6 +209,29 @@ public final class DirectoryDecisions {
                         + group.spec().bundles().size() + ", "
                         + Amounts.sum(group.spec().bundles()) + " together)" + capacity.limit());
         waits(group, why);
+    }
+
+    /** Plans the group on these nodes, and has those start an executor that lack one. Returns false if it does not fit. */
+    private boolean placeOrAwait(GroupRecord group, Reservation kept, FreeCapacity rooms) {
+        ProcessId job = group.spec().job();
+        Optional<List<ProcessId>> nodes = GroupPlan.make(group.spec(), kept, rooms);
+        if (nodes.isEmpty()) return false;
+        List<ProcessId> lacking = nodes.get().stream()
+                .filter(node -> cluster.host(node, job).isEmpty())
+                .toList();
+        if (lacking.isEmpty()) placed(group, kept, nodes.get());
+        else waits(group, awaited.await(job, lacking));
+        return true;
+    }
+
+    private void placed(GroupRecord group, Reservation kept, List<ProcessId> nodes) {
+        GroupSpec spec = group.spec();
+        var hosts = new ArrayList<ProcessId>();
+        for (int i = 0; i < nodes.size(); i++) {
+            ProcessId node = nodes.get(i);
+            hosts.add(kept.node(i).orElseGet(() -> spec.process().isPresent() ? node : host(node, spec.job())));
+        }
+        decided.add(new DirectoryEntry.GroupPlaced(group.id(), group.epoch(), hosts));
     }
 
     private void waits(GroupRecord group, String why) {

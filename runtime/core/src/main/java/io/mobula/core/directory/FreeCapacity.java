@@ -103,9 +103,13 @@ final class FreeCapacity {
 
     /** Only nodes that have a process for this job. Resources taken from them are also taken from this object. */
     FreeCapacity of(ProcessId job, ClusterInfo cluster) {
-        return new FreeCapacity(rooms.stream()
-                .filter(room -> cluster.host(room.node(), job).isPresent())
-                .toList());
+        return only(node -> cluster.host(node, job).isPresent());
+    }
+
+    /** Only these nodes. Resources taken from them are also taken from this object. */
+    FreeCapacity only(Predicate<ProcessId> nodes) {
+        return new FreeCapacity(
+                rooms.stream().filter(room -> nodes.test(room.node())).toList());
     }
 
     Optional<OfNode> at(ProcessId process) {

@@ -1,5 +1,7 @@
 package io.mobula.core.id;
 
+import java.util.Optional;
+
 /**
  * Identifies a node, an executor of a node, or a driver (REF-0).
  *
@@ -18,6 +20,13 @@ public record ProcessId(Kind kind, int number, int executor, int incarnation) im
 
     public static ProcessId driver(int number) {
         return new ProcessId(Kind.DRIVER, number, 0, 1);
+    }
+
+    /** The driver whose {@link #toString} is this text; empty for any other text. */
+    public static Optional<ProcessId> parseDriver(String text) {
+        return text.matches("driver-\\d{1,9}")
+                ? Optional.of(driver(Integer.parseInt(text.substring("driver-".length()))))
+                : Optional.empty();
     }
 
     /** Whether it is a node's own process, or an executor of one. */

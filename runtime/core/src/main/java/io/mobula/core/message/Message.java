@@ -96,6 +96,9 @@ public sealed interface Message {
      */
     record Recall(int shape, int count) implements ToHost {}
 
+    /** Asks a node to start an executor for the job. The cluster view shows it when it is there. */
+    record StartExecutor(ProcessId job) implements ToHost {}
+
     /** Defines a shape number as calls to one concurrency group of an actor in the given epoch (CALL-1). */
     record Bind(int shape, ActorId actor, int epoch, String lane) implements ToHost {}
 

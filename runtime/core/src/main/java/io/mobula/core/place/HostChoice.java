@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostChoice {
     /** Hosts with a lower load count as unused. */
-    private static final long PACKED = Host.FULL / 2;
+    static final long PACKED = Host.FULL / 2;
 
     /** With many hosts, one of the best {@code hosts / TOP_SHARE} is taken. */
     private static final int TOP_SHARE = 5;
@@ -98,9 +98,10 @@ final class HostChoice {
     }
 
     private static boolean emptier(Window window, Window other) {
-        return window.open != other.open
-                ? window.open < other.open
-                : window.host.othersLoad() < other.host.othersLoad();
+        if (window.open != other.open) return window.open < other.open;
+        if (window.host.othersLoad() != other.host.othersLoad())
+            return window.host.othersLoad() < other.host.othersLoad();
+        return !window.wasUsed() && other.wasUsed();
     }
 
     /** Whether the host can accept a task. If no host has room, all with a credit are considered, because a waiting actor there may lend its CPU. */
@@ -124,7 +125,7 @@ final class HostChoice {
         return load < unused ? 0 : load;
     }
 
-    private static long bytesAt(OwnedTask task, Window window) {
+    static long bytesAt(OwnedTask task, Window window) {
         if (task.refs.isEmpty()) return 0;
         ProcessId host = window.host.node.process();
         long bytes = 0;

@@ -16,6 +16,9 @@ public interface PlaceEffects {
     /** Asks the host to send back pushes that have not started. */
     void recall(ProcessId host, int shape, int count);
 
+    /** Asks a node to start an executor for the job. */
+    void startExecutor(ProcessId node, ProcessId job);
+
     void assign(OwnedTask task, ProcessId host);
 
     void unplaceable(OwnedTask task, Failure failure);

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +47,7 @@ public final class Placer {
 
     private final Int2ObjectHashMap<ShapeQueue> queues = new Int2ObjectHashMap<>();
     private final TreeMap<ProcessId, Host> hosts = new TreeMap<>();
-    /** Nodes that are not hosts yet, because their process for this job is still starting. */
-    private List<ClusterView.Node> starting = List.of();
+    private final UnstartedHosts unstarted;
 
     private final ReservedResources reserved = new ReservedResources();
     private final BundleLocations bundles = new BundleLocations();
@@ -68,6 +68,7 @@ public final class Placer {
     public Placer(Settings settings, PlaceEffects out) {
         this.settings = settings;
         this.out = out;
+        this.unstarted = new UnstartedHosts(settings.order(), out);
     }
 
     public void handle(PlaceEvent event) {
@@ -118,6 +119,7 @@ public final class Placer {
             case PlaceEvent.OutOfReach(ProcessId id) -> {
                 Host host = hosts.get(id);
                 if (host != null) host.outOfReach = true;
+                if (host != null || unstarted.giveUp(id)) queues.values().forEach(this::placeWaiting);
             }
             case PlaceEvent.Reached(ProcessId id) -> {
                 Host host = hosts.get(id);
@@ -136,6 +138,7 @@ public final class Placer {
                     failIfInfeasible(queue, nowNanos);
                     forgetIfOver(queue);
                 }
+                if (unstarted.giveUpOverdue(nowNanos)) queues.values().forEach(this::placeWaiting);
                 forgetCrowded(nowNanos);
                 recall(nowNanos);
             }
@@ -188,7 +191,7 @@ public final class Placer {
             }
             known.draining = view.draining(node.process()).isPresent();
         }
-        starting = view.starting();
+        unstarted.viewed(view);
         hosts.keySet()
                 .removeIf(id ->
                         view.nodes().stream().noneMatch(node -> node.process().equals(id)));
@@ -236,12 +239,15 @@ public final class Placer {
     private void placeWaiting(@Nullable ShapeQueue queue) {
         if (queue == null) return;
         groupGone(queue.shape).ifPresent(failure -> failAll(queue, failure));
+        boolean mayGrow = !unstarted.isEmpty() && !(queue.shape.target() instanceof Shape.InBundle);
         for (OwnedTask next; (next = queue.tasks.peek()) != null; ) {
             Window window = choose(queue, next);
-            if (window == null) return;
+            if (window == null) break;
+            if (mayGrow && unstarted.holdsBack(queue, next, window, windows(queue))) return;
             queue.tasks.poll();
             push(next, window);
         }
+        if (mayGrow) unstarted.askForExcess(queue, windows(queue));
     }
 
     private void push(OwnedTask task, Window window) {
@@ -332,8 +338,7 @@ public final class Placer {
 
     private void watchFeasibility(ShapeQueue queue) {
         if (queue.shape.bundle().isPresent()) return; // the group's own state says whether it can be placed
-        boolean feasible =
-                starting.stream().anyMatch(node -> queue.shape.demand().fitsIn(node.capacity()));
+        boolean feasible = unstarted.anyFeasible(queue.shape);
         for (Window window : windows(queue)) feasible |= window.feasible;
         if (feasible) {
             queue.infeasibleSinceNanos = Long.MAX_VALUE;
@@ -356,7 +361,7 @@ public final class Placer {
     }
 
     private String nearest(Shape shape) {
-        List<ClusterInfo.Site> sites = hosts.values().stream()
+        List<ClusterInfo.Site> sites = Stream.concat(hosts.values().stream(), unstarted.all().stream())
                 .map(host -> new ClusterInfo.Site(
                         host.node.process(), host.node.name(), shape.allowed(host.node.capacity())))
                 .toList();
@@ -370,7 +375,7 @@ public final class Placer {
         if (shape.target() instanceof Shape.InBundle(BundleId bundle))
             return WaitReasons.ofBundle(bundle, bundles.at(bundle));
         windows(queue);
-        return WaitReasons.of(queue, starting);
+        return WaitReasons.of(queue, unstarted);
     }
 
     private List<QueuedTasks> unended() {

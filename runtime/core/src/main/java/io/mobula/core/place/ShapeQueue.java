@@ -5,6 +5,7 @@ import io.mobula.core.owner.OwnedTask;
 import io.mobula.core.owner.Shape;
 import io.mobula.core.task.PrecedenceQueue;
 import java.util.HashSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The tasks of one shape that wait for a host, and the hosts as seen for this shape. */
@@ -20,6 +21,12 @@ final class ShapeQueue {
     Window[] windows = NONE;
     /** Value of the placer's change counter when {@link #windows} was created. */
     int viewed = -1;
+
+    /** Nodes without an executor that could take these tasks, the best first. */
+    List<Window> candidates = List.of();
+
+    /** Value of the change counter of {@link UnstartedHosts} when {@link #candidates} was created. */
+    int candidatesOf = -1;
     /** Index of the window that was chosen last, if the shape is spread over the hosts. */
     int last = -1;
 

@@ -1,6 +1,5 @@
 package io.mobula.core.place;
 
-import io.mobula.core.control.ClusterView;
 import io.mobula.core.directory.Feasibility;
 import io.mobula.core.id.BundleId;
 import io.mobula.core.id.ProcessId;
@@ -16,11 +15,10 @@ final class WaitReasons {
 
     private WaitReasons() {}
 
-    /** @param starting nodes whose process for the job is still starting */
-    static List<String> of(ShapeQueue queue, List<ClusterView.Node> starting) {
+    static List<String> of(ShapeQueue queue, UnstartedHosts unstarted) {
         var lines = new ArrayList<String>();
         if (queue.tasks.size() > 1) lines.add(queue.tasks.size() + " tasks with this demand wait");
-        if (queue.windows.length == 0 && starting.isEmpty()) lines.add("the cluster has no node");
+        if (queue.windows.length == 0 && unstarted.isEmpty()) lines.add("the cluster has no node");
         for (Window window : queue.windows) {
             if (lines.size() == MOST_LINES) {
                 lines.add("and more; the cluster has " + queue.windows.length + " nodes");
@@ -28,8 +26,16 @@ final class WaitReasons {
             }
             lines.add(window.host.node.name() + ": " + line(queue.shape, window));
         }
-        for (ClusterView.Node node : starting)
-            if (lines.size() < MOST_LINES) lines.add(node.name() + ": its process for this job is being started");
+        for (Host host : unstarted.all()) {
+            if (lines.size() >= MOST_LINES) break;
+            var window = new Window(host, queue.shape, host.left());
+            String line = !window.feasible || host.draining
+                    ? line(queue.shape, window)
+                    : unstarted.wasAsked(host)
+                            ? "its process for this job is being started"
+                            : "it has no process for this job, because other nodes are better";
+            lines.add(host.node.name() + ": " + line);
+        }
         return List.copyOf(lines);
     }
 

@@ -88,6 +88,17 @@ final class Window {
         return (int) Math.min(credits, Math.max(0, (Host.FULL - host.load()) / share));
     }
 
+    boolean wasUsed() {
+        return declared;
+    }
+
+    /** The number of pushes of this shape beyond half of the host. Negative if the host has room for more below that. */
+    long excess() {
+        long beyond = host.load() - HostChoice.PACKED;
+        if (beyond >= 0) return Math.min(open, beyond / share);
+        return canAccept() && fits ? Math.max(-credits, Math.floorDiv(beyond, share)) : 0;
+    }
+
     /** Estimated number of pushes of this shape that wait on the host for resources. */
     int waiting() {
         return (int) Math.min(open, Math.max(0, (host.load() - Host.FULL) / share));

@@ -32,6 +32,7 @@ record MessageRouter(ProcessCore core, ProcessEffects effects) {
                 core.placer.accept(new PlaceEvent.WindowChanged(from, shape, -credits));
             case Message.Load(int thousandths) -> core.placer.accept(new PlaceEvent.LoadReported(from, thousandths));
             case Message.Recall recall -> core.host.accept(new HostEvent.RecallArrived(from, recall));
+            case Message.StartExecutor(ProcessId job) -> effects.startExecutor(job);
             case Message.CancelRequest(RefKey ref, boolean alone) -> effects.unwanted(ref, alone);
             case Message.AboutRefs about -> core.refs.accept(new RefEvent.AboutRefsArrived(from, about));
         }

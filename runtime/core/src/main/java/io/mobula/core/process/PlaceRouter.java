@@ -25,6 +25,11 @@ final class PlaceRouter extends Router implements PlaceEffects {
     }
 
     @Override
+    public void startExecutor(ProcessId node, ProcessId job) {
+        core.send(node, new Message.StartExecutor(job));
+    }
+
+    @Override
     public void assign(OwnedTask task, ProcessId host) {
         core.tasks.of(task.number).accept(new TaskEvent.Assigned(task, host));
     }

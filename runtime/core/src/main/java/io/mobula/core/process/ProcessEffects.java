@@ -59,6 +59,9 @@ public interface ProcessEffects extends TaskShell, PlaceShell, CallShell, HostSh
     /** Another process wants the task of this own ref cancelled; {@code alone} spares the tasks that its body has submitted. */
     void unwanted(RefKey ref, boolean alone);
 
+    /** An owner has tasks of this job for this node. Only a node that gives each job an executor has to act. */
+    default void startExecutor(ProcessId job) {}
+
     /** Answers {@link RefEvent.ResolveWanted}. */
     void resolved(long token, Outcome outcome);
 

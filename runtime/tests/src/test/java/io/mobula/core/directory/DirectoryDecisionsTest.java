@@ -8,6 +8,7 @@ import static io.mobula.core.directory.Sample.cpus;
 import static io.mobula.core.directory.Sample.groupOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.core.directory.DirectoryRequest.CreateGroup;
@@ -110,10 +111,47 @@ class DirectoryDecisionsTest {
     void aGroupIsSpreadOverNodesWhereItsJobsProcessIsStillStarting() {
         ProcessId ready = sample.joins(1, 4);
         ProcessId late = sample.joinsWithoutHosts(2, 4);
-        assertEquals("its job's executors are being started", waiting(groupOf(1, SPREAD, cpus(1), cpus(1))));
+        assertEquals(
+                "its job's executors are being started on node-2.1", waiting(groupOf(1, SPREAD, cpus(1), cpus(1))));
         sample.hasHosts(late);
         sample.decides();
         assertEquals(Set.of(ready, late), Set.copyOf(((GroupRecord.Placed) sample.groupState(1)).nodes()));
+    }
+
+    private List<ProcessId> askedNodes() {
+        DirectoryChange all = sample.directory.view().since(0, Long.MAX_VALUE).orElseThrow();
+        return sample.nodes().stream()
+                .map(ClusterInfo.Site::node)
+                .filter(node -> AwaitedHosts.jobsWaitingFor(node, all).contains(Sample.DRIVER))
+                .toList();
+    }
+
+    @Test
+    void onlyTheNodesThatActorsAndGroupsNeedStartAnExecutorAllAtOnce() {
+        for (int node = 1; node <= 20; node++) sample.joinsWithoutHosts(node, 4);
+        for (int id = 1; id <= 3; id++) sample.creates(Spec.of(id));
+        sample.asks(new CreateGroup(groupOf(1, SPREAD, cpus(4), cpus(4))));
+        sample.decides();
+        List<ProcessId> asked = askedNodes();
+        assertTrue(asked.size() >= 3 && asked.size() <= 5, asked.toString());
+        for (ProcessId node : asked.reversed()) {
+            sample.hasHosts(node);
+            sample.decides();
+            assertTrue(asked.containsAll(askedNodes()), "no further node is asked");
+        }
+        assertEquals(0, sample.directory.waiting().size());
+    }
+
+    @Test
+    void anotherNodeIsAskedWhenAnExecutorDoesNotCome() {
+        for (int node = 1; node <= 2; node++) sample.joinsWithoutHosts(node, 4);
+        sample.creates(Spec.of(1));
+        sample.decides();
+        List<ProcessId> first = askedNodes();
+        sample.nowNanos += Sample.AWAITED_NANOS;
+        sample.decides();
+        assertEquals(1, askedNodes().size());
+        assertNotEquals(first, askedNodes());
     }
 
     @Test

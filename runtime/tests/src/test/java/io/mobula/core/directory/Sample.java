@@ -173,7 +173,7 @@ public final class Sample implements ClusterInfo {
     /** Applies decisions until none is left, and returns the infeasible requests. */
     List<DirectoryDecisions.Infeasible> decides() {
         while (true) {
-            var decisions = DirectoryDecisions.decide(directory, this, awaited.jobs(directory, this, nowNanos));
+            var decisions = DirectoryDecisions.decide(directory, this, awaited.at(nowNanos, this));
             if (decisions.entries().isEmpty()) return decisions.infeasible();
             decisions.entries().forEach(this::apply);
         }

@@ -55,6 +55,9 @@ class PlacerPolicyTest {
             }
 
             @Override
+            public void startExecutor(ProcessId node, ProcessId job) {}
+
+            @Override
             public void declare(ProcessId host, Shape shape) {}
 
             @Override

@@ -64,6 +64,11 @@ class PlacerTest {
         }
 
         @Override
+        public void startExecutor(ProcessId node, ProcessId job) {
+            orders.add("start at " + node.number());
+        }
+
+        @Override
         public void declare(ProcessId host, Shape shape) {
             orders.add("declare " + shape.number() + " at " + host.number());
         }
@@ -273,7 +278,7 @@ class PlacerTest {
         placer.handle(new PlaceEvent.Viewed(new ClusterView(1, List.of(), List.of(), List.of(), List.of(node))));
         queue(ONE_CPU, 1);
         queue(FOUR_CPUS, 1);
-        expect("check at " + GRACE);
+        expect("check at " + UnstartedHosts.START_NANOS, "start at 1", "check at " + GRACE);
         placer.handle(new PlaceEvent.GraceChecked(GRACE));
         expect("2 unplaceable");
         viewed(2 * GRACE, 1);

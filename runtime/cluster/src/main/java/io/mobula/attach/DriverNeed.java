@@ -1,0 +1,13 @@
+package io.mobula.attach;
+
+/** The reason why a process calls a driver through the driver's home. */
+public enum DriverNeed {
+    /** The process has printed lines, and wants to know whether the driver shows them. */
+    LINES,
+
+    /** The process has messages for the driver, which must open a session. */
+    SESSION,
+
+    /** The process wants to fetch objects or code from the driver, which must open a bulk connection. */
+    BULK
+}
