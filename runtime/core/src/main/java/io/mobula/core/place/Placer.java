@@ -115,6 +115,7 @@ public final class Placer {
                 ShapeQueue queue = queues.get(shape);
                 if (queue != null) queue.answered--; // the returned credit was counted as an answer
                 crowded(window(id, shape));
+                if (queue != null) unstarted.askForReturned(queue);
             }
             case PlaceEvent.OutOfReach(ProcessId id) -> {
                 Host host = hosts.get(id);
@@ -196,7 +197,7 @@ public final class Placer {
                 .removeIf(id ->
                         view.nodes().stream().noneMatch(node -> node.process().equals(id)));
         views++;
-        if (recallAtNanos == Long.MAX_VALUE && hosts.size() > 1 && anyPushed()) watchForRecalls();
+        if (recallAtNanos == Long.MAX_VALUE && hasChoice() && anyPushed()) watchForRecalls();
         queues.values().forEach(queue -> {
             placeWaiting(queue);
             if (!queue.tasks.isEmpty()) watchFeasibility(queue);
@@ -253,7 +254,7 @@ public final class Placer {
     private void push(OwnedTask task, Window window) {
         ProcessId host = window.host.node.process();
         if (window.useCredit()) out.declare(host, task.options.shape());
-        if (recallAtNanos == Long.MAX_VALUE && hosts.size() > 1) watchForRecalls();
+        if (recallAtNanos == Long.MAX_VALUE && hasChoice()) watchForRecalls();
         out.assign(task, host);
     }
 
@@ -325,11 +326,15 @@ public final class Placer {
         for (ShapeQueue queue : queues.values()) {
             if (queue.shape.target() instanceof Shape.InBundle) continue;
             Window[] windows = windows(queue);
-            for (Recalls.Recall recall : Recalls.due(windows))
+            for (Recalls.Recall recall : Recalls.due(windows, unstarted.roomForReturned(queue)))
                 if (queue.tasks.isEmpty())
                     out.recall(recall.from().host.node.process(), queue.shape.number(), recall.count());
         }
         if (anyPushed()) watchForRecalls();
+    }
+
+    private boolean hasChoice() {
+        return hosts.size() > 1 || !unstarted.isEmpty();
     }
 
     private boolean anyPushed() {

@@ -26,8 +26,12 @@ final class Recalls {
 
     private Recalls() {}
 
-    /** The recalls that are due. Restarts the count of answers for the next period. */
-    static List<Recall> due(Window[] all) {
+    /**
+     * The recalls that are due. Restarts the count of answers for the next period.
+     *
+     * @param unstarted 1 if another node could start an executor for a returned push, else 0
+     */
+    static List<Recall> due(Window[] all, int unstarted) {
         var recalls = new ArrayList<Recall>();
         int room = 0;
         for (Window window : all) room += window.room();
@@ -38,7 +42,7 @@ final class Recalls {
             window.answered = 0;
             if (window.host.outOfReach) continue; // the request would only arrive when the host can be reached again
             if (silent) {
-                recalls.add(new Recall(window, Math.min(window.open, elsewhere)));
+                recalls.add(new Recall(window, Math.min(window.open, Math.max(elsewhere, unstarted))));
             } else if (stuck > 0 && elsewhere > 0) {
                 int count = Math.min(stuck, elsewhere);
                 room -= count;

@@ -107,6 +107,17 @@ final class UnstartedHosts {
         if (excess > 0) ask(queue, excess, 0);
     }
 
+    /** Asks one more node, unless one is expected: a host has returned a task, perhaps because another job holds its resources. */
+    void askForReturned(ShapeQueue queue) {
+        if (!(queue.shape.target() instanceof Shape.InBundle)) ask(queue, 1, 0);
+    }
+
+    /** 1 if {@link #askForReturned} would ask a node, else 0. */
+    int roomForReturned(ShapeQueue queue) {
+        List<Window> candidates = candidates(queue);
+        return !candidates.isEmpty() && candidates.stream().noneMatch(window -> wasAsked(window.host)) ? 1 : 0;
+    }
+
     /** Asks further nodes until those that are expected suffice for this many tasks. */
     private void ask(ShapeQueue queue, long tasks, int leastPreferences) {
         ProcessId job = queue.latestJob;

@@ -44,6 +44,7 @@ class UnstartedHostsTest {
     private Placer placer = placer(0);
     private long numbers;
     private long now;
+    private int recalled;
 
     private Placer placer(long order) {
         class RecordingEffects implements PlaceEffects, PlaceShell {
@@ -61,7 +62,9 @@ class UnstartedHostsTest {
             public void declare(ProcessId host, Shape shape) {}
 
             @Override
-            public void recall(ProcessId host, int shape, int count) {}
+            public void recall(ProcessId host, int shape, int count) {
+                recalled += count;
+            }
 
             @Override
             public void assign(OwnedTask task, ProcessId host) {
@@ -183,6 +186,22 @@ class UnstartedHostsTest {
         queue(PACKED, 7);
         assertEquals(8, went.size());
         assertEquals(List.of(1, 2, 3, 4), asked);
+    }
+
+    @Test
+    void aTaskThatCannotStartOnItsHostMovesToANewOne() {
+        starts(1);
+        queue(PACKED, 1);
+        now = Recalls.PERIOD_NANOS;
+        placer.handle(new PlaceEvent.GraceChecked(now));
+        assertEquals(1, recalled);
+        assertEquals(List.of(), asked, "the task may be running");
+        placer.handle(new PlaceEvent.Crowded(executor(1), PACKED.number()));
+        answers(1, PACKED);
+        queue(PACKED, 1);
+        assertEquals(List.of(2), asked);
+        starts(2);
+        assertEquals(List.of(1, 2), went);
     }
 
     @Test
