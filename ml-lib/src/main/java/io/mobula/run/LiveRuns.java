@@ -88,7 +88,7 @@ final class LiveRuns {
         reading.forEach((id, run) -> run.join().ifPresent(live -> execute(id, live)));
     }
 
-    /** Handles the news that a run has new commands, or is new. */
+    /** Reads a run that is new or has new commands. */
     synchronized void notice(String id) {
         Entry entry = entries.get(id);
         if (entry == null) {

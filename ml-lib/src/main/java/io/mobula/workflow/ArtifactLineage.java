@@ -39,7 +39,7 @@ final class ArtifactLineage {
         return List.copyOf(found.values());
     }
 
-    /** The record of an input; without inputs of its own if its run no longer has it. */
+    /** Finds the record of an input. If its run no longer has it, the result lists no inputs. */
     ArtifactStatus resolve(Artifact.Input input) {
         return Optional.ofNullable(ofRun(input.run()).get(input)).orElseGet(() -> status(input, false, List.of()));
     }

@@ -14,7 +14,7 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 record Upload(S3Client client, String bucket, String key) {
     static final long PART_BYTES = 32L << 20;
 
-    /** The limit of S3. */
+    /** The most parts that S3 accepts for one upload. */
     private static final int MOST_PARTS = 10_000;
 
     void send(Path file) throws IOException {

@@ -130,7 +130,7 @@ public final class LiveRun {
         return store.commands(id, commandsRead).isEmpty();
     }
 
-    /** Says in the summary why steps wait; an empty text removes that. */
+    /** Writes into the run's summary why its steps wait. An empty text removes the note. */
     public void note(String text) {
         writer.changeSummary(summary -> summary.withNote(text));
     }

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits how many steps use something at once, or how often they start. A new decider counts its holders from the
+ * Limits how many steps hold a slot of a pool at the same time, or how often they start. A new decider counts its holders from the
  * histories of the runs, so no slot can leak. The deciders of several programs take turns (STEP-8); a decider that is
  * alone keeps the turn, and writes nothing for its steps.
  *
@@ -179,7 +179,7 @@ public final class Pools {
         }
     }
 
-    /** Takes, uses or passes the turn. Returns the shares that the journal should have. */
+    /** Takes, uses or passes on this program's turn to give out slots (STEP-8). Returns the shares that the journal should have. */
     private synchronized PoolShares decide(Pool pool, PoolStore.Stored stored, CompletableFuture<Boolean> changed) {
         String program = store.program();
         PoolShares shares = stored.living();

@@ -236,7 +236,7 @@ final class RunWriter {
         return OptionalLong.empty();
     }
 
-    /** The number of an earlier try whose answer was lost: as long as the token is current, nobody else writes here. */
+    /** Finds a commit whose answer was lost. It must be ours, because nobody else writes here while the token is current. */
     private OptionalLong findUnansweredCommit() {
         long version = store.version(stream);
         boolean ours = version > streamVersion

@@ -292,7 +292,7 @@ public final class Scope {
         return new RunEvent.Succeeded(stepPath, value, false, run.now());
     }
 
-    /** Records that a step has failed for good, and returns the exception to throw. */
+    /** Records that a step has failed with no retry left, and returns the exception to throw. */
     @CanIgnoreReturnValue
     StepFailure fail(Failure failure) {
         run.writer.append(new RunEvent.Failed(failure.step(), failure, OptionalLong.empty(), run.now()));

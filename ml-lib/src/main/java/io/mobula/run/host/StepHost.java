@@ -102,7 +102,7 @@ final class StepHost implements AutoCloseable {
         report();
     }
 
-    /** Completes when there is news. */
+    /** Completes when the host has something to report. */
     synchronized CompletableFuture<HostReport> poll(long token) {
         if (!table.accepts(token)) return CompletableFuture.completedFuture(HostReport.REPLACED);
         var next = new CompletableFuture<HostReport>();
