@@ -1,13 +1,11 @@
 package io.mobula.attach;
 
-import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.PublishedState.Progress;
-import io.mobula.core.control.PublishedState.UpdateLimit;
 import io.mobula.core.id.ProcessId;
-import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * The latest control events known to this node. Threads that push events to drivers read them here. Nothing is queued
@@ -16,12 +14,16 @@ import java.util.concurrent.locks.ReentrantLock;
 final class Announcements {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition news = lock.newCondition();
-    private PublishedState latest = PublishedState.NOTHING;
+    private final Supplier<PublishedState> published;
 
-    void learn(ControlEvent event) {
+    Announcements(Supplier<PublishedState> published) {
+        this.published = published;
+    }
+
+    /** Wakes the threads that wait for news. */
+    void changed() {
         lock.lock();
         try {
-            latest = latest.learn(List.of(event));
             news.signalAll();
         } finally {
             lock.unlock();
@@ -29,16 +31,11 @@ final class Announcements {
     }
 
     PublishedState latest() {
-        lock.lock();
-        try {
-            return latest;
-        } finally {
-            lock.unlock();
-        }
+        return published.get();
     }
 
     boolean isDead(ProcessId process) {
-        return latest().deaths().stream().anyMatch(died -> died.process().equals(process));
+        return latest().deaths().contains(process);
     }
 
     /** Returns the latest events. Waits until they go beyond {@code known} or the time is over. */
@@ -46,8 +43,8 @@ final class Announcements {
         lock.lock();
         try {
             long left = timeoutNanos;
-            while (latest.since(known, UpdateLimit.MESSAGE).isEmpty() && left > 0) left = news.awaitNanos(left);
-            return latest;
+            while (!latest().progress().isAheadOf(known) && left > 0) left = news.awaitNanos(left);
+            return latest();
         } finally {
             lock.unlock();
         }

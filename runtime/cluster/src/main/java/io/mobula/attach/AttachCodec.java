@@ -8,19 +8,16 @@ import io.mobula.attach.proto.ToNodeProto;
 import io.mobula.code.ClassVersion;
 import io.mobula.code.Manifest;
 import io.mobula.control.codec.DirectoryCodec;
-import io.mobula.control.codec.EventCodec;
 import io.mobula.control.codec.OperationCodec;
 import io.mobula.control.codec.RecordCodec;
-import io.mobula.control.proto.AnnouncementProto;
+import io.mobula.control.codec.UpdateCodec;
 import io.mobula.control.proto.CodePartProto;
-import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
 import io.mobula.wire.CommonProtos;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Converts {@link ToNode} and {@link ToDriver} messages to Protobuf and back. */
@@ -198,11 +195,7 @@ final class AttachCodec {
             case ToDriver.Failed failed ->
                 proto.setFailed(
                         ToDriverProto.Failed.newBuilder().setCode(failed.code()).setText(failed.text()));
-            case ToDriver.Events events -> {
-                var list = ToDriverProto.Events.newBuilder();
-                for (ControlEvent event : events.events()) list.addEvents(EventCodec.encode(event));
-                proto.setEvents(list);
-            }
+            case ToDriver.Update(var changes) -> proto.setUpdate(UpdateCodec.encode(changes));
             case ToDriver.Ping _ -> proto.setPing(true);
             case ToDriver.Listens(var how) -> proto.setListens(RelayCodec.encode(how));
             case ToDriver.NotHome _ -> proto.setNotHome(true);
@@ -235,7 +228,7 @@ final class AttachCodec {
                 case FAILED ->
                     new ToDriver.Failed(
                             proto.getFailed().getCode(), proto.getFailed().getText());
-                case EVENTS -> events(proto.getEvents());
+                case UPDATE -> new ToDriver.Update(UpdateCodec.decode(proto.getUpdate()));
                 case PING -> new ToDriver.Ping();
                 case LISTENS -> new ToDriver.Listens(RelayCodec.decode(proto.getListens()));
                 case NOT_HOME -> new ToDriver.NotHome();
@@ -258,7 +251,6 @@ final class AttachCodec {
                 .setCluster(CommonProtos.id(started.cluster()))
                 .setDriver(CommonProtos.process(started.driver()))
                 .setCapability(started.capability())
-                .setView(RecordCodec.view(started.view()))
                 .setWeight(started.jobShare().weight())
                 .setQuota(started.jobShare().quota())
                 .setInfeasibleGraceMillis(started.infeasibleGrace().toMillis())
@@ -272,16 +264,9 @@ final class AttachCodec {
                 CommonProtos.id(proto.getCluster()),
                 CommonProtos.process(proto.getDriver()),
                 proto.getCapability(),
-                RecordCodec.view(proto.getView()),
                 JobShare.fromMessage(proto.getWeight(), proto.getQuota()),
                 Duration.ofMillis(proto.getInfeasibleGraceMillis()),
                 Duration.ofMillis(proto.getDriverGraceMillis()),
                 proto.getMissingList());
-    }
-
-    private static ToDriver events(ToDriverProto.Events proto) {
-        var events = new ArrayList<ControlEvent>();
-        for (AnnouncementProto event : proto.getEventsList()) events.add(EventCodec.decode(event));
-        return new ToDriver.Events(events);
     }
 }

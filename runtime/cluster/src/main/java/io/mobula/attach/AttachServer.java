@@ -50,13 +50,12 @@ public final class AttachServer implements ConnectionConsumer, AutoCloseable {
             DriverLeases leases,
             Capabilities capabilities,
             AttachTiming timing) {
-        var announcements = new Announcements();
+        var announcements = new Announcements(control::published);
         ExecutorService answers = Executors.newVirtualThreadPerTaskExecutor();
         services = new SharedServices(
                 host, control, leases, capabilities, timing, announcements, answers, new HomeRelay(host, answers));
         control.subscribe(event -> {
-            // first: a connection that takes an ended lease must see that the driver is dead
-            announcements.learn(event);
+            announcements.changed();
             if (event instanceof ControlEvent.Died died) leases.died(died.process());
         });
     }

@@ -14,6 +14,7 @@ import io.mobula.control.EventFeed;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.PublishedState;
+import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
@@ -39,8 +40,7 @@ import org.slf4j.LoggerFactory;
  * <p>When the connection to the home breaks, the driver looks for another home within its grace period; the program
  * notices nothing. The attachment is lost only if no home is found or the cluster has declared the driver dead.
  *
- * <p>Delivery: control events exactly once, in the log's order, beginning with the first death, across all changes of
- * home.
+ * <p>Delivery: control events exactly once, in the log's order, across all changes of home.
  *
  * <p>Thread safety: any thread. Listeners of events share one thread; listeners for the loss run on another.
  */
@@ -57,6 +57,7 @@ public final class Attachment implements AutoCloseable {
     private final EventFeed feed;
     private final DirectoryRequests requests = new DirectoryRequests();
     private final CompletableFuture<String> lost = new CompletableFuture<>();
+    private final CompletableFuture<Void> viewed = new CompletableFuture<>();
 
     /** Guarded by this, like {@link #confirmed} and {@link #link}. */
     private PublishedState known = PublishedState.NOTHING;
@@ -77,12 +78,12 @@ public final class Attachment implements AutoCloseable {
     private @Nullable Function<Link, CompletableFuture<?>> subscription;
 
     /** Holds events back that a link delivers while it is still being opened. */
-    private static final class Inbox implements Consumer<List<ControlEvent>> {
-        private final CompletableFuture<Consumer<List<ControlEvent>>> reader = new CompletableFuture<>();
+    private static final class Inbox implements Consumer<StateUpdate> {
+        private final CompletableFuture<Consumer<StateUpdate>> reader = new CompletableFuture<>();
 
         @Override
-        public void accept(List<ControlEvent> events) {
-            reader.join().accept(events);
+        public void accept(StateUpdate update) {
+            reader.join().accept(update);
         }
     }
 
@@ -153,7 +154,7 @@ public final class Attachment implements AutoCloseable {
             return nodes == 1 ? left() : left().dividedBy(2);
         }
 
-        private Duration left() {
+        Duration left() {
             return Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime()));
         }
     }
@@ -174,6 +175,7 @@ public final class Attachment implements AutoCloseable {
                     ToDriver.Started.class);
             var attachment = new Attachment(access, job, timing, given, link, started);
             inbox.reader.complete(attachment::learn);
+            link.awaitState(attachment.viewed, limits.left());
             attachment.watch(link);
             attachment.requests.setHome(link);
             return attachment;
@@ -218,10 +220,9 @@ public final class Attachment implements AutoCloseable {
         return started.infeasibleGrace();
     }
 
-    /** The latest view from the control log; before the first one, the view of the home node. */
+    /** The latest view from the control log. */
     public ClusterView view() {
-        ClusterView told = feed.view();
-        return told.version() >= started.view().version() ? told : started.view();
+        return feed.view();
     }
 
     /** The hashes of the job's files that the first home node did not have. */
@@ -229,7 +230,7 @@ public final class Attachment implements AutoCloseable {
         return started.missing();
     }
 
-    /** Adds a listener for views, deaths and settlements, in the log's order, beginning with the first death. */
+    /** Adds a listener for views, deaths and settlements, in the log's order; see {@link EventFeed#subscribe}. */
     public void subscribe(Consumer<ControlEvent> listener) {
         feed.subscribe(listener);
     }
@@ -269,7 +270,7 @@ public final class Attachment implements AutoCloseable {
     public void confirm(long index) {
         Link current;
         synchronized (this) {
-            if (index <= confirmed) return;
+            if (index <= confirmed || !known.isWorthConfirming(index)) return;
             confirmed = index;
             current = link;
         }
@@ -315,17 +316,17 @@ public final class Attachment implements AutoCloseable {
         });
     }
 
-    private void learn(List<ControlEvent> events) {
+    private void learn(StateUpdate update) {
+        PublishedState older;
         PublishedState newer;
         synchronized (this) {
-            newer = known.learn(events);
+            older = known;
+            newer = known.learn(update);
             known = newer;
             feed.publish(newer);
         }
-        for (ControlEvent event : events) {
-            if (event instanceof ControlEvent.Died died && died.process().equals(driver()))
-                lose("the cluster has declared it dead: " + died.detail());
-        }
+        if (newer.view().version() > 0) viewed.complete(null);
+        newer.deathOf(driver(), older).ifPresent(why -> lose("the cluster has declared it dead: " + why));
     }
 
     private void watch(Link watched) {

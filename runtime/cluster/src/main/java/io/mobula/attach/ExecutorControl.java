@@ -13,6 +13,7 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.PublishedState;
+import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
@@ -43,6 +44,7 @@ public final class ExecutorControl extends BaseControlClient {
     /** The state of the control log as far as this executor has received it. Used only by the link's reading thread. */
     private PublishedState known = PublishedState.NOTHING;
 
+    private final CompletableFuture<Void> viewed = new CompletableFuture<>();
     private volatile boolean closed;
 
     private ExecutorControl(Link link, ProcessId self) {
@@ -68,13 +70,14 @@ public final class ExecutorControl extends BaseControlClient {
                 node,
                 timeout,
                 AttachTiming.DEFAULT,
-                events -> ready.join().learn(events, onEnd));
+                update -> ready.join().learn(update, onEnd));
         try {
             ProcessId self = link.ask(new ToNode.Enlist(me), timeout, ToDriver.Enlisted.class)
                     .self();
             link.isWithItsNode();
             var control = new ExecutorControl(link, self);
             ready.complete(control);
+            link.awaitState(control.viewed, timeout);
             var _ = link.broken()
                     .thenAcceptAsync(reason -> control.ended("its node ended the connection: " + reason, onEnd));
             return control;
@@ -85,14 +88,13 @@ public final class ExecutorControl extends BaseControlClient {
         }
     }
 
-    private void learn(List<ControlEvent> events, Consumer<String> onEnd) {
-        known = known.learn(events);
+    private void learn(StateUpdate update, Consumer<String> onEnd) {
+        PublishedState older = known;
+        known = known.learn(update);
         feed.publish(known);
-        for (ControlEvent event : events) {
-            if (!(event instanceof ControlEvent.Died died)) continue;
-            jobs.remove(died.process());
-            if (died.process().equals(self)) ended(died.detail(), onEnd);
-        }
+        if (known.view().version() > 0) viewed.complete(null);
+        for (ControlEvent.Died died : update.deaths()) jobs.remove(died.process());
+        known.deathOf(self, older).ifPresent(why -> ended(why, onEnd));
     }
 
     private void ended(String reason, Consumer<String> onEnd) {
@@ -146,7 +148,7 @@ public final class ExecutorControl extends BaseControlClient {
 
     @Override
     public void confirm(ProcessId process, long index) {
-        if (process.equals(self)) link.tell(new ToNode.Confirm(index));
+        if (process.equals(self) && published().isWorthConfirming(index)) link.tell(new ToNode.Confirm(index));
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.mobula.attach.AttachCodec.Numbered;
 import io.mobula.call.Address;
 import io.mobula.call.Dialer;
 import io.mobula.call.Purpose;
-import io.mobula.core.control.ControlEvent;
+import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class Link implements AutoCloseable {
     private final Address node;
     private final ProcessId process;
     private final Connection connection;
-    private final Consumer<List<ControlEvent>> events;
+    private final Consumer<StateUpdate> events;
     private volatile Consumer<ToDriver.Relayed> relayed = _ -> {};
     private volatile LoanNotifier loans = NO_LOANS;
     private final AtomicLong lastId = new AtomicLong(AttachCodec.NO_ID);
@@ -49,7 +49,7 @@ final class Link implements AutoCloseable {
         public void wantedBack(Demand units) {}
     };
 
-    private Link(Address node, ProcessId process, Connection connection, Consumer<List<ControlEvent>> events) {
+    private Link(Address node, ProcessId process, Connection connection, Consumer<StateUpdate> events) {
         this.process = process;
         this.node = node;
         this.connection = connection;
@@ -58,12 +58,12 @@ final class Link implements AutoCloseable {
 
     /** @throws ConnectionException if the handshake fails or takes too long */
     static Link open(
-            Dialer dialer, Address node, Duration timeout, AttachTiming timing, Consumer<List<ControlEvent>> events) {
+            Dialer dialer, Address node, Duration timeout, AttachTiming timing, Consumer<StateUpdate> events) {
         return over(dialer.dial(node, new Purpose.Attach(), timeout), node, timing, events);
     }
 
     /** Uses a connection after its handshake. */
-    static Link over(Dialer.Dialed dialed, Address node, AttachTiming timing, Consumer<List<ControlEvent>> events) {
+    static Link over(Dialer.Dialed dialed, Address node, AttachTiming timing, Consumer<StateUpdate> events) {
         var link = new Link(node, dialed.welcome().self(), new Connection(dialed.channel(), timing), events);
         link.connection.startPings(AttachCodec.encode(AttachCodec.NO_ID, new ToNode.Ping()));
         Thread.ofVirtual()
@@ -120,7 +120,7 @@ final class Link implements AutoCloseable {
     private void take(Numbered<ToDriver> message) throws AttachProtocolException {
         switch (message.message()) {
             case ToDriver.Ping _ -> {}
-            case ToDriver.Events pushed -> events.accept(pushed.events());
+            case ToDriver.Update pushed -> events.accept(pushed.changes());
             case ToDriver.Relayed pushed -> relayed.accept(pushed);
             case ToDriver.Lent(Demand units) -> loans.lent(units);
             case ToDriver.WantedBack(Demand units) -> loans.wantedBack(units);
@@ -181,6 +181,25 @@ final class Link implements AutoCloseable {
         } catch (ExecutionException e) {
             throw failure(ErrorCode.CONNECTION_REFUSED, connection.closeReason(), e);
         }
+    }
+
+    /**
+     * Waits until the node has sent the state of the cluster, which follows the answer that gave this process its identity.
+     *
+     * @param known completed by the receiver of the events
+     * @throws ConnectionException if the state does not come in time, or the link breaks
+     */
+    void awaitState(CompletableFuture<?> known, Duration timeout) {
+        try {
+            CompletableFuture.anyOf(known, broken).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+            throw failure(ErrorCode.CONNECTION_TIMED_OUT, "no list of nodes within " + timeout.toMillis() + " ms", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failure(ErrorCode.CONNECTION_REFUSED, "the wait was interrupted", e);
+        }
+        if (!known.isDone())
+            throw failure(ErrorCode.CONNECTION_REFUSED, connection.closeReason(), new IOException(broken.join()));
     }
 
     /**

@@ -8,12 +8,12 @@ import io.mobula.attach.NodeStatus.HomeDriver;
 import io.mobula.call.Identity;
 import io.mobula.code.ClassVersion;
 import io.mobula.control.JobSpec;
-import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.PublishedState.UpdateLimit;
+import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
@@ -179,7 +179,6 @@ final class ServedConnection {
                     services.capabilities().cluster(),
                     driver,
                     services.capabilities().of(driver),
-                    services.control().view(),
                     jobShare,
                     services.host().infeasibleGrace(),
                     services.timing().grace(),
@@ -420,10 +419,11 @@ final class ServedConnection {
         try {
             while (connection.isOpen()) {
                 PublishedState latest = services.announcements().await(told, Long.MAX_VALUE);
-                List<ControlEvent> events = latest.since(told, UpdateLimit.MESSAGE);
-                if (events.isEmpty()) continue;
-                connection.write(AttachCodec.encode(AttachCodec.NO_ID, new ToDriver.Events(events)));
-                told = told.after(events);
+                if (latest.isTooFarAheadOf(told)) throw new IOException("its process has been dead for long");
+                StateUpdate update = latest.since(told, UpdateLimit.MESSAGE);
+                if (update.isEmpty()) continue;
+                connection.write(AttachCodec.encode(AttachCodec.NO_ID, new ToDriver.Update(update)));
+                told = told.after(update);
             }
         } catch (IOException e) {
             connection.fail("sending events failed: " + e.getMessage());

@@ -2,9 +2,9 @@ package io.mobula.attach;
 
 import com.google.protobuf.ByteString;
 import io.mobula.core.control.ClusterView;
-import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.OperationAnswer;
+import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
@@ -32,7 +32,6 @@ sealed interface ToDriver {
             UUID cluster,
             ProcessId driver,
             ByteString capability,
-            ClusterView view,
             JobShare jobShare,
             Duration infeasibleGrace,
             Duration driverGrace,
@@ -75,11 +74,7 @@ sealed interface ToDriver {
      */
     record Failed(String code, String text) implements Answer {}
 
-    record Events(List<ControlEvent> events) implements ToDriver {
-        public Events {
-            events = List.copyOf(events);
-        }
-    }
+    record Update(StateUpdate changes) implements ToDriver {}
 
     /** This node is the driver's home, and has passed the call on. */
     record Listens(Listening how) implements Answer {}

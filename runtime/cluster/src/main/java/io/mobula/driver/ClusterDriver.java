@@ -211,6 +211,10 @@ public final class ClusterDriver implements AutoCloseable {
                 session.process().handleControlEvent(new ControlEvent.Viewed(own));
                 return;
             }
+            case ControlEvent.EarlierDeaths earlier -> {
+                links.diedEarlier(earlier.processes());
+                bulk.diedEarlier(earlier.processes());
+            }
             case ControlEvent.Died died -> {
                 LOG.debug("{} is dead: {}", died.process(), died.detail());
                 links.died(died.process());
@@ -260,6 +264,7 @@ public final class ClusterDriver implements AutoCloseable {
         links.close();
         bulk.close();
         store.close();
+        session.process().disconnected();
         attachment.close(); // last, because the nodes then count this process as dead
     }
 }

@@ -4,11 +4,10 @@ import io.mobula.core.control.ControlEvent;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.id.ActorId;
+import io.mobula.core.id.DeadProcesses;
 import io.mobula.core.id.ProcessId;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Detects the end of a job: its driver is dead and none of its detached actors lives. The node keeps the job's code until then.
@@ -28,7 +27,7 @@ final class JobEndTracker {
     }
 
     private final Listener listener;
-    private final Set<ProcessId> deadDrivers = new HashSet<>();
+    private final DeadProcesses deadDrivers = new DeadProcesses();
 
     /** The job of each living detached actor. */
     private final Map<ActorId, ProcessId> detached = new HashMap<>();
@@ -39,6 +38,7 @@ final class JobEndTracker {
 
     void heard(ControlEvent event) {
         switch (event) {
+            case ControlEvent.EarlierDeaths earlier -> deadDrivers.startWith(earlier.processes());
             case ControlEvent.Died died -> {
                 if (died.process().isNode()) return;
                 deadDrivers.add(died.process());

@@ -155,7 +155,10 @@ public final class NodeDaemon implements AutoCloseable {
         var jobEnds = new JobEndTracker(new JobCleanup());
         records.isProcess(control.self());
         control.subscribe(event -> heard(event, jobEnds));
-        control.subscribe(_ -> records.batchEnded()); // the first listener has heard the whole batch by then
+        control.subscribe(event -> {
+            // On the feed's thread, the first listener has heard the whole batch by then.
+            if (!(event instanceof ControlEvent.EarlierDeaths)) records.batchEnded();
+        });
     }
 
     private static StartException unusableFolders(MobulaConfig config, IOException cause) {
@@ -185,7 +188,7 @@ public final class NodeDaemon implements AutoCloseable {
             case ControlEvent.Directed(var change) -> {
                 if (role.isObsolete(change, control.self())) drain.retire();
             }
-            case ControlEvent.Settled _ -> {}
+            case ControlEvent.Settled _, ControlEvent.EarlierDeaths _ -> {}
         }
         records.heard(event);
         tasks.process().handleControlEvent(event instanceof ControlEvent.Viewed(var view) ? ofJob(view) : event);
@@ -251,6 +254,7 @@ public final class NodeDaemon implements AutoCloseable {
         durable.ifPresent(NodeValues::close);
         server.close();
         peers.close();
+        if (!role.isNode()) tasks.process().disconnected();
         tasks.close();
         store.close();
         records.close();

@@ -114,6 +114,10 @@ final class PeerLinks implements AutoCloseable {
     void heard(ControlEvent event) {
         switch (event) {
             case ControlEvent.Viewed(var view) -> addresses.viewed(view);
+            case ControlEvent.EarlierDeaths earlier -> {
+                sessions.diedEarlier(earlier.processes());
+                bulk.diedEarlier(earlier.processes());
+            }
             case ControlEvent.Died died -> {
                 sessions.died(died.process());
                 bulk.died(died.process());

@@ -2,6 +2,7 @@ package io.mobula.control;
 
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
+import io.mobula.core.control.PublishedState;
 import java.util.function.Consumer;
 
 /** Base class of control clients that get the log's events from an {@link EventFeed}. Subclasses close the feed. */
@@ -15,6 +16,11 @@ public abstract class BaseControlClient implements ControlClient {
     @Override
     public final ClusterView view() {
         return feed.view();
+    }
+
+    @Override
+    public final PublishedState published() {
+        return feed.latest();
     }
 
     @Override

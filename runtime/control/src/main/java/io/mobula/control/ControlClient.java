@@ -5,6 +5,7 @@ import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
+import io.mobula.core.control.PublishedState;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
@@ -23,9 +24,12 @@ public interface ControlClient extends AutoCloseable {
     /** The nodes, drivers and executors that are alive, as last heard from the log. */
     ClusterView view();
 
+    /** All that this process has heard from the log. Listeners may not have heard it yet. */
+    PublishedState published();
+
     /**
-     * Calls the listener with every event of the log: views, deaths, settlements, changes of actors and placement groups. Events come in the log's order, beginning with the first death, on one
-     * thread.
+     * Calls the listener with every event of the log: views, deaths, settlements, changes of actors and placement groups. Events come in the log's order, on one thread. Only
+     * {@link ControlEvent.EarlierDeaths} comes on the calling thread, before this returns.
      */
     void subscribe(Consumer<ControlEvent> listener);
 

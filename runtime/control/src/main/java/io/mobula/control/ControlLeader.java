@@ -8,8 +8,7 @@ import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlState;
 import io.mobula.core.control.ControlState.ProcessStatus;
 import io.mobula.core.control.LeaderDecisions;
-import io.mobula.core.control.PublishedState.Progress;
-import io.mobula.core.control.PublishedState.UpdateLimit;
+import io.mobula.core.control.NodeUpdates;
 import io.mobula.core.control.Replica;
 import io.mobula.core.control.SilenceLimits;
 import io.mobula.core.id.ProcessId;
@@ -158,16 +157,14 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
     }
 
     private void apply(Leadership leadership, ControlState state) {
-        for (ControlEvent event : leadership.state.eventsUntil(state)) {
-            if (event instanceof ControlEvent.Died died) {
-                LOG.info("{} has been declared dead ({}): {}", died.process(), died.cause(), died.detail());
-                Leadership.Link link = leadership.agents.remove(died.process());
-                if (link != null) link.agent().tell(new ToAgent.DeclaredDead(died.process(), died.detail()));
-            }
+        for (ControlEvent.Died died : state.published().deaths().after(leadership.state.lastDeath())) {
+            LOG.info("{} has been declared dead ({}): {}", died.process(), died.cause(), died.detail());
+            ActorRef<ToAgent> agent = leadership.agents.remove(died.process());
+            if (agent != null) agent.tell(new ToAgent.DeclaredDead(died.process(), died.detail()));
         }
         leadership.state = state;
         leadership.decisions.applied(state, System.nanoTime());
-        leadership.agents.replaceAll((_, link) -> update(leadership.lead, state, link));
+        send(leadership, leadership.updates.applied(state, System.nanoTime()));
         leadership.pekkoJoin.joinIfNeeded(setup.membership(), state);
         settle(leadership);
         logDirectoryRequests(leadership);
@@ -371,28 +368,23 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
 
     private void heartbeat(Leadership leadership, ToLeader.Heartbeat beat, ActorRef<ToAgent> agent) {
         leadership.decisions.heartbeat(beat.process(), beat.confirmations(), System.nanoTime());
-        List<ControlEvent> news = leadership.state.published().since(beat.progress(), UpdateLimit.MESSAGE);
-        agent.tell(new ToAgent.Update(leadership.lead, news));
-        Leadership.Link told = update(
-                leadership.lead,
-                leadership.state,
-                new Leadership.Link(agent, beat.progress().after(news)));
+        leadership.agents.put(beat.process(), agent);
+        send(
+                leadership,
+                leadership.updates.heartbeat(
+                        beat.process(), beat.progress(), beat.confirmations().keySet()));
         if (beat.pekko() == ToLeader.PekkoMembership.NOT_JOINED) {
             leadership.pekkoJoin.notInPekko(
                     leadership.state.members().get(beat.process()).member());
         }
-        leadership.agents.put(beat.process(), told);
+
         settle(leadership);
     }
 
-    /** Sends the agent all events that it lacks, in several messages of limited size. If one is lost, the agent ignores those after it, and its next heartbeat says from where to send again. */
-    private static Leadership.Link update(ToAgent.Lead lead, ControlState state, Leadership.Link link) {
-        Progress told = link.told();
-        while (true) {
-            List<ControlEvent> news = state.published().since(told, UpdateLimit.MESSAGE);
-            if (news.isEmpty()) return new Leadership.Link(link.agent(), told);
-            link.agent().tell(new ToAgent.Update(lead, news));
-            told = told.after(news);
+    private static void send(Leadership leadership, List<NodeUpdates.Delivery> deliveries) {
+        for (NodeUpdates.Delivery one : deliveries) {
+            ActorRef<ToAgent> agent = leadership.agents.get(one.node());
+            if (agent != null) agent.tell(new ToAgent.Update(leadership.lead, one.update(), one.prompt()));
         }
     }
 }

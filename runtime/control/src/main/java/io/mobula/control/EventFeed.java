@@ -3,8 +3,6 @@ package io.mobula.control;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.PublishedState;
-import io.mobula.core.control.PublishedState.Progress;
-import io.mobula.core.control.PublishedState.UpdateLimit;
 import io.mobula.core.id.ProcessId;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Distributes the events of the control log to the listeners in this process.
  *
- * <p>No events are queued for a listener: the feed stores how far each has got ({@link Progress}) and sends what is missing. All listeners share one thread, so a slow one delays the others, but never
+ * <p>No events are queued for a listener: the feed stores the state that each has heard and sends what is missing. All listeners share one thread, so a slow one delays the others, but never
  * the log.
  */
 public final class EventFeed implements AutoCloseable {
@@ -37,22 +35,26 @@ public final class EventFeed implements AutoCloseable {
 
     private static final class Listener {
         private final Consumer<ControlEvent> consumer;
-        private Progress heard = Progress.NONE;
+        private PublishedState heard = PublishedState.NOTHING;
 
         Listener(Consumer<ControlEvent> consumer) {
             this.consumer = consumer;
         }
 
-        void tell(PublishedState latest) {
-            for (ControlEvent event : latest.since(heard, UpdateLimit.ALL)) {
+        void tell(PublishedState newer) {
+            for (ControlEvent event : newer.eventsAfter(heard)) {
                 try {
                     consumer.accept(event);
                 } catch (RuntimeException e) {
                     LOG.error("A listener failed on {}. It still receives the next events.", event, e);
                 }
             }
-            heard = latest.progress();
+            heard = newer;
         }
+    }
+
+    public PublishedState latest() {
+        return latest;
     }
 
     public ClusterView view() {
@@ -60,7 +62,7 @@ public final class EventFeed implements AutoCloseable {
     }
 
     boolean isDead(ProcessId process) {
-        return latest.deaths().stream().anyMatch(died -> died.process().equals(process));
+        return latest.deaths().contains(process);
     }
 
     /** Publishes a newer state to all listeners. Call it from one thread at a time, with increasing states. */
@@ -72,10 +74,14 @@ public final class EventFeed implements AutoCloseable {
         });
     }
 
+    /** Adds a listener. It gets {@link ControlEvent.EarlierDeaths} on the calling thread, before this returns, and all other events on the feed's thread. */
     public void subscribe(Consumer<ControlEvent> consumer) {
+        var listener = new Listener(consumer);
+        PublishedState atStart = latest;
+        listener.tell(atStart.beginning());
         run(() -> {
-            var listener = new Listener(consumer);
             listeners.add(listener);
+            listener.tell(atStart); // the latest state may have forgotten some of its deaths
             listener.tell(latest);
         });
     }

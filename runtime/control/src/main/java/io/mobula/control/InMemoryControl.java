@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Control client of an embedded node, which is in no cluster. It keeps the same state as the control log in memory, without Pekko and Ratis. */
 public final class InMemoryControl extends BaseControlClient {
-    private final Settlement settlement = new Settlement();
+    private final Settlement settlement = new Settlement(ControlState.EMPTY);
 
     /** Rejects actors and groups that do not fit on this node at once, because no other node will join. */
     private final DirectoryLeader decisions = new DirectoryLeader(0);
@@ -57,6 +57,7 @@ public final class InMemoryControl extends BaseControlClient {
     private synchronized EntryAnswer apply(ControlEntry entry) {
         ControlState.Applied applied = state.apply(entry);
         state = applied.state();
+        settlement.applied(state);
         feed.publish(state.published());
         return applied.answer();
     }
@@ -151,7 +152,7 @@ public final class InMemoryControl extends BaseControlClient {
     }
 
     private void settle() {
-        settlement.decide(state).ifPresent(this::apply);
+        settlement.ofMost().ifPresent(this::apply);
     }
 
     @Override

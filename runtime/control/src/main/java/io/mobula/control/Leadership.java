@@ -5,7 +5,7 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlState;
 import io.mobula.core.control.DirectoryLeader;
 import io.mobula.core.control.LeaderDecisions;
-import io.mobula.core.control.PublishedState.Progress;
+import io.mobula.core.control.NodeUpdates;
 import io.mobula.core.control.Replica;
 import io.mobula.core.control.SilenceLimits;
 import io.mobula.core.id.ProcessId;
@@ -28,7 +28,10 @@ final class Leadership {
     final DirectoryRequestQueue directoryRequests;
     final PekkoJoin pekkoJoin;
     final ReplicaManager replicas;
-    final Map<ProcessId, Link> agents = new HashMap<>();
+    final NodeUpdates updates;
+
+    /** The agents of the living nodes that have sent a heartbeat. */
+    final Map<ProcessId, ActorRef<ToAgent>> agents = new HashMap<>();
 
     /** Ids of the registrations that are being logged. */
     final Set<UUID> registering = new HashSet<>();
@@ -50,13 +53,6 @@ final class Leadership {
 
     long ticks;
 
-    /**
-     * The agent of a living node.
-     *
-     * @param told events that were sent to the agent; its next heartbeat says which have arrived
-     */
-    record Link(ActorRef<ToAgent> agent, Progress told) {}
-
     Leadership(
             ControlLog log,
             long term,
@@ -72,6 +68,7 @@ final class Leadership {
         this.own = membership.member();
         this.decisions = new LeaderDecisions(own, limits, state, nowNanos);
         this.directoryRequests = new DirectoryRequestQueue(new DirectoryLeader(infeasibleGrace.toNanos()));
+        this.updates = new NodeUpdates(state, NodeUpdates.Limits.DEFAULT, nowNanos);
         this.pekkoJoin = new PekkoJoin(own, state);
         this.replicas = new ReplicaManager(log, contact);
         this.lead = lead();

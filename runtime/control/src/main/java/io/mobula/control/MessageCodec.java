@@ -3,20 +3,17 @@ package io.mobula.control;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.control.codec.DirectoryCodec;
-import io.mobula.control.codec.EventCodec;
 import io.mobula.control.codec.OperationCodec;
 import io.mobula.control.codec.RecordCodec;
-import io.mobula.control.proto.AnnouncementProto;
+import io.mobula.control.codec.UpdateCodec;
 import io.mobula.control.proto.LeadProto;
 import io.mobula.control.proto.ToAgentProto;
 import io.mobula.control.proto.ToLeaderProto;
-import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.id.ProcessId;
 import io.mobula.wire.CommonProtos;
-import java.util.ArrayList;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -181,11 +178,11 @@ final class MessageCodec {
                 proto.setDeclaredDead(ToAgentProto.Declared.newBuilder()
                         .setProcess(CommonProtos.process(dead.process()))
                         .setDetail(dead.detail()));
-            case ToAgent.Update update -> {
-                var inner = ToAgentProto.Update.newBuilder().setLead(encode(update.lead()));
-                update.events().forEach(event -> inner.addEvents(EventCodec.encode(event)));
-                proto.setUpdate(inner);
-            }
+            case ToAgent.Update update ->
+                proto.setUpdate(ToAgentProto.Update.newBuilder()
+                        .setLead(encode(update.lead()))
+                        .setChanges(UpdateCodec.encode(update.changes()))
+                        .setPrompt(update.prompt()));
             case ToAgent.Answered answered -> {
                 var inner = ToAgentProto.Answered.newBuilder().setRequest(CommonProtos.id(answered.request()));
                 switch (answered.answer()) {
@@ -243,11 +240,11 @@ final class MessageCodec {
                 new ToAgent.DeclaredDead(
                         CommonProtos.process(proto.getDeclaredDead().getProcess()),
                         proto.getDeclaredDead().getDetail());
-            case UPDATE -> {
-                var events = new ArrayList<ControlEvent>();
-                for (AnnouncementProto event : proto.getUpdate().getEventsList()) events.add(EventCodec.decode(event));
-                yield new ToAgent.Update(lead(proto.getUpdate().getLead()), events);
-            }
+            case UPDATE ->
+                new ToAgent.Update(
+                        lead(proto.getUpdate().getLead()),
+                        UpdateCodec.decode(proto.getUpdate().getChanges()),
+                        proto.getUpdate().getPrompt());
             case ANSWERED ->
                 new ToAgent.Answered(CommonProtos.id(proto.getAnswered().getRequest()), answer(proto.getAnswered()));
             case MESSAGE_NOT_SET -> throw new InvalidProtocolBufferException("unknown type of message to an agent");

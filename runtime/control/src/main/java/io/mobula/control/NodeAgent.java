@@ -5,17 +5,15 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.SessionException;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
-import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Cause;
+import io.mobula.core.control.NodeConfirmations;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.id.ProcessId;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -48,8 +46,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
     private final LeaderRelays relays;
     private final UUID registration = UUID.randomUUID();
 
-    /** For each process that this node reports for: the last death that it has handled, or 0. */
-    private final Map<ProcessId, Long> confirmations = new TreeMap<>();
+    private final NodeConfirmations confirmations = new NodeConfirmations();
 
     private Phase phase = new Phase.Joining();
     private PublishedState known = PublishedState.NOTHING;
@@ -125,15 +122,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
     private void on(AgentCommand command) {
         switch (command) {
             case AgentCommand.Beat _ -> beat();
-            case AgentCommand.Confirm confirm -> {
-                long before = confirmations.getOrDefault(confirm.process(), -1L);
-                if (confirm.index() > before) {
-                    confirmations.put(confirm.process(), confirm.index());
-                    // The leader may need this to settle: the last death, or the first confirmation of a new
-                    // process. So it does not wait for the next heartbeat.
-                    if (before < 0 || confirm.index() >= known.deaths().size()) sendStatus();
-                }
-            }
+            case AgentCommand.Confirm confirm -> confirmations.confirmed(confirm.process(), confirm.index());
             case AgentCommand.Release release -> confirmations.remove(release.process());
             case AgentCommand.Submit submit -> submit(submit.pending());
             case AgentCommand.Quarantined quarantined -> {
@@ -150,6 +139,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
                 receive(fromLeader);
             }
         }
+        if (phase instanceof Phase.Alive && confirmations.isDue()) sendStatus();
     }
 
     private void receive(ToAgent message) {
@@ -170,7 +160,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
             }
             case ToAgent.Update update -> {
                 follow(update.lead());
-                learn(update.events());
+                learn(update);
             }
             case ToAgent.Answered answered -> {
                 search.leaderAnswered(System.nanoTime());
@@ -199,7 +189,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
 
     private void accept(ToAgent.Accepted accepted) {
         phase = new Phase.Alive(accepted.self(), accepted.cluster());
-        confirmations.putIfAbsent(accepted.self(), 0L);
+        confirmations.add(accepted.self());
         enterPekko(accepted.lead().contact());
         timers.startTimerWithFixedDelay(new AgentCommand.Beat(), setup.timing().heartbeat());
         sendStatus();
@@ -211,7 +201,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
                 && one.ask() instanceof ToLeader.Ask.StartJob start
                 && start.job().home().equals(alive.self());
         boolean own = atHome || one.ask() instanceof ToLeader.Ask.StartExecutor;
-        if (own) confirmations.putIfAbsent(started.process(), 0L);
+        if (own) confirmations.add(started.process());
     }
 
     private void reject(ToAgent.Rejected rejected) {
@@ -230,24 +220,22 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
         }
     }
 
-    private void learn(List<ControlEvent> events) {
-        PublishedState newer = known.learn(events);
+    private void learn(ToAgent.Update update) {
+        PublishedState newer = known.learn(update.changes());
         if (newer.progress().equals(known.progress())) return;
-        List<ControlEvent> news = newer.since(known.progress(), PublishedState.UpdateLimit.ALL);
+        PublishedState older = known;
         known = newer;
+        confirmations.learned(newer, update.prompt());
         setup.feed().publish(newer);
-        for (ControlEvent event : news) {
-            if (event instanceof ControlEvent.Died died) {
-                confirmations.remove(died.process());
-                if (phase instanceof Phase.Alive alive && alive.self().equals(died.process())) die(died.detail());
-            }
-        }
-        if (phase instanceof Phase.Alive alive && lists(alive.self()))
+        if (phase instanceof Phase.Alive alive)
+            newer.deathOf(alive.self(), older).ifPresent(this::die);
+        if (phase instanceof Phase.Alive alive && hasJustJoined(alive.self()))
             setup.joined().complete(alive.self());
     }
 
-    private boolean lists(ProcessId self) {
-        return known.view().nodes().stream().anyMatch(node -> node.process().equals(self));
+    private boolean hasJustJoined(ProcessId self) {
+        return !setup.joined().isDone()
+                && known.view().nodes().stream().anyMatch(node -> node.process().equals(self));
     }
 
     private void submit(PendingRequests.Pending one) {
@@ -281,7 +269,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
         ActorRef<AgentCommand> self = getContext().getSelf();
         for (ClusterView.Executor one : known.view().executors()) {
             ProcessId executor = one.process();
-            if (!executor.node().equals(alive.self()) || confirmations.putIfAbsent(executor, 0L) != null) continue;
+            if (!executor.node().equals(alive.self()) || !confirmations.add(executor)) continue;
             var end = new ToLeader.Ask.EndExecutor(new ControlEntry.ExecutorDown(
                     executor, Cause.CRASHED, "its node did not start it", List.of(), Optional.empty()));
             var answer = new CompletableFuture<ToAgent.Answer>();
@@ -305,7 +293,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
                         setup.membership().member()));
             case Phase.Alive alive ->
                 tell(new ToLeader.Heartbeat(
-                        alive.self(), alive.cluster(), pekkoMembership(), known.progress(), confirmations));
+                        alive.self(), alive.cluster(), pekkoMembership(), known.progress(), confirmations.report()));
             case Phase.Leaving _, Phase.Over _ -> {}
         }
     }

@@ -1,9 +1,9 @@
 package io.mobula.control;
 
 import io.mobula.api.error.ErrorCode;
-import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.OperationAnswer;
+import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.id.ProcessId;
 import java.util.List;
@@ -64,12 +64,12 @@ sealed interface ToAgent extends AgentCommand {
     /** The log has declared this process dead. */
     record DeclaredDead(ProcessId process, String detail) implements ToAgent {}
 
-    /** New events of the log, in order. Also answers each heartbeat, then possibly without events. */
-    record Update(Lead lead, List<ControlEvent> events) implements ToAgent {
-        public Update {
-            events = List.copyOf(events);
-        }
-    }
+    /**
+     * Changes of the log's state. Also answers each heartbeat, then possibly without changes.
+     *
+     * @param prompt see {@link io.mobula.core.control.NodeUpdates.Delivery}
+     */
+    record Update(Lead lead, StateUpdate changes, boolean prompt) implements ToAgent {}
 
     /** Answers a {@link ToLeader.Request}. */
     record Answered(UUID request, Answer answer) implements ToAgent {}

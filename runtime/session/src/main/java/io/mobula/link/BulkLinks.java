@@ -7,7 +7,9 @@ import io.mobula.call.Dialer;
 import io.mobula.call.PeerAddresses;
 import io.mobula.call.Purpose;
 import io.mobula.call.RejectedException;
+import io.mobula.core.id.DeadProcesses;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import io.mobula.store.BulkPeer;
 import io.mobula.store.ServedData;
 import java.io.IOException;
@@ -52,7 +54,7 @@ public final class BulkLinks implements AutoCloseable {
     private final ConcurrentHashMap<ProcessId, BulkPeer> peers = new ConcurrentHashMap<>();
     private final Set<ProcessId> dialing = ConcurrentHashMap.newKeySet();
     private final Set<ProcessId> rechecking = ConcurrentHashMap.newKeySet();
-    private final Set<ProcessId> dead = ConcurrentHashMap.newKeySet();
+    private final DeadProcesses dead = new DeadProcesses();
     private volatile DriverCaller caller = DriverCaller.NONE;
     private volatile boolean closed;
 
@@ -215,6 +217,11 @@ public final class BulkLinks implements AutoCloseable {
             LOG.debug("{} is still out of reach: {}", peer.peer(), stillCutOff.getMessage());
             return false;
         }
+    }
+
+    /** Sets the processes that died before this one started. */
+    public void diedEarlier(ProcessSet processes) {
+        dead.startWith(processes);
     }
 
     public void died(ProcessId id) {

@@ -6,7 +6,9 @@ import io.mobula.call.Session;
 import io.mobula.call.SessionHandler;
 import io.mobula.call.SessionLimits;
 import io.mobula.call.Sessions;
+import io.mobula.core.id.DeadProcesses;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.Message;
 import io.mobula.core.place.PlaceEvent;
 import io.mobula.process.Links;
@@ -17,7 +19,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -42,7 +43,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
     private final ConcurrentHashMap<ProcessId, MessageChannel> dialed = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<ProcessId, MessageChannel> accepted = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<ProcessId, ArrayDeque<Message>> waiting = new ConcurrentHashMap<>();
-    private final Set<ProcessId> dead = ConcurrentHashMap.newKeySet();
+    private final DeadProcesses dead = new DeadProcesses();
     private final Reachability reachability;
     private volatile @Nullable LocalProcess process;
     private volatile DriverCaller caller = DriverCaller.NONE;
@@ -216,6 +217,12 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
     @Override
     public void reached(Session session) {
         process().core().placer().accept(new PlaceEvent.Reached(session.peer()));
+    }
+
+    /** Sets the processes that died before this one started. */
+    public void diedEarlier(ProcessSet processes) {
+        dead.startWith(processes);
+        sessions.diedEarlier(processes);
     }
 
     /** Stops all traffic with a dead process (REF-6). */

@@ -4,6 +4,7 @@ import io.mobula.core.host.HostedActor;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 
 /**
  * Creates and drops the objects of the actors that live in this process. The core calls these methods with its state
@@ -27,6 +28,9 @@ public interface ActorHost {
         public void callerDied(ProcessId process) {}
 
         @Override
+        public void diedEarlier(ProcessSet processes) {}
+
+        @Override
         public void drop(HostedActor actor) {}
 
         @Override
@@ -47,6 +51,9 @@ public interface ActorHost {
 
     /** Called when a process has died and therefore makes no more calls. */
     void callerDied(ProcessId process);
+
+    /** Called first, with the processes that died before this one started. */
+    void diedEarlier(ProcessSet processes);
 
     /** Releases the actor's object after the last call of this life has ended. */
     void drop(HostedActor actor);

@@ -112,8 +112,14 @@ public final class LocalProcess implements AutoCloseable {
             }
             case ControlEvent.Died died -> effects.hosted.callerDied(died.process());
             case ControlEvent.Viewed _ -> core.refs().accept(new RefEvent.ReplicaNodesChanged(replicaNodes.get()));
+            case ControlEvent.EarlierDeaths earlier -> effects.hosted.diedEarlier(earlier.processes());
             case ControlEvent.Settled _ -> {}
         }
+    }
+
+    /** Confirms all future deaths, if this process is sure to owe nothing for them (REF-8). Call it only when nothing can be sent to other processes any more. */
+    public void disconnected() {
+        core.refs().accept(new RefEvent.Disconnected());
     }
 
     /** Sets the listener that is called when a hosted task's record is removed, to release the refs of its answer. */

@@ -150,7 +150,7 @@ final class SimControl {
             switch (event) {
                 case ControlEvent.Died _, ControlEvent.Settled _ -> tell(process, event);
                 case ControlEvent.Viewed _ -> view = event;
-                case ControlEvent.Directed _ -> {}
+                case ControlEvent.Directed _, ControlEvent.EarlierDeaths _ -> {}
             }
         }
         directory()

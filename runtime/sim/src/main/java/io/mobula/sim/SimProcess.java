@@ -12,6 +12,7 @@ import io.mobula.core.host.HostedActor;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.CopyKey;
+import io.mobula.core.id.DeadProcesses;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Message;
@@ -30,7 +31,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A simulated node or driver: the real {@link ProcessCore}, whose effects act on the simulated world. */
@@ -43,7 +43,7 @@ final class SimProcess implements ProcessEffects {
     private final SimPorts ports;
     private final ProcessCore core;
     private final SplittableRandom random;
-    private final TreeSet<ProcessId> dead = new TreeSet<>();
+    private final DeadProcesses dead = new DeadProcesses();
     private final ArrayDeque<Runnable> whilePaused = new ArrayDeque<>();
     private final SimStore store;
     private final SimReader reader;
@@ -149,6 +149,7 @@ final class SimProcess implements ProcessEffects {
                 case ControlEvent.Directed(DirectoryChange change) -> actors.directoryChanged(change);
                 case ControlEvent.Viewed(ClusterView view) ->
                     core.refs().accept(new RefEvent.ReplicaNodesChanged(SimControl.replicaNodes(view)));
+                case ControlEvent.EarlierDeaths earlier -> dead.startWith(earlier.processes());
                 case ControlEvent.Settled _ -> {}
             }
         });

@@ -9,12 +9,12 @@ import io.mobula.core.directory.DirectoryRequest.LookUpActor;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedActor;
 import io.mobula.core.id.ActorId;
+import io.mobula.core.id.DeadProcesses;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Opaque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 
 /** Creates, restores and drops the actors of one simulated process, and looks up the actors that it calls. */
@@ -28,9 +28,9 @@ final class SimProcessActors {
     private final SimProcess process;
     private final SimWorld world;
     private final SplittableRandom random;
-    private final Set<ProcessId> dead;
+    private final DeadProcesses dead;
 
-    SimProcessActors(SimProcess process, SimWorld world, SplittableRandom random, Set<ProcessId> dead) {
+    SimProcessActors(SimProcess process, SimWorld world, SplittableRandom random, DeadProcesses dead) {
         this.process = process;
         this.world = world;
         this.random = random;
@@ -48,7 +48,7 @@ final class SimProcessActors {
                     && random.nextInt(30) > 0) {
                 if (restorable != null) {
                     restorable.restore(creation);
-                    dead.forEach(restorable::callerDied);
+                    restorable.callersDied(dead::contains);
                     restorables.add(restorable);
                 }
                 instance.made = true;
@@ -81,7 +81,7 @@ final class SimProcessActors {
     }
 
     void callerDied(ProcessId caller) {
-        restorables.forEach(actor -> actor.callerDied(caller));
+        restorables.forEach(actor -> actor.callersDied(caller::equals));
     }
 
     void directoryChanged(DirectoryChange change) {

@@ -25,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** Simulates the snapshots of a restorable actor between two restarts. Its state is the set of calls applied to it. */
 final class SimRestorable implements SavingEffects<SimBody> {
@@ -222,8 +223,8 @@ final class SimRestorable implements SavingEffects<SimBody> {
         saved.actorDied();
     }
 
-    void callerDied(ProcessId caller) {
-        saved.callerDied(caller);
+    void callersDied(Predicate<ProcessId> isDead) {
+        saved.callersDied(isDead);
     }
 
     void forgotten(HostedTask call) {

@@ -13,6 +13,7 @@ import io.mobula.code.Manifest;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.PublishedState.Progress;
+import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
@@ -103,7 +104,6 @@ class AttachCodecTest {
                         CLUSTER,
                         DRIVER,
                         CAPABILITY,
-                        VIEW,
                         new JobShare(2_000, 250_000),
                         Duration.ofSeconds(3),
                         Duration.ofSeconds(8),
@@ -112,10 +112,13 @@ class AttachCodecTest {
                 new ToDriver.Status(CLUSTER, VIEW, status),
                 new ToDriver.Memory(CLUSTER, VIEW, NODE, MEMORY),
                 new ToDriver.Failed("CONNECTION_REFUSED", "because"),
-                new ToDriver.Events(List.of(
-                        new ControlEvent.Died(1, NODE, ControlEvent.Cause.UNREACHABLE, "silent"),
-                        new ControlEvent.Settled(1),
-                        new ControlEvent.Viewed(VIEW))),
+                new ToDriver.Update(new StateUpdate(
+                        Optional.empty(),
+                        List.of(new ControlEvent.Died(1, NODE, ControlEvent.Cause.UNREACHABLE, "silent")),
+                        1,
+                        1,
+                        Optional.empty(),
+                        Optional.empty())),
                 new ToDriver.Ping())) {
             assertEquals(new AttachCodec.Numbered<>(3, message), AttachCodec.toDriver(AttachCodec.encode(3, message)));
         }

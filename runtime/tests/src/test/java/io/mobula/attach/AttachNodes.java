@@ -28,6 +28,7 @@ import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.NodeDescription;
+import io.mobula.core.control.PublishedState;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
@@ -153,6 +154,11 @@ final class AttachNodes implements AutoCloseable {
             var all = new ArrayList<>(log.view().nodes());
             all.addAll(others);
             return new ClusterView(log.view().version(), all);
+        }
+
+        @Override
+        public PublishedState published() {
+            return log.published();
         }
 
         @Override
@@ -294,11 +300,12 @@ final class AttachNodes implements AutoCloseable {
                                 CLUSTER,
                                 driver,
                                 capability,
-                                ClusterView.EMPTY,
                                 JobShare.USUAL,
                                 Duration.ZERO,
                                 timing.grace(),
                                 List.of())));
+                var state = log.published().since(PublishedState.Progress.NONE, PublishedState.UpdateLimit.MESSAGE);
+                connection.write(AttachCodec.encode(AttachCodec.NO_ID, new ToDriver.Update(state)));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

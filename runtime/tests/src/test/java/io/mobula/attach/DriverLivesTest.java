@@ -81,18 +81,18 @@ class DriverLivesTest {
                     if (event instanceof ControlEvent.Settled one) settled.add(one.index());
                 });
                 nodes.addDeath();
-                until("three deaths are heard", () -> heard.size() == 3);
+                until("the first death since its start is heard", () -> heard.size() == 1);
                 first.close();
                 nodes.addDeath();
                 nodes.addDeath();
                 until("the driver has a new home", () -> second.leases.held().size() == 1);
-                until("five deaths are heard", () -> heard.size() == 5);
+                until("three deaths are heard", () -> heard.size() == 3);
                 nodes.log.confirm(nodes.log.self(), 5);
                 until("the last death is settled", () -> settled.contains(5L));
-                assertEquals(upTo(5), indexes(heard));
+                assertEquals(List.of(3, 4, 5), indexes(heard));
                 var late = deathsHeardBy(driver);
-                until("a late listener hears all", () -> late.size() == 5);
-                assertEquals(upTo(5), indexes(late));
+                until("a late listener hears all", () -> late.size() == 3);
+                assertEquals(List.of(3, 4, 5), indexes(late));
                 assertEquals(
                         List.of(),
                         nodes.deaths.stream()

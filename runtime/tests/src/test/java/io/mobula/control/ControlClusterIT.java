@@ -16,8 +16,10 @@ import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.ControlEvent.Settled;
+import io.mobula.core.control.Membership;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.PublishedState;
+import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.DirectoryReply;
@@ -300,12 +302,15 @@ class ControlClusterIT {
     }
 
     @Test
-    void aNewNodeConfirmsAllEarlierDeathsAtOnce() throws Exception {
+    void aNodeConfirmsManyDeathsAtOnce() throws Exception {
         int deaths = 1_000;
-        var news = new ArrayList<ControlEvent>();
-        for (int i = 1; i <= deaths; i++) news.add(new Died(i, ProcessId.driver(i), Cause.LEFT, ""));
+        var died = new ArrayList<Died>();
+        for (int i = 1; i <= deaths; i++) died.add(new Died(i, ProcessId.driver(i), Cause.LEFT, ""));
         var itself = new ClusterView.Node(B, "b", "host", "127.0.0.1:9", "", Demand.NONE, false, 1);
-        news.add(new ControlEvent.Viewed(new ClusterView(1, List.of(itself))));
+        var view = new StateUpdate.ViewChange(
+                0, 1, List.of(new Membership.Entry(1, itself, Optional.empty())), Optional.of(List.of()));
+        var news = new StateUpdate(
+                Optional.of(ControlEvent.EarlierDeaths.NONE), died, deaths, 0, Optional.of(view), Optional.empty());
 
         String contact = "127.0.0.1:" + port;
         var lead = new ToAgent.Lead(contact, 1, List.of(contact));
@@ -318,7 +323,7 @@ class ControlClusterIT {
             } else if (from.message() instanceof ToLeader.Heartbeat beat) {
                 int count = beats.incrementAndGet();
                 if (beat.confirmations().get(B) == deaths) beatsUntilConfirmed.complete(count);
-                from.agent().tell(new ToAgent.Update(lead, beat.progress().deaths() == 0 ? news : List.of()));
+                from.agent().tell(new ToAgent.Update(lead, beat.progress().isNew() ? news : StateUpdate.NOTHING, true));
             }
             return Behaviors.same();
         });

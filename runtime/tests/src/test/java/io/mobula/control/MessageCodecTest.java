@@ -8,20 +8,21 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlEvent.Died;
-import io.mobula.core.control.ControlEvent.Settled;
-import io.mobula.core.control.ControlEvent.Viewed;
 import io.mobula.core.control.Draining;
 import io.mobula.core.control.Job;
+import io.mobula.core.control.Membership;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.Replica;
+import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import java.util.HexFormat;
@@ -92,19 +93,27 @@ class MessageCodecTest {
                 new ToAgent.KeepLog(),
                 new ToAgent.DropLog("a/1"),
                 new ToAgent.DeclaredDead(NODE, "x"),
-                new ToAgent.Update(LEAD, List.of()),
+                new ToAgent.Update(LEAD, StateUpdate.NOTHING, false),
                 new ToAgent.Update(
                         LEAD,
-                        List.of(
-                                new Died(1, NODE, Cause.UNREACHABLE, "x"),
-                                new Settled(1),
-                                new Viewed(new ClusterView(
-                                        3, List.of(node), List.of(new Draining(NODE, Draining.Aim.RESTART, 5)))))),
+                        new StateUpdate(
+                                Optional.of(new ControlEvent.EarlierDeaths(
+                                        2, ProcessSet.EMPTY.with(NODE).with(DRIVER))),
+                                List.of(new Died(3, NODE, Cause.UNREACHABLE, "x")),
+                                3,
+                                1,
+                                Optional.of(new StateUpdate.ViewChange(
+                                        1,
+                                        4,
+                                        List.of(
+                                                new Membership.Entry(2, node, Optional.empty()),
+                                                new Membership.Entry(3, node, Optional.of(DRIVER))),
+                                        Optional.of(List.of(new Draining(NODE, Draining.Aim.RESTART, 5))))),
+                                Optional.of(new DirectoryChange(3, 4, List.of(), List.of()))),
+                        true),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Started(DRIVER)),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Found(JOB)),
                 new ToAgent.Answered(ID, new ToAgent.Answer.NoSuchJob()),
-                new ToAgent.Update(
-                        LEAD, List.of(new ControlEvent.Directed(new DirectoryChange(3, 4, List.of(), List.of())))),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Replied(new DirectoryReply.Refused("x"))),
                 new ToAgent.Answered(
                         ID,

@@ -1,12 +1,12 @@
 package io.mobula.call;
 
+import io.mobula.core.id.DeadProcesses;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The sessions of a process: at most one dialed to each peer, and those dialed by peers.
@@ -38,7 +38,7 @@ public final class Sessions implements AutoCloseable {
     private final Map<ProcessId, DialedSession> dialed = new HashMap<>();
     private final Map<Key, AcceptedSession> accepted = new HashMap<>();
     private final Map<ProcessId, Long> newest = new HashMap<>(); // the id of the latest session opened by each peer
-    private final Set<ProcessId> dead = new HashSet<>();
+    private final DeadProcesses dead = new DeadProcesses();
     private long lastId;
     private boolean closed;
 
@@ -83,6 +83,11 @@ public final class Sessions implements AutoCloseable {
         }
         if (!refusal.isEmpty()) session.end(refusal);
         return session;
+    }
+
+    /** Sets the processes that died before this one started. */
+    public synchronized void diedEarlier(ProcessSet processes) {
+        dead.startWith(processes);
     }
 
     /**

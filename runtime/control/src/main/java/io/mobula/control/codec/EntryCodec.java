@@ -49,6 +49,7 @@ public final class EntryCodec {
                         .setRequest(CommonProtos.id(joined.request()))
                         .setExecutor(RecordCodec.executor(new ClusterView.Executor(joined.job(), joined.host()))));
             case ControlEntry.ExecutorDown down -> proto.setExecutorDown(RecordCodec.executorDown(down));
+            case ControlEntry.SettledUpTo(long index) -> proto.setSettledUpTo(index);
             case ControlEntry.Settled settled ->
                 proto.setSettled(ControlEntryProto.Settled.newBuilder()
                         .setIndex(settled.index())
@@ -100,6 +101,7 @@ public final class EntryCodec {
                         CommonProtos.id(joined.getRequest()), executor.job(), executor.host());
             }
             case EXECUTOR_DOWN -> RecordCodec.executorDown(proto.getExecutorDown());
+            case SETTLED_UP_TO -> new ControlEntry.SettledUpTo(proto.getSettledUpTo());
             case SETTLED ->
                 new ControlEntry.Settled(
                         proto.getSettled().getIndex(), proto.getSettled().getBirths());

@@ -5,13 +5,15 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlState;
 import io.mobula.core.control.ControlState.Member;
 import io.mobula.core.control.ControlState.NodeIdentity;
+import io.mobula.core.control.DeathList;
 import io.mobula.core.control.Job;
+import io.mobula.core.control.Membership;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.RecentRequests;
 import io.mobula.core.directory.Directory;
 import io.mobula.core.id.ProcessId;
 import io.mobula.wire.CommonProtos;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -26,7 +28,7 @@ public final class SnapshotCodec {
                 .setLastDriver(state.lastDriver())
                 .setLastExecutor(state.lastExecutor())
                 .setView(RecordCodec.view(state.published().view()))
-                .setSettled(state.published().settled())
+                .setSettled(state.published().deaths().settled())
                 .setDirectory(DirectorySnapshotCodec.encode(state.directory()));
         state.cluster().ifPresent(cluster -> proto.setCluster(CommonProtos.id(cluster)));
         state.identities()
@@ -41,12 +43,17 @@ public final class SnapshotCodec {
                         .setMember(member.member())));
         state.jobs().forEach((driver, job) -> proto.addDrivers(driver(driver, job)));
         state.lingering().forEach((driver, job) -> proto.addLingering(driver(driver, job)));
-        state.published().deaths().forEach(died -> proto.addDeaths(RecordCodec.death(died)));
-        state.requests()
-                .answers()
-                .forEach((request, answer) -> proto.addRequests(ControlSnapshotProto.Request.newBuilder()
-                        .setRequest(CommonProtos.id(request))
-                        .setAnswer(CommonProtos.process(answer))));
+        DeathList deaths = state.published().deaths();
+        if (deaths.earlier().last() > 0) proto.setEarlierDeaths(UpdateCodec.encode(deaths.earlier()));
+        deaths.recent().forEach(died -> proto.addDeaths(RecordCodec.death(died)));
+        var listed = state.published().membership().byProcess();
+        for (ClusterView.Node one : state.published().view().processes())
+            proto.addListedAt(listed.get(one.process()).version());
+        for (UUID request : state.requests().order())
+            proto.addRequests(ControlSnapshotProto.Request.newBuilder()
+                    .setRequest(CommonProtos.id(request))
+                    .setAnswer(CommonProtos.process(
+                            state.requests().answer(request).orElseThrow())));
         return proto.build();
     }
 
@@ -76,16 +83,17 @@ public final class SnapshotCodec {
                 .forEach(driver ->
                         lingering.put(CommonProtos.process(driver.getProcess()), RecordCodec.job(driver.getJob())));
         Directory directory = DirectorySnapshotCodec.decode(proto.getDirectory());
-        var published = new PublishedState(
-                RecordCodec.view(proto.getView()),
+        ClusterView view = RecordCodec.view(proto.getView());
+        var deaths = new DeathList(
+                UpdateCodec.decode(proto.getEarlierDeaths()),
                 TreePVector.from(
                         proto.getDeathsList().stream().map(RecordCodec::death).toList()),
-                proto.getSettled(),
-                directory.view());
-        var requests = new LinkedHashMap<UUID, ProcessId>();
-        proto.getRequestsList()
-                .forEach(request ->
-                        requests.put(CommonProtos.id(request.getRequest()), CommonProtos.process(request.getAnswer())));
+                0);
+        var published = new PublishedState(
+                view, membership(view, proto), deaths.settledUpTo(proto.getSettled()), directory.view());
+        var requests = RecentRequests.NONE;
+        for (ControlSnapshotProto.Request request : proto.getRequestsList())
+            requests = requests.with(CommonProtos.id(request.getRequest()), CommonProtos.process(request.getAnswer()));
         Optional<UUID> cluster =
                 proto.hasCluster() ? Optional.of(CommonProtos.id(proto.getCluster())) : Optional.empty();
         var state = new ControlState(
@@ -97,9 +105,24 @@ public final class SnapshotCodec {
                 proto.getLastDriver(),
                 proto.getLastExecutor(),
                 published,
-                new RecentRequests(requests),
+                requests,
                 directory);
         state.validate();
         return state;
+    }
+
+    /** Snapshots of earlier releases do not say when a process was listed. Any later version does as well: at worst a process is sent an entry that it has. */
+    private static Membership membership(ClusterView view, ControlSnapshotProto proto) {
+        Membership membership = Membership.EMPTY.at(view.version());
+        int nodes = view.nodes().size();
+        List<ClusterView.Node> hosts = view.processes();
+        for (int i = 0; i < hosts.size(); i++) {
+            long version = i < proto.getListedAtCount() ? proto.getListedAt(i) : view.version();
+            Optional<ProcessId> job = i < nodes
+                    ? Optional.empty()
+                    : Optional.of(view.executors().get(i - nodes).job());
+            membership = membership.with(new Membership.Entry(version, hosts.get(i), job));
+        }
+        return membership;
     }
 }

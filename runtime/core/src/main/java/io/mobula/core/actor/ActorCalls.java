@@ -2,15 +2,14 @@ package io.mobula.core.actor;
 
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.id.ActorId;
+import io.mobula.core.id.DeadProcesses;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.owner.OwnedTask;
 import io.mobula.core.owner.RepeatState;
 import io.mobula.core.owner.Shape;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Sends this process's calls to actors: in their order, to the process that the directory names, and again after a restart. {@link io.mobula.core.owner.OwnerTasks} keeps each call as a task.
@@ -23,7 +22,7 @@ public final class ActorCalls {
 
     private final Map<ActorId, CalledActor> actors = new HashMap<>();
     private final LinkedHashMap<ActorId, CalledActor> ended = new LinkedHashMap<>();
-    private final Set<ProcessId> dead = new HashSet<>();
+    private final DeadProcesses dead = new DeadProcesses();
     private final CallEffects out;
 
     public ActorCalls(CallEffects out) {
@@ -63,6 +62,7 @@ public final class ActorCalls {
                 actor.bounced(lane(actor, task), out);
             }
             case CallEvent.ProcessDied(ProcessId process) -> dead.add(process);
+            case CallEvent.EarlierDeaths(var processes) -> dead.startWith(processes);
             case CallEvent.RecheckDue(ActorId id) -> {
                 CalledActor actor = actors.get(id);
                 if (actor == null) return;

@@ -3,6 +3,7 @@ package io.mobula.core.actor;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import io.mobula.core.owner.OwnedTask;
 import io.mobula.core.owner.RepeatState;
 
@@ -27,6 +28,9 @@ public sealed interface CallEvent {
     record Bounced(OwnedTask task) implements CallEvent {}
 
     record ProcessDied(ProcessId process) implements CallEvent {}
+
+    /** These processes died before this one started. */
+    record EarlierDeaths(ProcessSet processes) implements CallEvent {}
 
     /** The pause from {@link CallEffects#recheckLater} is over. */
     record RecheckDue(ActorId actor) implements CallEvent {}

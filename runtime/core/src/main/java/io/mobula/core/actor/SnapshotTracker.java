@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * One life of a restorable actor. Decides which calls a snapshot includes, which answers wait until it is saved, and which answers are saved with it because their callers may not have received
@@ -183,8 +184,8 @@ public final class SnapshotTracker<C> {
     }
 
     /** Removes the answers for a dead caller, which cannot repeat its calls. */
-    public void callerDied(ProcessId caller) {
-        answers.callerDied(caller);
+    public void callersDied(Predicate<ProcessId> isDead) {
+        answers.callersDied(isDead);
     }
 
     /** Number of answers that wait for a snapshot. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The answers that an actor's callers have possibly not received. They are saved in its snapshots, so that a call that is repeated in a later life gets the same answer (SNAP-4, SNAP-6). */
 final class UnacknowledgedAnswers {
@@ -58,10 +59,10 @@ final class UnacknowledgedAnswers {
         present.remove(call);
     }
 
-    void callerDied(ProcessId caller) {
-        begun.removeIf(call -> call.caller().equals(caller)); // nobody needs the result of its running calls
-        earlier.keySet().removeIf(call -> call.caller().equals(caller));
-        present.keySet().removeIf(call -> call.caller().equals(caller));
+    void callersDied(Predicate<ProcessId> isDead) {
+        begun.removeIf(call -> isDead.test(call.caller())); // nobody needs the result of its running calls
+        earlier.keySet().removeIf(call -> isDead.test(call.caller()));
+        present.keySet().removeIf(call -> isDead.test(call.caller()));
     }
 
     List<SavedAnswer> all() {

@@ -4,6 +4,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,12 +50,24 @@ public record ClusterView(
     public ClusterView of(ProcessId job) {
         if (executors.isEmpty() && nodes.stream().noneMatch(Node::keepsJobsApart)) return this;
         var hosts = new ArrayList<Node>();
-        for (Node node : nodes) if (!node.keepsJobsApart()) hosts.add(node);
-        for (Executor executor : executors)
-            if (executor.isForOneBundle() || (executor.job().equals(job) && !isReplaced(executor.process())))
-                hosts.add(executor.host());
+        var latest = new HashMap<ProcessId, Node>(); // by node
+        for (Executor executor : executors) {
+            if (executor.isForOneBundle()) hosts.add(executor.host());
+            else if (executor.job().equals(job))
+                latest.merge(executor.process().node(), executor.host(), ClusterView::later);
+        }
+        hosts.addAll(latest.values());
+        var without = new ArrayList<Node>();
+        for (Node node : nodes) {
+            if (!node.keepsJobsApart()) hosts.add(node);
+            else if (!latest.containsKey(node.process())) without.add(node);
+        }
         hosts.sort(Comparator.comparing(Node::process));
-        return new ClusterView(version, hosts, draining, List.of(), job.isNode() ? List.of() : nodesWithoutOneOf(job));
+        return new ClusterView(version, hosts, draining, List.of(), job.isNode() ? List.of() : without);
+    }
+
+    private static Node later(Node one, Node other) {
+        return one.process().executor() > other.process().executor() ? one : other;
     }
 
     /** Whether the job has a later executor on the same node, which gets all new work. */
@@ -68,16 +81,6 @@ public record ClusterView(
     /** Whether the process accepts no new work and ends as soon as nothing would be lost. */
     public boolean isLeaving(ProcessId process) {
         return draining(process).isPresent() || isReplaced(process);
-    }
-
-    private List<Node> nodesWithoutOneOf(ProcessId job) {
-        return nodes.stream()
-                .filter(node -> node.keepsJobsApart()
-                        && executors.stream()
-                                .noneMatch(executor -> !executor.isForOneBundle()
-                                        && executor.job().equals(job)
-                                        && executor.process().node().equals(node.process())))
-                .toList();
     }
 
     /** All processes that accept connections: nodes, then executors. */

@@ -63,8 +63,11 @@ public sealed interface ControlEntry {
         }
     }
 
+    /** The deaths up to this one are settled (REF-8). */
+    record SettledUpTo(long index) implements ControlEntry {}
+
     /**
-     * Death {@code index} is settled (REF-8). Has no effect if there was another death, or if a process was started since the decision.
+     * Death {@code index} is settled, in the logs of earlier releases. Has no effect if there was another death, or if a process was started since the decision.
      *
      * @param births value of {@link ControlState#births} when the confirmations were counted
      */

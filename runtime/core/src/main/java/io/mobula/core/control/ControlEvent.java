@@ -2,6 +2,7 @@ package io.mobula.core.control;
 
 import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.PushId;
 import java.util.List;
 
@@ -25,7 +26,16 @@ public sealed interface ControlEvent {
         }
     }
 
-    /** All living processes have confirmed this death, and it is the last one in the log (REF-8). */
+    /**
+     * The processes that died before the listener's process started, or so long ago that only their ids are kept. It is the first event, and comes before the process sends or receives any message.
+     *
+     * @param last number of the last of these deaths
+     */
+    record EarlierDeaths(long last, ProcessSet processes) implements ControlEvent {
+        public static final EarlierDeaths NONE = new EarlierDeaths(0, ProcessSet.EMPTY);
+    }
+
+    /** The deaths up to this one are settled (REF-8). */
     record Settled(long index) implements ControlEvent {}
 
     /** Actors and placement groups have changed. Follows the deaths that caused the changes. */

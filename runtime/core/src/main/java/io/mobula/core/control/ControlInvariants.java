@@ -5,6 +5,7 @@ import io.mobula.core.control.ControlState.Member;
 import io.mobula.core.control.ControlState.NodeIdentity;
 import io.mobula.core.directory.DirectoryInvariants;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import java.util.HashSet;
 import java.util.List;
 
@@ -16,12 +17,17 @@ final class ControlInvariants {
     @SuppressWarnings("ReferenceEquality") // it must be the same object
     static void validate(ControlState state) {
         PublishedState published = state.published();
-        var dead = new HashSet<ProcessId>();
-        long index = 0;
-        for (Died died : published.deaths()) {
+        DeathList deaths = published.deaths();
+        var recent = new HashSet<ProcessId>();
+        long index = deaths.earlier().last();
+        for (Died died : deaths.recent()) {
             require(died.index() == ++index, "CTL-1", died);
-            require(dead.add(died.process()), "CTL-3", died);
+            require(
+                    recent.add(died.process()) && !deaths.earlier().processes().contains(died.process()),
+                    "CTL-3",
+                    died);
         }
+        ProcessSet dead = deaths.summary().processes();
         for (Member member : state.members().values()) {
             ProcessId process = member.node().process();
             NodeIdentity last = new NodeIdentity(process.number(), process.incarnation());
@@ -33,7 +39,14 @@ final class ControlInvariants {
             boolean born = one.process().executor() <= state.lastExecutor() && !dead.contains(one.process());
             require(born && state.members().containsKey(one.process().node()), "CTL-14", one);
         }
-        require(published.settled() <= index, "CTL-4", published.settled());
+        require(deaths.settled() <= index, "CTL-4", deaths.settled());
+        require(deaths.earlier().last() <= deaths.settled(), "CTL-17", deaths.earlier());
+        require(
+                published
+                        .view()
+                        .equals(published.membership().view(published.view().draining())),
+                "CTL-5",
+                published.membership());
         List<ClusterView.Node> living =
                 state.members().values().stream().map(Member::node).toList();
         require(published.view().nodes().equals(living), "CTL-5", published.view());

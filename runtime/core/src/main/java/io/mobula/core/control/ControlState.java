@@ -11,6 +11,7 @@ import io.mobula.core.control.ControlEntry.NodeDraining;
 import io.mobula.core.control.ControlEntry.NodeJoined;
 import io.mobula.core.control.ControlEntry.NodeUndrained;
 import io.mobula.core.control.ControlEntry.Settled;
+import io.mobula.core.control.ControlEntry.SettledUpTo;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.directory.ClusterInfo;
@@ -20,20 +21,17 @@ import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.id.ProcessId;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.pcollections.TreePMap;
 
 /**
  * The state of the control log. It results from the entries, so it is the same on every replica.
  *
- * <p>Immutable, so that threads can share it. An entry copies the map that it changes, which is fast enough for a few entries per second. The directory gets hundreds per second and uses
- * persistent maps.
+ * <p>Immutable, so that threads can share it. The entries of nodes copy the maps that they change. Jobs and the directory change far more often, and use persistent maps.
  *
  * @param cluster id of the cluster; empty before the first entry
  * @param identities number and last incarnation of every node name that was ever used
@@ -58,7 +56,7 @@ public record ControlState(
             Optional.empty(),
             new TreeMap<>(),
             new TreeMap<>(),
-            new TreeMap<>(),
+            TreePMap.empty(),
             new TreeMap<>(),
             0,
             0,
@@ -88,7 +86,8 @@ public record ControlState(
     public ControlState {
         identities = Collections.unmodifiableSortedMap(identities);
         members = Collections.unmodifiableSortedMap(members);
-        jobs = Collections.unmodifiableSortedMap(jobs);
+        jobs = TreePMap.fromSortedMap(jobs); // no copy if it is persistent already
+
         lingering = Collections.unmodifiableSortedMap(lingering);
     }
 
@@ -103,14 +102,16 @@ public record ControlState(
             case DriverDown down -> unanswered(driverDown(down));
             case ExecutorJoined joined -> executorJoined(joined);
             case ExecutorDown down -> unanswered(executorDown(down));
-            case Settled settled -> unanswered(settled(settled));
+            case SettledUpTo(long index) -> unanswered(settled(index));
+            case Settled(long index, long births) ->
+                unanswered(index == lastDeath() && births == births() ? settled(index) : this);
             case Directed directed -> directed(directed);
         };
     }
 
     /** The events that processes have to be told when the state changes to {@code after}. */
     public List<ControlEvent> eventsUntil(ControlState after) {
-        return after.published.since(published.progress(), PublishedState.UpdateLimit.ALL);
+        return after.published.eventsAfter(published);
     }
 
     public ProcessStatus status(ProcessId process) {
@@ -130,14 +131,6 @@ public record ControlState(
         return ProcessStatus.UNKNOWN;
     }
 
-    /** All living nodes, drivers and executors. */
-    Set<ProcessId> living() {
-        var living = new HashSet<>(members.keySet());
-        living.addAll(jobs.keySet());
-        for (ClusterView.Executor one : executors()) living.add(one.process());
-        return living;
-    }
-
     /** Number of all processes that were ever added to the log. */
     public long births() {
         long births = (long) lastDriver + lastExecutor;
@@ -151,12 +144,12 @@ public record ControlState(
     }
 
     Optional<ClusterView.Executor> executor(ProcessId process) {
-        for (ClusterView.Executor one : executors()) if (one.process().equals(process)) return Optional.of(one);
-        return Optional.empty();
+        Membership.Entry entry = published.membership().byProcess().get(process);
+        return entry == null ? Optional.empty() : entry.job().map(job -> new ClusterView.Executor(job, entry.host()));
     }
 
     public long lastDeath() {
-        return published.deaths().size();
+        return published.deaths().last();
     }
 
     /** The job of a living driver, or of a dead one whose job has a living detached actor. */
@@ -208,7 +201,8 @@ public record ControlState(
             news = nodeDied(before, Cause.RESTARTED, detail, news);
             after = after.died(before, story(before, detail));
         }
-        newMembers.put(process, new Member(ClusterViews.listed(process, entry), entry.member()));
+        ClusterView.Node listed = node.listedAs(process, entry.role());
+        newMembers.put(process, new Member(listed, entry.member()));
         var state = new ControlState(
                 cluster,
                 newIdentities,
@@ -217,7 +211,7 @@ public record ControlState(
                 lingering,
                 lastDriver,
                 lastExecutor,
-                news.withView(ClusterViews.withMembers(newMembers, published.view())),
+                news.withListed(listed, Optional.empty()),
                 requests.with(entry.request(), process),
                 directory);
         return new Applied(state.with(after), EntryAnswer.of(process));
@@ -227,8 +221,8 @@ public record ControlState(
         if (!members.containsKey(entry.node())) return this;
         var fewer = new TreeMap<>(members);
         fewer.remove(entry.node());
-        PublishedState news = nodeDied(entry.node(), entry.cause(), entry.detail(), published)
-                .withView(ClusterViews.withMembers(fewer, published.view()));
+        PublishedState news =
+                nodeDied(entry.node(), entry.cause(), entry.detail(), published).withNextView();
         return new ControlState(
                         cluster,
                         identities,
@@ -249,9 +243,6 @@ public record ControlState(
         ProcessId node = entry.host().process().node();
         if (!members.containsKey(node) || job(entry.job()).isEmpty()) return unanswered(this);
         var process = new ProcessId(ProcessId.Kind.NODE, node.number(), lastExecutor + 1, node.incarnation());
-        var more = new ArrayList<>(executors());
-        more.add(new ClusterView.Executor(entry.job(), entry.host().as(process)));
-        more.sort(Comparator.comparing(ClusterView.Executor::process));
         var state = new ControlState(
                 cluster,
                 identities,
@@ -260,7 +251,7 @@ public record ControlState(
                 lingering,
                 lastDriver,
                 lastExecutor + 1,
-                ClusterViews.withExecutors(more, published),
+                published.withListed(entry.host().as(process), Optional.of(entry.job())),
                 requests.with(entry.request(), process),
                 directory);
         return new Applied(state, EntryAnswer.of(process));
@@ -268,11 +259,8 @@ public record ControlState(
 
     private ControlState executorDown(ExecutorDown entry) {
         if (executor(entry.executor()).isEmpty()) return this;
-        List<ClusterView.Executor> fewer = executors().stream()
-                .filter(one -> !one.process().equals(entry.executor()))
-                .toList();
         var died = new Died(lastDeath() + 1, entry.executor(), entry.cause(), entry.detail(), entry.ran());
-        PublishedState news = ClusterViews.withExecutors(fewer, published.withDeath(died));
+        PublishedState news = published.withDeath(died).withNextView();
         return new ControlState(
                         cluster,
                         identities,
@@ -306,9 +294,7 @@ public record ControlState(
     }
 
     private ControlState withDraining(List<Draining> draining) {
-        ClusterView view = published.view();
-        PublishedState news =
-                published.withView(new ClusterView(view.version() + 1, view.nodes(), draining, view.executors()));
+        PublishedState news = published.withDraining(draining);
         return new ControlState(
                 cluster, identities, members, jobs, lingering, lastDriver, lastExecutor, news, requests, directory);
     }
@@ -317,8 +303,7 @@ public record ControlState(
         Optional<ProcessId> earlier = requests.answer(entry.request());
         if (earlier.isPresent()) return new Applied(this, EntryAnswer.of(earlier.get()));
         ProcessId driver = ProcessId.driver(lastDriver + 1);
-        var more = new TreeMap<>(jobs);
-        more.put(driver, entry.job());
+        var more = TreePMap.fromSortedMap(jobs).plus(driver, entry.job());
         RecentRequests answered = requests.with(entry.request(), driver);
         var state = new ControlState(
                 cluster,
@@ -336,12 +321,14 @@ public record ControlState(
 
     private ControlState driverDown(DriverDown entry) {
         if (!jobs.containsKey(entry.driver())) return this;
-        var fewer = new TreeMap<>(jobs);
-        fewer.remove(entry.driver());
+        var fewer = TreePMap.fromSortedMap(jobs).minus(entry.driver());
         PublishedState news = died(entry.driver(), entry.cause(), entry.detail(), published);
         Directory after = directory.died(entry.driver(), story(entry.driver(), entry.detail()));
-        var longer = new TreeMap<>(lingering);
-        if (after.lingers(entry.driver())) longer.put(entry.driver(), jobs.get(entry.driver()));
+        SortedMap<ProcessId, Job> longer = lingering;
+        if (after.lingers(entry.driver())) {
+            longer = new TreeMap<>(lingering);
+            longer.put(entry.driver(), jobs.get(entry.driver()));
+        }
         return new ControlState(
                         cluster,
                         identities,
@@ -391,10 +378,9 @@ public record ControlState(
                 after);
     }
 
-    private ControlState settled(Settled entry) {
-        boolean overtaken = entry.index() != lastDeath() || entry.births() != births();
-        if (overtaken || entry.index() <= published.settled()) return this;
-        var news = new PublishedState(published.view(), published.deaths(), entry.index(), published.directory());
+    private ControlState settled(long index) {
+        if (index > lastDeath() || index <= published.deaths().settled()) return this;
+        PublishedState news = published.with(published.deaths().settledUpTo(index));
         return new ControlState(
                 cluster, identities, members, jobs, lingering, lastDriver, lastExecutor, news, requests, directory);
     }
@@ -409,7 +395,7 @@ public record ControlState(
     }
 
     private static PublishedState died(ProcessId process, Cause cause, String detail, PublishedState before) {
-        return before.withDeath(new Died(before.deaths().size() + 1L, process, cause, detail));
+        return before.withDeath(new Died(before.deaths().last() + 1, process, cause, detail));
     }
 
     /** Describes a death with the node's name, for example {@code node-3 (node-2.1) died: it was silent}. */

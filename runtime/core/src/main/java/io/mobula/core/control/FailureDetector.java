@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -40,16 +39,18 @@ final class FailureDetector {
         this.lastTickNanos = nowNanos;
     }
 
-    /** Sets the nodes to watch. The silence of a node starts when it is first watched. */
-    void watchNodes(Set<ProcessId> living, long nowNanos) {
-        nodes.keySet().retainAll(living);
-        for (ProcessId node : living) nodes.computeIfAbsent(node, _ -> new NodeSilence(limits, nowNanos));
+    /** Starts to watch a node. Its silence starts now. */
+    void watchNode(ProcessId node, long nowNanos) {
+        nodes.put(node, new NodeSilence(limits, nowNanos));
     }
 
-    /** Sets the drivers to watch. */
-    void watchDrivers(Map<ProcessId, Job> jobs, long nowNanos) {
-        drivers.keySet().retainAll(jobs.keySet());
-        jobs.forEach((driver, job) -> drivers.computeIfAbsent(driver, _ -> new Report(job.home(), nowNanos)));
+    void watchDriver(ProcessId driver, ProcessId home, long nowNanos) {
+        drivers.put(driver, new Report(home, nowNanos));
+    }
+
+    void forget(ProcessId dead) {
+        nodes.remove(dead);
+        drivers.remove(dead);
     }
 
     void nodeHeard(ProcessId node, long nowNanos) {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Decides which processes are dead and which deaths are settled, as the leader of the control log. Each new leader uses a new instance, so all timeouts start again.
@@ -18,7 +17,7 @@ import java.util.TreeSet;
 public final class LeaderDecisions {
     private final String ownMember;
     private final FailureDetector detector;
-    private final Settlement settlement = new Settlement();
+    private final Settlement settlement;
     private Set<String> unreachable = Set.of();
     private ControlState state;
 
@@ -26,18 +25,25 @@ public final class LeaderDecisions {
     public LeaderDecisions(String ownMember, SilenceLimits limits, ControlState state, long nowNanos) {
         this.ownMember = ownMember;
         this.detector = new FailureDetector(limits, nowNanos);
+        this.settlement = new Settlement(state);
         this.state = state;
-        applied(state, nowNanos);
+        for (ProcessId node : state.members().keySet()) watch(node, nowNanos);
+        for (ProcessId driver : state.jobs().keySet()) watch(driver, nowNanos);
     }
 
     public void applied(ControlState newer, long nowNanos) {
+        ControlChange change = ControlChange.between(state, newer);
         state = newer;
-        var watched = new TreeSet<ProcessId>();
-        newer.members().forEach((process, member) -> {
-            if (!member.member().equals(ownMember)) watched.add(process);
-        });
-        detector.watchNodes(watched, nowNanos);
-        detector.watchDrivers(newer.jobs(), nowNanos);
+        settlement.applied(newer);
+        for (ProcessId born : change.born()) watch(born, nowNanos);
+        for (ControlEvent.Died died : change.died()) detector.forget(died.process());
+    }
+
+    /** Executors are not watched: their nodes report their ends. */
+    private void watch(ProcessId process, long nowNanos) {
+        ControlState.Member member = state.members().get(process);
+        if (member != null && !member.member().equals(ownMember)) detector.watchNode(process, nowNanos);
+        state.job(process).ifPresent(job -> detector.watchDriver(process, job.home(), nowNanos));
     }
 
     /**
@@ -75,13 +81,13 @@ public final class LeaderDecisions {
         var decided = new ArrayList<ControlEntry>();
         for (FailureDetector.Lost lost : detector.tick(nowNanos))
             decided.add(lost.process().isNode() ? nodeDown(lost) : driverDown(lost));
-        settle().ifPresent(decided::add);
+        settlement.ofMost().ifPresent(decided::add);
         return decided;
     }
 
-    /** The settlement that is due now, if any. {@link #tick} includes it too. */
-    public Optional<ControlEntry.Settled> settle() {
-        return settlement.decide(state);
+    /** The settlement of all deaths, if it is due now. While deaths keep coming, {@link #tick} settles the earlier ones. */
+    public Optional<ControlEntry.SettledUpTo> settle() {
+        return settlement.ofAll();
     }
 
     private ControlEntry nodeDown(FailureDetector.Lost lost) {

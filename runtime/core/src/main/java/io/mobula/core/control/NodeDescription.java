@@ -1,5 +1,6 @@
 package io.mobula.core.control;
 
+import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 
 /**
@@ -13,5 +14,9 @@ import io.mobula.core.message.Demand;
 public record NodeDescription(String name, String host, String address, String unixSocket, Demand capacity, long pid) {
     public NodeDescription {
         if (name.isBlank()) throw new IllegalArgumentException("a node needs a name");
+    }
+
+    ClusterView.Node listedAs(ProcessId process, NodeRole role) {
+        return new ClusterView.Node(process, name, host, address, unixSocket, capacity, role == NodeRole.CONTROL, pid);
     }
 }

@@ -11,7 +11,8 @@
  * <li>CTL-2 a living node has the last incarnation of its name;
  * <li>CTL-3 no living process is listed as dead, and no process dies twice;
  * <li>CTL-4 settled deaths are in the log;
- * <li>CTL-5 the view lists exactly the living nodes.
+ * <li>CTL-5 the view lists exactly the living nodes;
+ * <li>CTL-17 only settled deaths are forgotten.
  * </ol>
  */
 @NullMarked

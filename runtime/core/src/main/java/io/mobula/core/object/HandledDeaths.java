@@ -2,22 +2,22 @@ package io.mobula.core.object;
 
 import io.mobula.core.InvariantViolation;
 import io.mobula.core.id.ProcessId;
-import java.util.Set;
-import java.util.TreeSet;
+import io.mobula.core.id.ProcessSet;
+import java.util.LinkedHashSet;
 
-/** The process deaths that this process has handled (REF-6), and their confirmation to the control log (REF-7). */
+/** The process deaths that this process has handled (REF-6), their confirmation to the control log (REF-7), and their settlement (REF-8). */
 final class HandledDeaths {
-    /** All dead processes. Never shortened, because messages and refs of a dead process may arrive at any time. */
-    private final TreeSet<ProcessId> dead = new TreeSet<>();
+    /** All dead processes. None is removed, because messages and refs of a dead process may arrive at any time. */
+    private ProcessSet dead = ProcessSet.EMPTY;
+
+    /** The processes of the last deaths, whose borrows and pins are still kept; oldest first. */
+    private final LinkedHashSet<ProcessId> unsettled = new LinkedHashSet<>();
 
     private long handled;
     private long confirmed;
-    private long settled;
-    /**
-     * The last death that was settled before this process confirmed it. This happens to a process that was born after the death: it hears of the death and its settlement together, and nobody
-     * waited for its confirmation.
-     */
-    private long settledBefore;
+
+    /** The last settlement that the log has announced. It takes effect here only as far as this process has confirmed. */
+    private long announced;
 
     /**
      * The sequence number of the last Borrow message that this process sent before it handled the latest process death.
@@ -27,7 +27,20 @@ final class HandledDeaths {
     private long watermark;
 
     boolean isDead(ProcessId process) {
-        return !dead.isEmpty() && dead.contains(process);
+        return dead.contains(process);
+    }
+
+    /** Whether the process is dead, and nothing is kept for it any more. */
+    boolean isSettled(ProcessId process) {
+        return dead.contains(process) && !unsettled.contains(process);
+    }
+
+    /** Begins with deaths from before the start of this process. It has nothing of these processes, so nothing is left to settle. */
+    void startWith(long last, ProcessSet earlier) {
+        if (handled > 0)
+            throw new InvariantViolation("REF-6", "deaths " + (handled + 1) + " to " + last + " were skipped");
+        handled = last;
+        dead = earlier;
     }
 
     void handle(long index, ProcessId process) {
@@ -35,7 +48,8 @@ final class HandledDeaths {
             throw new InvariantViolation("REF-6", "death " + index + " of " + process + " came after death " + handled);
         }
         handled = index;
-        dead.add(process);
+        dead = dead.with(process);
+        unsettled.add(process);
     }
 
     void handledUpTo(long lastNumber) {
@@ -51,32 +65,19 @@ final class HandledDeaths {
         return confirmed;
     }
 
-    /** Settles the death. Returns false if this process has to confirm it first, see {@link #settlesLate}. */
-    boolean settle(long index) {
-        if (index == handled && confirmed != handled) {
-            settledBefore = index;
-            return false;
-        }
-        if (index != handled) {
+    void announced(long settled) {
+        if (settled > handled) {
             throw new InvariantViolation(
-                    "REF-8", "death " + index + " was settled, but " + handled + " deaths were handled here");
+                    "REF-8", "death " + settled + " was settled, but " + handled + " deaths were handled here");
         }
-        settled = index;
+        announced = Math.max(announced, settled);
+    }
+
+    /** Settles the deaths that are both announced and confirmed. Returns whether there were any. */
+    boolean settle() {
+        long left = handled - Math.min(announced, confirmed);
+        if (unsettled.size() <= left) return false;
+        while (unsettled.size() > left) unsettled.removeFirst();
         return true;
-    }
-
-    /** Whether a death that was settled too early for this process can be settled here now. */
-    boolean settlesLate() {
-        if (settledBefore != handled || settled == handled || confirmed != handled) return false;
-        settled = handled;
-        return true;
-    }
-
-    boolean allSettled() {
-        return settled == handled;
-    }
-
-    Set<ProcessId> all() {
-        return dead;
     }
 }

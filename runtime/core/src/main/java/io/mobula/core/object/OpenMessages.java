@@ -224,7 +224,7 @@ final class OpenMessages {
 
     void settle() {
         for (MessageKey key : List.copyOf(outgoing.keySet())) {
-            if (table.deaths.isDead(key.peer())) unpin(key);
+            if (table.deaths.isSettled(key.peer())) unpin(key);
         }
     }
 }

@@ -57,7 +57,7 @@ final class OwnedRef extends RefEntry {
     void settle(HandledDeaths deaths) {
         if (holderReports.isEmpty()) return;
         holderReports.entrySet().removeIf(standing -> {
-            boolean settled = deaths.isDead(standing.getKey());
+            boolean settled = deaths.isSettled(standing.getKey());
             if (settled && standing.getValue().held()) borrowers--;
             return settled;
         });

@@ -2,6 +2,7 @@ package io.mobula.core.object;
 
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Dependency;
 import io.mobula.core.message.Message;
@@ -90,6 +91,12 @@ public sealed interface RefEvent {
     record ResultAckArrived(MessageKey push) implements RefEvent {}
 
     record AboutRefsArrived(ProcessId from, Message.AboutRefs message) implements RefEvent {}
+
+    /** The deaths up to number {@code last} happened before this process started. It is the first event. */
+    record EarlierDeaths(long last, ProcessSet processes) implements RefEvent {}
+
+    /** This process is about to leave the cluster, and has closed its connections to all other processes. */
+    record Disconnected() implements RefEvent {}
 
     /** The control log reports a death. All deaths are reported, in the order of the log (REF-6). */
     record Died(long index, ProcessId process) implements RefEvent {}

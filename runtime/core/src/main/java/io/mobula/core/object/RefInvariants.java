@@ -1,7 +1,6 @@
 package io.mobula.core.object;
 
 import io.mobula.core.InvariantViolation;
-import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.object.HeldRef.Registration;
 import io.mobula.core.object.IncomingMessage.Stage;
@@ -85,16 +84,17 @@ final class RefInvariants {
                 own.outcome.isEmpty() || own.search.isEmpty(),
                 "REF-12",
                 () -> own.key + " has its value, but searches for it");
-        for (ProcessId dead : table.deaths.all()) {
-            require(
-                    !own.resolvers.contains(dead) && !own.copies().containsKey(dead),
-                    "REF-6",
-                    () -> own.key + " still lists the dead process " + dead);
-            require(
-                    !table.deaths.allSettled() || !own.holderReports().containsKey(dead),
-                    "REF-8",
-                    () -> own.key + " is still borrowed by the dead process " + dead);
-        }
+        require(
+                own.resolvers.stream().noneMatch(table.deaths::isDead)
+                        && own.copies().keySet().stream().noneMatch(table.deaths::isDead),
+                "REF-6",
+                () -> own.key + " still lists a dead process: " + own.resolvers + ", "
+                        + own.copies().keySet());
+        require(
+                own.holderReports().keySet().stream().noneMatch(table.deaths::isSettled),
+                "REF-8",
+                () -> own.key + " is still borrowed by a dead process: "
+                        + own.holderReports().keySet());
     }
 
     private static int countHolders(OwnedRef own) {
@@ -185,7 +185,7 @@ final class RefInvariants {
         require(!table.deaths.mayConfirm(table.numbers), "REF-7", () -> "a death could be confirmed, but was not");
         for (MessageKey key : messages.outgoing.keySet()) {
             require(
-                    !table.deaths.allSettled() || !table.deaths.isDead(key.peer()),
+                    !table.deaths.isSettled(key.peer()),
                     "REF-8",
                     () -> key + " is still open, although the death of its receiver is settled");
         }

@@ -18,6 +18,9 @@ import java.util.List;
  * tables.
  */
 public final class References {
+    /** The confirmation of a leaving process that covers all deaths, including future ones. */
+    public static final long ALL_DEATHS = Long.MAX_VALUE;
+
     private final RefTable table;
     private final Ownership ownership;
     private final Replicas replicas;
@@ -49,9 +52,8 @@ public final class References {
             if (ended) return;
             reviewAll(out);
             if (event instanceof RefEvent.Died) table.deaths.handledUpTo(table.numbers.last());
-            if (!table.deaths.mayConfirm(table.numbers)) return;
-            out.shell().confirm(table.deaths.confirm());
-            if (!table.deaths.settlesLate()) return;
+            if (table.deaths.mayConfirm(table.numbers)) out.shell().confirm(table.deaths.confirm());
+            if (!table.deaths.settle()) return;
             settle();
             reviewAll(out);
         } catch (InvariantViolation violation) {
@@ -157,8 +159,15 @@ public final class References {
                 if (!isDead(arrived.from())) take(arrived.from(), arrived.message(), out);
             }
             case RefEvent.Died died -> died(died, out);
-            case RefEvent.Settled settled -> {
-                if (table.deaths.settle(settled.index())) settle();
+            case RefEvent.EarlierDeaths(long last, var processes) -> {
+                ended = processes.contains(table.self);
+                if (!ended) table.deaths.startWith(last, processes);
+            }
+            case RefEvent.Settled settled -> table.deaths.announced(settled.index());
+            case RefEvent.Disconnected _ -> {
+                // With all holds registered, no later death would leave anything to do (REF-8).
+                if (table.held.values().stream().allMatch(held -> !held.ownHeld() || held.registered()))
+                    out.shell().confirm(ALL_DEATHS);
             }
         }
     }

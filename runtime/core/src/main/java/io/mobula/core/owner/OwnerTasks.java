@@ -1,6 +1,7 @@
 package io.mobula.core.owner;
 
 import io.mobula.core.InvariantViolation;
+import io.mobula.core.id.DeadProcesses;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Failure;
@@ -13,7 +14,6 @@ import io.mobula.core.owner.OwnedStream.Replay;
 import io.mobula.core.owner.OwnedTask.State;
 import io.mobula.core.task.NumberTable;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class OwnerTasks {
     private final NumberTable<OwnedTask> tasks = new NumberTable<>();
     /** Dead processes. Nothing is sent to them, because an assignment may arrive later than the news of the death (REF-6). */
-    private final HashSet<ProcessId> dead = new HashSet<>();
+    private final DeadProcesses dead = new DeadProcesses();
 
     /** Replacements for refs whose owners have died, kept while tasks may still use the old refs (REF-11). */
     private final HashMap<RefKey, RefKey> replacements = new HashMap<>();
@@ -66,6 +66,7 @@ public final class OwnerTasks {
             case TaskEvent.EmitArrived(ProcessId from, Message.Emit emit) -> emitArrived(from, emit);
             case TaskEvent.ElementsTaken(long number, long upTo) -> elementsTaken(tasks.get(number), upTo);
             case TaskEvent.ProcessDied died -> processDied(died);
+            case TaskEvent.EarlierDeaths(var processes) -> dead.startWith(processes);
             case TaskEvent.RefReplaced(RefKey ref, var replacement) ->
                 replacement.ifPresentOrElse(next -> replacements.put(ref, next), () -> replacements.remove(ref));
             case TaskEvent.RetryDue(long number, int attempt) -> {

@@ -1,6 +1,7 @@
 package io.mobula.core.owner;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Message;
@@ -43,6 +44,9 @@ public sealed interface TaskEvent {
      * @param ran the pushes whose bodies may have caused the death; for other pushes it costs no attempt
      */
     record ProcessDied(ProcessId process, String why, List<PushId> ran, Blame blame) implements TaskEvent {}
+
+    /** These processes died before this one started. */
+    record EarlierDeaths(ProcessSet processes) implements TaskEvent {}
 
     /** The part that running bodies had in the death of their process. */
     enum Blame {

@@ -21,6 +21,11 @@ record ControlRouter(ProcessCore core) {
     void route(ControlEvent event) {
         switch (event) {
             case ControlEvent.Viewed(var view) -> core.placer.accept(new PlaceEvent.Viewed(view));
+            case ControlEvent.EarlierDeaths(long last, var processes) -> {
+                core.calls.accept(new CallEvent.EarlierDeaths(processes));
+                core.tasks.tellAll(new TaskEvent.EarlierDeaths(processes));
+                core.refs.accept(new RefEvent.EarlierDeaths(last, processes));
+            }
             case ControlEvent.Died died -> {
                 core.placer.accept(new PlaceEvent.HostDied(died.process()));
                 core.calls.accept(new CallEvent.ProcessDied(died.process())); // before any of its calls comes back

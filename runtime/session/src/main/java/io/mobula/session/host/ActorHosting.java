@@ -6,13 +6,14 @@ import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedActor;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ActorId;
+import io.mobula.core.id.DeadProcesses;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.process.Port;
 import io.mobula.process.ActorHost;
 import io.mobula.process.LocalProcess;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -30,7 +31,7 @@ public final class ActorHosting implements ActorHost {
     /** The actors that were started here and are not dropped and closed yet. */
     private final ConcurrentHashMap<HostedActor, ActorInstance> lives = new ConcurrentHashMap<>();
 
-    private final Set<ProcessId> dead = ConcurrentHashMap.newKeySet();
+    private final DeadProcesses dead = new DeadProcesses();
 
     public ActorHosting(LocalProcess process, JobRuntimes runtimes, String node) {
         this.process = process;
@@ -84,13 +85,18 @@ public final class ActorHosting implements ActorHost {
     }
 
     @Override
+    public void diedEarlier(ProcessSet processes) {
+        dead.startWith(processes);
+    }
+
+    @Override
     public void callerDied(ProcessId process) {
         dead.add(process);
         lives.values().forEach(life -> life.callerDied(process));
     }
 
     /** Processes that have died and therefore make no more calls. */
-    Set<ProcessId> dead() {
+    DeadProcesses dead() {
         return dead;
     }
 

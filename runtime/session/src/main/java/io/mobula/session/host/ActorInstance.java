@@ -80,7 +80,7 @@ final class ActorInstance implements RunningTask.Actor {
                 if (made instanceof Restorable<?> restorable) {
                     Snapshots kept = restored(restorable, creation, running);
                     snapshots = kept;
-                    host.dead().forEach(kept::callerDied);
+                    kept.callersDied(host.dead()::contains);
                 }
                 object = made;
                 return made;
@@ -196,7 +196,7 @@ final class ActorInstance implements RunningTask.Actor {
 
     void callerDied(ProcessId caller) {
         Snapshots saving = snapshots;
-        if (saving != null) saving.callerDied(caller);
+        if (saving != null) saving.callersDied(caller::equals);
     }
 
     /** Called when the actor is dead and will not be restarted. */

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -152,8 +153,8 @@ final class Snapshots {
         saved.forgotten(CallKey.of(call));
     }
 
-    synchronized void callerDied(ProcessId caller) {
-        saved.callerDied(caller);
+    synchronized void callersDied(Predicate<ProcessId> isDead) {
+        saved.callersDied(isDead);
     }
 
     /** Called when the actor is dead and will not be restarted. */

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.mobula.api.ObjectId;
 import io.mobula.control.proto.ActorSpecProto;
 import io.mobula.core.control.ControlEntry;
-import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlState;
 import io.mobula.core.control.Job;
@@ -157,8 +156,8 @@ class DirectoryCodecTest {
 
     @Test
     void decodesAChange() {
-        var event = new ControlEvent.Directed(new DirectoryChange(2, 6, actors(), groups()));
-        assertEquals(event, EventCodec.decode(EventCodec.encode(event)));
+        var change = new DirectoryChange(2, 6, actors(), groups());
+        assertEquals(change, DirectoryRecordCodec.change(DirectoryRecordCodec.change(change)));
     }
 
     @Test

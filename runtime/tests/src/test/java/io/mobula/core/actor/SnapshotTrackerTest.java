@@ -178,7 +178,7 @@ class SnapshotTrackerTest {
         life.restore(4, List.of(answer(call(ANN, 1)), answer(call(BOB, 1))));
         run(call(ANN, 2));
         life.begins(call(ANN, 3), false);
-        life.callerDied(ANN);
+        life.callersDied(ANN::equals);
         life.ended(answer(call(ANN, 3)), call(ANN, 3));
         assertEquals(List.of(answer(call(BOB, 1))), take());
     }

@@ -1,10 +1,14 @@
 package io.mobula.core.control;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.core.control.ControlEvent.Cause;
+import io.mobula.core.control.PublishedState.Progress;
+import io.mobula.core.control.PublishedState.UpdateLimit;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +39,10 @@ class ControlLogPropertyTest {
                 var executor = new ProcessId(node.kind(), node.number(), 1 + random.nextInt(20), node.incarnation());
                 yield new ControlEntry.ExecutorDown(executor, Cause.CRASHED, "", List.of(), Optional.empty());
             }
-            default -> new ControlEntry.Settled(state.lastDeath() - random.nextInt(2), state.births());
+            default ->
+                random.nextBoolean()
+                        ? new ControlEntry.Settled(state.lastDeath() - random.nextInt(2), state.births())
+                        : new ControlEntry.SettledUpTo(state.lastDeath() - random.nextInt(4));
         };
     }
 
@@ -51,57 +58,98 @@ class ControlLogPropertyTest {
             assertEquals(once, once.state().apply(entry));
             state = once.state();
         }
-        assertTrue(state.lastDeath() > 20 && state.published().settled() > 0, "the log was too dull to say anything");
+        assertTrue(
+                state.lastDeath() > 20 && state.published().deaths().settled() > 0,
+                "the log was too dull to say anything");
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34})
+    @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34, 55, 89})
     void aListenerHearsEveryDeathOnceAndInOrderWhateverTheNetworkDoes(long seed) {
         var random = new Random(seed);
         ControlState state = ControlState.EMPTY;
-        PublishedState known = PublishedState.NOTHING;
-        var heard = new ArrayList<ControlEvent>();
-        var onTheWay = new ArrayList<List<ControlEvent>>();
+        for (int i = random.nextInt(ENTRIES / 2); i > 0; i--)
+            state = state.apply(random(random, state)).state();
+        var node = new Receiver(PublishedState::forNodeSince); // hears from the log
+        var driver = new Receiver(PublishedState::since); // hears from the node, also while that has only a part of the view
         for (int i = 0; i < ENTRIES; i++) {
-            ControlState next = state.apply(random(random, state)).state();
-            onTheWay.add(state.eventsUntil(next));
-            state = next;
-            if (random.nextInt(4) == 0)
-                onTheWay.add(state.published()
-                        .since(
-                                known.progress(),
-                                new PublishedState.UpdateLimit(1 + random.nextInt(3), random.nextInt(2_000))));
+            state = state.apply(random(random, state)).state();
+            node.exchange(state.published(), random);
+            driver.exchange(node.known, random);
+        }
+        node.catchUp(state.published());
+        driver.catchUp(node.known);
+        for (Receiver receiver : List.of(node, driver)) {
+            assertEquals(state.published().view(), receiver.known.view());
+            assertEquals(state.published().membership(), receiver.known.membership());
+            assertEquals(
+                    state.published().deaths().summary(),
+                    new ControlEvent.EarlierDeaths(receiver.deaths, receiver.dead));
+            assertEquals(state.published().deaths().settled(), receiver.settled);
+        }
+    }
+
+    private interface Sender {
+        StateUpdate next(PublishedState source, Progress known, UpdateLimit limit);
+    }
+
+    /** A process that gets small updates over a bad network, and checks the events of its listener. */
+    private static final class Receiver {
+        private final List<StateUpdate> onTheWay = new ArrayList<>();
+        private PublishedState known = PublishedState.NOTHING;
+        private Progress told = Progress.NONE;
+        private ProcessSet dead = ProcessSet.EMPTY;
+        private long deaths;
+        private long settled;
+        private final Sender sender;
+
+        Receiver(Sender sender) {
+            this.sender = sender;
+        }
+
+        void exchange(PublishedState source, Random random) {
+            if (random.nextInt(3) == 0) told = known.progress(); // a heartbeat
+            StateUpdate next = sender.next(source, told, new UpdateLimit(random.nextInt(500)));
+            told = told.after(next);
+            onTheWay.add(next);
             while (onTheWay.size() > 5) {
-                var update = random.nextBoolean()
-                        ? onTheWay.remove(random.nextInt(onTheWay.size()))
-                        : onTheWay.get(random.nextInt(onTheWay.size()));
-                if (random.nextInt(3) == 0) continue;
-                PublishedState newer = known.learn(update);
-                heard.addAll(newer.since(known.progress(), PublishedState.UpdateLimit.ALL));
-                known = newer;
+                int which = random.nextInt(onTheWay.size());
+                StateUpdate update = random.nextBoolean() ? onTheWay.remove(which) : onTheWay.get(which);
+                if (random.nextInt(3) > 0) learn(update);
             }
         }
-        while (!known.equals(state.published())) {
-            PublishedState newer =
-                    known.learn(state.published().since(known.progress(), new PublishedState.UpdateLimit(2, 100)));
-            assertTrue(!newer.equals(known), "a listener that asks must get on");
-            heard.addAll(newer.since(known.progress(), PublishedState.UpdateLimit.ALL));
+
+        void catchUp(PublishedState source) {
+            while (source.progress().isAheadOf(known.progress())) {
+                Progress before = known.progress();
+                learn(sender.next(source, before, new UpdateLimit(100)));
+                assertTrue(known.progress().isAheadOf(before), "a process that asks must get on");
+            }
+        }
+
+        private void learn(StateUpdate update) {
+            PublishedState newer = known.learn(update);
+            for (ControlEvent event : newer.eventsAfter(known)) {
+                switch (event) {
+                    case ControlEvent.EarlierDeaths earlier -> {
+                        assertTrue(known.progress().isNew(), "only a new process may skip deaths");
+                        deaths = earlier.last();
+                        dead = earlier.processes();
+                    }
+                    case ControlEvent.Died died -> {
+                        assertEquals(++deaths, died.index());
+                        dead = dead.with(died.process());
+                    }
+                    case ControlEvent.Settled(long index) -> {
+                        assertTrue(index > settled && index <= deaths, event.toString());
+                        settled = index;
+                    }
+                    case ControlEvent.Viewed(ClusterView view) ->
+                        view.processes().forEach(one -> assertFalse(dead.contains(one.process()), one + " is dead"));
+                    case ControlEvent.Directed _ -> {}
+                }
+            }
             known = newer;
         }
-        long deaths = 0;
-        long settled = 0;
-        for (ControlEvent event : heard) {
-            switch (event) {
-                case ControlEvent.Died died -> assertEquals(++deaths, died.index());
-                case ControlEvent.Settled settlement -> {
-                    assertTrue(settlement.index() > settled && settlement.index() <= deaths, settlement.toString());
-                    settled = settlement.index();
-                }
-                case ControlEvent.Viewed _, ControlEvent.Directed _ -> {}
-            }
-        }
-        assertEquals(state.published().deaths(), known.deaths());
-        assertEquals(state.lastDeath(), deaths);
-        assertEquals(state.published().settled(), settled);
     }
 }

@@ -157,7 +157,7 @@ class ControlStateTest {
         down.validate();
         assertEquals(
                 List.of(executor(1), executor(2), A1),
-                down.published().deaths().stream().map(Died::process).toList());
+                down.published().deaths().recent().stream().map(Died::process).toList());
         assertEquals(List.of(), down.published().view().executors());
     }
 

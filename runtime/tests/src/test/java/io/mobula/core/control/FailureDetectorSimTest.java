@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.core.id.ProcessId;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -42,8 +41,8 @@ class FailureDetectorSimTest {
             detector = new FailureDetector(limits, now);
             for (int n = 1; n <= 8; n++) nodes.add(ProcessId.node(n, 1));
             for (ProcessId node : nodes) nextBeat.put(node, now);
-            detector.watchNodes(nodes, now);
-            detector.watchDrivers(Map.of(DRIVER, new Job("job", HOME, List.of())), now);
+            for (ProcessId node : nodes) detector.watchNode(node, now);
+            detector.watchDriver(DRIVER, HOME, now);
             run(5 * SECOND);
         }
 
@@ -73,7 +72,7 @@ class FailureDetectorSimTest {
             for (FailureDetector.Lost lost : detector.tick(now)) {
                 deaths.putIfAbsent(lost.process(), lost.silentNanos());
                 nodes.remove(lost.process());
-                detector.watchNodes(nodes, now);
+                detector.forget(lost.process());
             }
             for (ProcessId node : detector.beginProbes(now)) if (probesReturn) detector.probed(node, finding, now);
         }
@@ -182,7 +181,7 @@ class FailureDetectorSimTest {
     @Test
     void aPausedNodeGetsFewerProbesThanItsPortCanQueue() {
         var detector = new FailureDetector(new SilenceLimits(3 * SECOND, 8 * SECOND), 0);
-        detector.watchNodes(new TreeSet<>(List.of(HOME)), 0);
+        detector.watchNode(HOME, 0);
         var probes = new ArrayList<ProcessId>();
         for (long now = 0; now <= 60 * SECOND; now += STEP) {
             probes.addAll(detector.beginProbes(now));

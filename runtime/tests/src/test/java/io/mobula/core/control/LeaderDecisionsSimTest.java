@@ -94,43 +94,6 @@ class LeaderDecisionsSimTest {
                 "the leader never condemns itself");
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34})
-    void settlesOnlyWhatEveryLivingProcessHasConfirmed(long seed) {
-        var random = new Random(seed);
-        LeaderDecisions decisions = cluster(4, 0);
-        var confirmed = new HashMap<ProcessId, Long>();
-        long request = 100;
-        for (int step = 0; step < 6_000; step++) {
-            switch (random.nextInt(100)) {
-                case 0 -> state = state.apply(ControlStateTest.job(++request)).state();
-                case 1 ->
-                    state = state.apply(new ControlEntry.DriverDown(
-                                    ProcessId.driver(1 + random.nextInt(state.lastDriver() + 1)), Cause.LEFT, ""))
-                            .state();
-                case 2 ->
-                    state = state.apply(ControlStateTest.joining("node" + (2 + random.nextInt(4)), ++request))
-                            .state();
-                default -> {
-                    var living = random.nextBoolean() && !state.jobs().isEmpty() ? state.jobs() : state.members();
-                    var all = List.copyOf(living.keySet());
-                    ProcessId process = all.get(random.nextInt(all.size()));
-                    long index = state.lastDeath() - (random.nextInt(5) == 0 && state.lastDeath() > 0 ? 1 : 0);
-                    confirmed.merge(process, index, Math::max);
-                    decisions.heartbeat(ProcessId.node(1, 1), Map.of(process, index), 0);
-                }
-            }
-            decisions.applied(state, 0);
-            long last = state.lastDeath();
-            boolean everybody = state.members().keySet().stream().allMatch(p -> confirmed.getOrDefault(p, 0L) >= last)
-                    && state.jobs().keySet().stream().allMatch(p -> confirmed.getOrDefault(p, 0L) >= last);
-            boolean due = everybody && last > state.published().settled();
-            assertEquals(due, decisions.settle().isPresent(), "step " + step + ", seed " + seed);
-            if (due) state = state.apply(decisions.settle().orElseThrow()).state();
-        }
-        assertTrue(state.published().settled() > 0, "nothing was ever settled");
-    }
-
     @Test
     void aNewLeaderGivesEverybodyAFullTimeout() {
         cluster(2, 0);
@@ -168,7 +131,9 @@ class LeaderDecisionsSimTest {
             now += TICK;
         }
         assertTrue(now - silent >= GRACE - TICK && now - silent <= GRACE + 2 * TICK);
-        assertEquals(Cause.SESSION_LOST, state.published().deaths().getLast().cause());
+        assertEquals(
+                Cause.SESSION_LOST,
+                state.published().deaths().recent().getLast().cause());
     }
 
     @Test
@@ -182,6 +147,6 @@ class LeaderDecisionsSimTest {
         }
         assertEquals(
                 "no heartbeat for 3000 ms; its process is suspended; the other nodes cannot reach it either",
-                state.published().deaths().getFirst().detail());
+                state.published().deaths().recent().getFirst().detail());
     }
 }

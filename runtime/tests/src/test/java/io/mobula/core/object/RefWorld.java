@@ -1,18 +1,25 @@
 package io.mobula.core.object;
 
 import io.mobula.api.ObjectId;
+import io.mobula.core.control.ControlEntry;
+import io.mobula.core.control.ControlEvent;
+import io.mobula.core.control.ControlState;
+import io.mobula.core.control.NodeDescription;
+import io.mobula.core.control.NodeRole;
+import io.mobula.core.control.Settlement;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
+import io.mobula.core.message.Demand;
 import io.mobula.core.message.Message;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * Simulates a few processes with real {@link References}. Messages are delayed and reordered, processes crash or are
@@ -36,7 +43,8 @@ final class RefWorld {
 
     private final List<RefEvent> log = new ArrayList<>();
     private final List<ProcessId> deaths = new ArrayList<>();
-    private final Map<ProcessId, Long> confirmed = new LinkedHashMap<>();
+    private ControlState state = ControlState.EMPTY;
+    private final Settlement settlement = new Settlement(state);
     private long settled;
     private int objects;
     private boolean resting;
@@ -48,7 +56,16 @@ final class RefWorld {
         this.random = new Random(seed * 0x9e3779b97f4a7c15L);
         this.mutation = mutation;
         int size = random.nextInt(3) == 0 ? 4 : 3;
-        for (int i = 1; i <= size; i++) processes.add(new SimProcess(this, ProcessId.node(i, 1)));
+        for (int i = 1; i <= size; i++) {
+            processes.add(new SimProcess(this, ProcessId.node(i, 1)));
+            var node = new NodeDescription("node" + i, "", "", "", Demand.NONE, i);
+            apply(new ControlEntry.NodeJoined(new UUID(0, i), node, NodeRole.WORKER, node.name()));
+        }
+    }
+
+    private void apply(ControlEntry entry) {
+        state = state.apply(entry).state();
+        settlement.applied(state);
     }
 
     /** Runs to the end, or throws at the first violation. */
@@ -139,28 +156,36 @@ final class RefWorld {
         if (!victim.alive && !declared(victim.id)) declare(victim);
         else if (victim.alive && !declared(victim.id)) {
             if (random.nextInt(3) == 0) declare(victim);
-            else victim.stop();
+            else stop(victim);
         }
+    }
+
+    /** Lets a process crash, or leave in order. */
+    private void stop(SimProcess process) {
+        if (traceHash % 2 == 0) process.heard(new RefEvent.Disconnected());
+        process.stop();
     }
 
     private void declare(SimProcess process) {
         deaths.add(process.id);
+        apply(new ControlEntry.NodeDown(process.id, ControlEvent.Cause.UNREACHABLE, ""));
         log.add(new RefEvent.Died(deaths.size(), process.id));
         if (mutation == Mutation.SETTLES_UNCONFIRMED) {
-            for (SimProcess p : processes) confirmed.put(p.id, (long) deaths.size());
+            for (SimProcess p : processes) confirm(p.id, deaths.size());
         }
     }
 
     void confirm(ProcessId process, long index) {
-        confirmed.merge(process, index, Math::max);
+        if (index == References.ALL_DEATHS) reached("left with all deaths confirmed");
+        settlement.confirmed(process, index);
     }
 
     private boolean settleIfDue() {
-        if (settled == deaths.size()) return false;
-        for (SimProcess process : processes) {
-            if (!declared(process.id) && confirmed.getOrDefault(process.id, 0L) < deaths.size()) return false;
-        }
-        settled = deaths.size();
+        var due = settlement.ofMost();
+        if (due.isEmpty()) return false;
+        apply(due.get());
+        settled = due.get().index();
+        if (settled < deaths.size()) reached("settled before a later death");
         log.add(new RefEvent.Settled(settled));
         return true;
     }

@@ -47,17 +47,27 @@ class ReferencesHolesTest {
     }
 
     @Test
-    void hole2NothingOfTheDeadEndsBeforeEverybodyConfirmedTheLastDeath() {
+    void hole2ASettlementEndsNothingOfALaterDeath() {
         o.pushArrives(10, a, r);
         o.drop(r);
-        o.hears(1, a);
-        o.hears(2, b);
+        o.hears(1, b);
+        o.hears(2, a);
         assertEquals(List.of(1L, 2L), o.confirmed);
-        assertThrows(
-                InvariantViolation.class, () -> o.settles(1), "one death was settled while a later one was logged");
+        assertThrows(InvariantViolation.class, () -> o.settles(3), "a death was settled before it was heard");
+        o.settles(1);
         assertEquals(List.of(), o.freed);
         o.settles(2);
         assertEquals(List.of(r), o.freed);
+    }
+
+    @Test
+    void aLeavingProcessConfirmsAllDeathsOnlyIfItsHoldsAreRegistered() {
+        o.pushArrives(10, a, r);
+        a.push(11, b, r);
+        a.tell(new RefEvent.Disconnected());
+        assertEquals(List.of(), a.confirmed, "only the pin of its owner protects the ref that it passed on");
+        b.tell(new RefEvent.Disconnected());
+        assertEquals(List.of(References.ALL_DEATHS), b.confirmed);
     }
 
     @Test

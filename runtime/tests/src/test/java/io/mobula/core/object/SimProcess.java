@@ -525,7 +525,8 @@ final class SimProcess implements RefEffects, RefShell {
 
     @Override
     public void confirm(long index) {
-        if (!(event instanceof RefEvent.Died)) world.reached("confirmation waited for an acknowledgement");
+        if (!(event instanceof RefEvent.Died || event instanceof RefEvent.Disconnected))
+            world.reached("confirmation waited for an acknowledgement");
         world.confirm(id, index);
     }
 

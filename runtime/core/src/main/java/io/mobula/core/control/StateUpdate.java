@@ -1,0 +1,46 @@
+package io.mobula.core.control;
+
+import io.mobula.core.control.ControlEvent.Died;
+import io.mobula.core.control.ControlEvent.EarlierDeaths;
+import io.mobula.core.directory.DirectoryChange;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A message with the changes of the {@link PublishedState} that its receiver lacks.
+ *
+ * @param earlier the deaths that a new process need not handle one by one
+ * @param lastDeath number of the last death that the receiver knows after this update. The other parts count only if it does
+ * @param settled the last settled death, if that is news; otherwise 0
+ */
+public record StateUpdate(
+        Optional<EarlierDeaths> earlier,
+        List<Died> deaths,
+        long lastDeath,
+        long settled,
+        Optional<ViewChange> view,
+        Optional<DirectoryChange> directory) {
+    public static final StateUpdate NOTHING =
+            new StateUpdate(Optional.empty(), List.of(), 0, 0, Optional.empty(), Optional.empty());
+
+    public StateUpdate {
+        deaths = List.copyOf(deaths);
+    }
+
+    /**
+     * The nodes and executors that were added after version {@code since}, up to {@code version}, and still live.
+     *
+     * @param draining all drains of that version; empty if further parts follow, so that there is no new view yet
+     */
+    public record ViewChange(
+            long since, long version, List<Membership.Entry> added, Optional<List<Draining>> draining) {
+        public ViewChange {
+            added = List.copyOf(added);
+            draining = draining.map(List::copyOf);
+        }
+    }
+
+    public boolean isEmpty() {
+        return earlier.isEmpty() && deaths.isEmpty() && settled == 0 && view.isEmpty() && directory.isEmpty();
+    }
+}
