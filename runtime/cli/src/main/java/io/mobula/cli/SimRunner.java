@@ -1,6 +1,7 @@
 package io.mobula.cli;
 
 import java.io.PrintWriter;
+import java.util.Optional;
 
 /** Runs the simulator. */
 @FunctionalInterface
@@ -12,6 +13,9 @@ public interface SimRunner {
      * The seeds to simulate.
      *
      * @param seeds number of seeds, counted up from {@code firstSeed}
+     * @param size if present, one cluster of this size is measured instead, without faults
      */
-    record Request(int seeds, long firstSeed) {}
+    record Request(int seeds, long firstSeed, Optional<Size> size) {}
+
+    record Size(int nodes, int drivers) {}
 }

@@ -4,6 +4,7 @@ import io.mobula.cli.SimRunner;
 import io.mobula.sim.SimFailure;
 import io.mobula.sim.SimWorld;
 import io.mobula.sim.SimWorld.Report;
+import io.mobula.sim.scale.ScaleSimulation;
 import java.io.PrintWriter;
 import java.util.ArrayDeque;
 import java.util.SortedMap;
@@ -13,12 +14,17 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Carries out {@code mobula sim}: runs one seed on each core and reports the results in the order of the seeds. */
+/** Carries out {@code mobula sim}: runs one seed on each core and reports the results in the order of the seeds, or measures one large cluster. */
 public final class SimService implements SimRunner {
     private static final int TOLD_EVERY = 500;
 
     @Override
     public int run(Request request, PrintWriter out) {
+        if (request.size().isPresent()) {
+            Size size = request.size().get();
+            ScaleTable.print(new ScaleSimulation.Size(size.nodes(), size.drivers()), request.firstSeed(), out);
+            return 0;
+        }
         int cores = Runtime.getRuntime().availableProcessors();
         ExecutorService pool =
                 Executors.newFixedThreadPool(cores, Thread.ofPlatform().daemon().factory());

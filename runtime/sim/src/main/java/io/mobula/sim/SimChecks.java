@@ -193,6 +193,8 @@ final class SimChecks {
 
     /** Checks that all work has ended and all values are freed after the faults have stopped (LIV-1, REF-4). */
     void checkEnd() {
+        if (!control.isAtRest())
+            throw new IllegalStateException("REF-8: a death is not settled, or a process lacks news");
         for (SimProcess process : processes.values()) {
             if (!process.isAlive()) continue;
             for (SimResult result : process.tasks().results().values()) {

@@ -1,28 +1,34 @@
 package io.mobula.sim;
 
 import io.mobula.core.control.ClusterView;
+import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Cause;
+import io.mobula.core.control.ControlState;
+import io.mobula.core.control.DirectoryLeader;
 import io.mobula.core.control.Draining;
+import io.mobula.core.control.EntryAnswer;
+import io.mobula.core.control.Job;
+import io.mobula.core.control.NodeDescription;
+import io.mobula.core.control.NodeRole;
+import io.mobula.core.control.Settlement;
 import io.mobula.core.directory.ActorRecord;
-import io.mobula.core.directory.ClusterInfo;
 import io.mobula.core.directory.Directory;
+import io.mobula.core.directory.DirectoryEntry;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
-import io.mobula.core.message.Share;
 import io.mobula.core.object.ReplicaNodes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.UUID;
 
-/** Simulates the control log: one sequence of events, which each process receives in order with its own delays. */
+/** Simulates the control log and its leader, with the real state and settlement. Faults, not heartbeats, decide who is declared dead. */
 final class SimControl {
     private static final long NODE_TIMEOUT = 300_000_000;
     private static final long TICK = 100_000_000;
@@ -30,134 +36,125 @@ final class SimControl {
 
     private final SimWorld world;
     private final SplittableRandom random;
-    private final List<ControlEvent> log = new ArrayList<>();
-    private final TreeMap<Integer, Integer> incarnations = new TreeMap<>();
-    private final TreeMap<ProcessId, ClusterView.Node> members = new TreeMap<>();
-    /** The delivery time of the last event scheduled for each process. */
-    private final TreeMap<ProcessId, Long> heard = new TreeMap<>();
-
-    private final TreeSet<ProcessId> dead = new TreeSet<>();
-    private final TreeSet<ProcessId> draining = new TreeSet<>();
-    private final TreeMap<ProcessId, Long> confirmed = new TreeMap<>();
-    private final SimDirectory directory;
-
-    private long version;
-    private long settled;
-    private long deaths;
-    private boolean healed;
+    private final DirectoryLeader directory = new DirectoryLeader(SimProcess.GRACE_NANOS);
+    private final Settlement settlement = new Settlement(ControlState.EMPTY);
+    private final SimUpdates updates;
+    private ControlState state = ControlState.EMPTY;
+    private long requests;
 
     SimControl(SimWorld world, SplittableRandom random) {
         this.world = world;
         this.random = random;
-        this.directory = new SimDirectory(new LoggedCluster(), this::append);
+        this.updates = new SimUpdates(world, random.split(), settlement, this::settle);
     }
 
-    /** The nodes and living processes according to the log. */
-    private final class LoggedCluster implements ClusterInfo {
-        @Override
-        public List<Site> nodes() {
-            return members.keySet().stream().map(LoggedCluster::site).toList();
+    private EntryAnswer apply(ControlEntry entry) {
+        ControlState.Applied applied = state.apply(entry);
+        List<ControlEvent.Died> deaths = applied.state().published().deaths().after(state.lastDeath());
+        state = applied.state();
+        settlement.applied(state);
+        for (ControlEvent.Died died : deaths) {
+            updates.died(died.process());
+            SimProcess zombie = world.processes().get(died.process());
+            world.timeline().after(updates.delayNanos(), died.process() + " hears of its death", () -> ended(zombie));
         }
+        updates.applied(state);
+        return applied.answer();
+    }
 
-        @Override
-        public Optional<Site> node(ProcessId id) {
-            return members.containsKey(id) ? Optional.of(site(id)) : Optional.empty();
-        }
+    /** Logs an entry, and then all that the directory decides. */
+    private EntryAnswer log(ControlEntry entry) {
+        EntryAnswer answer = apply(entry);
+        decide();
+        return answer;
+    }
 
-        @Override
-        public JobShare jobShare(ProcessId job) {
-            return SimResources.share(job).map(Share::jobShare).orElse(JobShare.USUAL);
-        }
-
-        @Override
-        public boolean takesNew(ProcessId node) {
-            return !draining.contains(node);
-        }
-
-        @Override
-        public boolean lives(ProcessId process) {
-            return world.processes().containsKey(process) && !dead.contains(process);
-        }
-
-        private static Site site(ProcessId id) {
-            return new Site(id, "node-" + id.number(), SimResources.capacity(id));
-        }
+    private void decide() {
+        List<DirectoryEntry> steps =
+                directory.steps(state, List.of(), world.timeline().now());
+        if (!steps.isEmpty()) log(new ControlEntry.Directed(steps));
     }
 
     /** Applies a request to the directory, and returns its reply. */
     DirectoryReply ask(DirectoryRequest request) {
-        return directory.ask(request, world.timeline().now());
+        var entry = new ControlEntry.Directed(
+                directory.steps(state, List.of(request), world.timeline().now()));
+        DirectoryReply reply = log(entry).replies().getFirst();
+        return directory().latest(reply);
     }
 
     Directory directory() {
-        return directory.directory();
+        return state.directory();
     }
 
-    /** Lets the directory make its periodic decisions, and schedules the next tick. */
+    /** Makes the periodic decisions and heartbeats, and schedules the next tick. */
     void tick() {
-        directory.look(world.timeline().now());
-        world.timeline().after(healed ? QUIET_TICK : TICK, "the leader ticks", this::tick);
+        decide();
+        updates.heartbeats();
+        boolean quiet = world.isHealed() && isAtRest();
+        world.timeline().after(quiet ? QUIET_TICK : TICK, "the leader ticks", this::tick);
     }
 
     boolean isDead(ProcessId id) {
-        return dead.contains(id);
+        return state.published().deaths().contains(id);
     }
 
-    /** Records that a process has confirmed a death. Deaths are settled once all living processes have (REF-8). */
+    private boolean isMember(ProcessId node) {
+        return state.members().containsKey(node);
+    }
+
+    private boolean isDraining(ProcessId node) {
+        return state.published().view().draining(node).isPresent();
+    }
+
     void confirmed(ProcessId process, long index) {
-        confirmed.merge(process, index, Math::max);
-        world.timeline().after(random.nextLong(100_000, 5_000_000), "confirmations are counted", this::settle);
+        updates.confirmed(process, index);
     }
 
     private void settle() {
-        if (deaths == settled) return;
-        for (ProcessId id : world.processes().keySet()) {
-            if (!dead.contains(id) && confirmed.getOrDefault(id, 0L) < deaths) return;
-        }
-        settled = deaths;
-        append(new ControlEvent.Settled(deaths));
+        settlement.ofMost().ifPresent(entry -> {
+            if (entry.index() < state.lastDeath()) world.reached(SimProbes.SETTLED_BEFORE_LATER_DEATH);
+            world.timeline().after(random.nextLong(100_000, 5_000_000), entry + " is committed", () -> apply(entry));
+        });
     }
 
-    boolean isSettled() {
-        return settled == deaths;
+    /** Whether every death is settled, and every process has heard everything. */
+    boolean isAtRest() {
+        return state.published().deaths().settled() == state.lastDeath() && updates.allKnow(state.published());
     }
 
     int deaths() {
-        return (int) deaths;
+        return (int) state.lastDeath();
     }
 
-    /** Starts the next incarnation of a node, and declares the previous one dead if it is still a member. */
+    /** Starts the next incarnation of a node. The log declares the previous one dead if it is still a member. */
     void join(int number) {
         boolean up = world.processes().values().stream()
                 .anyMatch(process -> process.isAlive()
                         && process.self().isNode()
                         && process.self().number() == number);
         if (up) return; // the supervisor starts one at a time
-        int incarnation = incarnations.merge(number, 1, Integer::sum);
-        ProcessId before = ProcessId.node(number, incarnation - 1);
-        if (members.containsKey(before)) died(before, Cause.RESTARTED);
-        ProcessId id = ProcessId.node(number, incarnation);
-        members.put(id, SimWorld.node(id));
-        world.add(id);
-        viewed();
-        directory.look(world.timeline().now());
+        Demand capacity = SimResources.capacity(ProcessId.node(number, 1));
+        var node = new NodeDescription("node-" + number, "host", "host:" + number, "", capacity, 0);
+        start(new ControlEntry.NodeJoined(request(), node, number == 1 ? NodeRole.CONTROL : NodeRole.WORKER, ""));
     }
 
-    /** Sends a new process all deaths and settlements in order, then the current directory and view. */
-    void sendHistory(SimProcess process) {
-        ControlEvent view = null;
-        for (ControlEvent event : log) {
-            switch (event) {
-                case ControlEvent.Died _, ControlEvent.Settled _ -> tell(process, event);
-                case ControlEvent.Viewed _ -> view = event;
-                case ControlEvent.Directed _, ControlEvent.EarlierDeaths _ -> {}
-            }
-        }
-        directory()
-                .view()
-                .since(0, Long.MAX_VALUE)
-                .ifPresent(change -> tell(process, new ControlEvent.Directed(change)));
-        if (view != null) tell(process, view);
+    SimProcess startDriver() {
+        JobShare share = SimResources.share(ProcessId.driver(state.lastDriver() + 1))
+                .orElseThrow()
+                .jobShare();
+        return start(new ControlEntry.JobStarted(
+                request(), new Job("job", state.members().firstKey(), List.of(), share)));
+    }
+
+    private SimProcess start(ControlEntry birth) {
+        SimProcess process = world.add(log(birth).process().orElseThrow());
+        updates.started(process);
+        return process;
+    }
+
+    private UUID request() {
+        return new UUID(0, ++requests);
     }
 
     /** The actor's node, unless it is draining or the last usable node. */
@@ -166,7 +163,7 @@ final class SimControl {
         if (record.isEmpty() || !(record.get().state() instanceof ActorRecord.Alive(ProcessId at)))
             return Optional.empty();
         List<SimProcess> nodes = world.processes().values().stream()
-                .filter(process -> process.isAlive() && process.self().isNode() && !draining.contains(process.self()))
+                .filter(process -> process.isAlive() && process.self().isNode() && !isDraining(process.self()))
                 .toList();
         return nodes.size() < 2
                 ? Optional.empty()
@@ -182,7 +179,7 @@ final class SimControl {
                     .after(
                             NODE_TIMEOUT,
                             "control declares " + process.self(),
-                            () -> died(process.self(), Cause.SESSION_LOST));
+                            () -> log(new ControlEntry.DriverDown(process.self(), Cause.SESSION_LOST, "simulated")));
             return;
         }
         if (random.nextBoolean()) declareLater(process.self());
@@ -192,15 +189,15 @@ final class SimControl {
 
     /** Drains a node. It restarts once it is empty; if the time limit comes first, the drain is cancelled. */
     void drained(SimProcess node, long limitNanos) {
-        if (!members.containsKey(node.self()) || !draining.add(node.self())) return;
-        viewed();
+        if (!isMember(node.self()) || isDraining(node.self())) return;
+        log(new ControlEntry.NodeDraining(new Draining(node.self(), Draining.Aim.LEAVE, 0)));
         node.later(0, "is drained", () -> node.core().host().accept(new HostEvent.DrainStarted()));
         leaveOrStay(node, world.timeline().now() + limitNanos);
     }
 
     private void leaveOrStay(SimProcess node, long endNanos) {
         world.timeline().after(random.nextLong(1_000_000, 50_000_000), node.self() + " is drained", () -> {
-            if (!node.isAlive() || !draining.contains(node.self())) return;
+            if (!node.isAlive() || !isDraining(node.self())) return;
             if (node.isEmpty()) {
                 node.kill();
                 world.network().died(node.self());
@@ -208,10 +205,9 @@ final class SimControl {
             } else if (world.timeline().now() < endNanos) {
                 leaveOrStay(node, endNanos);
             } else {
-                draining.remove(node.self());
+
                 node.execute(() -> node.core().host().accept(new HostEvent.DrainEnded()));
-                viewed();
-                directory.look(world.timeline().now());
+                log(new ControlEntry.NodeUndrained(node.self()));
             }
         });
     }
@@ -224,11 +220,11 @@ final class SimControl {
     }
 
     private void declareLater(ProcessId id) {
-        world.timeline().after(NODE_TIMEOUT, "control declares " + id, () -> {
-            if (!members.containsKey(id)) return;
-            died(id, Cause.UNREACHABLE);
-            viewed();
-        });
+        world.timeline()
+                .after(
+                        NODE_TIMEOUT,
+                        "control declares " + id,
+                        () -> log(new ControlEntry.NodeDown(id, Cause.UNREACHABLE, "simulated")));
     }
 
     /** Restarts a process that kept running until it learned that it was declared dead. */
@@ -237,44 +233,6 @@ final class SimControl {
         zombie.kill();
         world.network().died(zombie.self());
         join(zombie.self().number());
-    }
-
-    private void died(ProcessId id, Cause cause) {
-        members.remove(id);
-        draining.remove(id);
-        dead.add(id);
-        append(new ControlEvent.Died(++deaths, id, cause, "simulated"));
-        directory.died(id, world.timeline().now());
-    }
-
-    private void viewed() {
-        var leaving = draining.stream()
-                .map(node -> new Draining(node, Draining.Aim.LEAVE, 0))
-                .toList();
-        append(new ControlEvent.Viewed(new ClusterView(++version, List.copyOf(members.values()), leaving)));
-    }
-
-    private void append(ControlEvent event) {
-        log.add(event);
-        for (SimProcess process : List.copyOf(world.processes().values())) if (process.isAlive()) tell(process, event);
-    }
-
-    private void tell(SimProcess process, ControlEvent event) {
-        boolean own = event instanceof ControlEvent.Died died && died.process().equals(process.self());
-        long delay = healed || random.nextInt(6) > 0
-                ? random.nextLong(10_000, 2_000_000)
-                : random.nextLong(10_000_000, 700_000_000);
-        long at = Math.max(
-                heard.getOrDefault(process.self(), 0L) + 1, world.timeline().now() + delay);
-        heard.put(process.self(), at);
-        world.timeline().at(at, process.self() + " hears " + event, () -> {
-            if (own) ended(process);
-            else SimWorld.tell(process, event);
-        });
-    }
-
-    void heal() {
-        healed = true;
     }
 
     /** The nodes that may keep copies of values, and those that are being drained. */

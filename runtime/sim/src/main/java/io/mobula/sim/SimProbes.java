@@ -26,6 +26,10 @@ public final class SimProbes {
     public static final String SEVERAL_HELD_AT_DEATH = "several answers waited for a snapshot when their process died";
     public static final String COVERED = "a snapshot covered several calls";
     public static final String SAVED_TOO_LATE = "a snapshot came when another life had begun";
+    public static final String UPDATE_AFTER_GAP = "an update of the control log came before an earlier one";
+    public static final String SETTLED_BEFORE_LATER_DEATH = "a death was settled before a later one";
+    public static final String VIEW_IN_PARTS = "a view came in parts";
+    public static final String EARLIER_DEATHS = "a new process was told of earlier deaths";
 
     private final TreeMap<String, Integer> reached = new TreeMap<>();
 

@@ -1,7 +1,5 @@
 package io.mobula.sim;
 
-import io.mobula.core.control.ClusterView;
-import io.mobula.core.control.ControlEvent;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.directory.DirectoryRequest;
@@ -141,13 +139,13 @@ public final class SimWorld {
         for (int i = 1; i <= NODES; i++) control.join(i);
         control.tick();
         var users = new ArrayList<SimUser>();
-        for (int i = 1; i <= DRIVERS; i++) users.add(new SimUser(add(ProcessId.driver(i)), this, random.split()));
+        for (int i = 1; i <= DRIVERS; i++) users.add(new SimUser(control.startDriver(), this, random.split()));
         users.forEach(SimUser::begin);
         new SimFaults(this, control, random.split()).begin(FAULTS_UNTIL);
         while (timeline.step(FAULTS_UNTIL)) {}
         healed = true;
         network.heal();
-        control.heal();
+
         users.forEach(SimUser::leave);
         endActors();
         long end = timeline.now() + HEALED_BOUND;
@@ -174,7 +172,7 @@ public final class SimWorld {
     SimProcess add(ProcessId id) {
         var process = new SimProcess(id, this, random.split());
         processes.put(id, process);
-        control.sendHistory(process);
+
         return process;
     }
 
@@ -275,21 +273,5 @@ public final class SimWorld {
             case Message.Result result -> "Result " + result.task() + "." + result.push();
             default -> message.toString();
         };
-    }
-
-    static ClusterView.Node node(ProcessId id) {
-        return new ClusterView.Node(
-                id,
-                "node-" + id.number(),
-                "host",
-                "host:" + id.number(),
-                "",
-                SimResources.capacity(id),
-                id.number() == 1,
-                0);
-    }
-
-    static void tell(SimProcess process, ControlEvent event) {
-        process.control(event);
     }
 }

@@ -193,6 +193,12 @@ class MainTest {
     }
 
     @Test
+    void simRefusesASizeThatItCannotRun() {
+        assertEquals(1, run("sim", "--nodes", "3", "--drivers", "3001"));
+        assertTrue(err.toString().contains("--drivers 3001 is out of range. Pass 1 to 3000."), err.toString());
+    }
+
+    @Test
     void aDetachedSubmitPrintsTheIdAlone() throws IOException {
         assertEquals(0, asked("submit", "app.jar", "--detach", "--driver-heap", "1g", "x", "--", "--y", "-z"));
         assertEquals("job-1\n", out.toString());

@@ -50,7 +50,10 @@ class SimWorldTest {
             SimProbes.COVERED,
             SimProbes.SEVERAL_KEPT,
             SimProbes.SEVERAL_HELD_AT_DEATH,
-            SimProbes.SAVED_TOO_LATE);
+            SimProbes.SAVED_TOO_LATE,
+            SimProbes.UPDATE_AFTER_GAP,
+            SimProbes.VIEW_IN_PARTS,
+            SimProbes.EARLIER_DEATHS);
 
     /** The most seeds that are tried to reach a missing branch or transition. */
     private static final int MOST_SEEDS = 600;

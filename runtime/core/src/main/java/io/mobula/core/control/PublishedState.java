@@ -1,8 +1,8 @@
 package io.mobula.core.control;
 
-import io.mobula.core.control.ControlEvent.EarlierDeaths;
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.ControlEvent.Directed;
+import io.mobula.core.control.ControlEvent.EarlierDeaths;
 import io.mobula.core.control.ControlEvent.Settled;
 import io.mobula.core.control.ControlEvent.Viewed;
 import io.mobula.core.control.StateUpdate.ViewChange;
@@ -94,7 +94,8 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
         boolean complete = last == deaths.last()
                 && change.map(part -> part.draining().isPresent()).orElse(true);
         return new StateUpdate(
-                earlier, news,
+                earlier,
+                news,
                 last,
                 settled,
                 change,
@@ -127,7 +128,8 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
     public PublishedState learn(StateUpdate update) {
         var now = this;
         EarlierDeaths earlier = update.earlier().orElse(EarlierDeaths.NONE);
-        if (progress().isNew() && earlier.last() > deaths.last()) now = with(new DeathList(earlier, TreePVector.empty(), 0));
+        if (progress().isNew() && earlier.last() > deaths.last())
+            now = with(new DeathList(earlier, TreePVector.empty(), 0));
         for (Died died : update.deaths()) if (died.index() == now.deaths.last() + 1) now = now.withDeath(died);
         if (now.deaths.last() < update.lastDeath()) return now;
         if (update.settled() > now.deaths.settled()) now = now.with(now.deaths.settledUpTo(update.settled()));

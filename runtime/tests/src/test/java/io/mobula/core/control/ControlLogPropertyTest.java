@@ -71,7 +71,8 @@ class ControlLogPropertyTest {
         for (int i = random.nextInt(ENTRIES / 2); i > 0; i--)
             state = state.apply(random(random, state)).state();
         var node = new Receiver(PublishedState::forNodeSince); // hears from the log
-        var driver = new Receiver(PublishedState::since); // hears from the node, also while that has only a part of the view
+        var driver =
+                new Receiver(PublishedState::since); // hears from the node, also while that has only a part of the view
         for (int i = 0; i < ENTRIES; i++) {
             state = state.apply(random(random, state)).state();
             node.exchange(state.published(), random);

@@ -140,7 +140,8 @@ class SettlementTest {
         PublishedState driver = state.published();
         apply(ControlStateTest.joining("a", ++requests)); // the driver's home has restarted
         var limit = PublishedState.UpdateLimit.MESSAGE;
-        PublishedState home = PublishedState.NOTHING.learn(state.published().forNodeSince(PublishedState.Progress.NONE, limit));
+        PublishedState home =
+                PublishedState.NOTHING.learn(state.published().forNodeSince(PublishedState.Progress.NONE, limit));
         assertEquals(1, home.deaths().earlier().last());
         assertEquals(state.published(), driver.learn(home.since(driver.progress(), limit)));
     }

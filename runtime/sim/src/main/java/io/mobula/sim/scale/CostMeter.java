@@ -1,0 +1,76 @@
+package io.mobula.sim.scale;
+
+import io.mobula.core.id.ProcessId;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Adds up the {@link Costs} of one measurement. */
+final class CostMeter {
+    /** The node that no driver uses. */
+    static final ProcessId BYSTANDER = ProcessId.node(2, 1);
+
+    /** Whether a measurement includes what an idle cluster does as well: regular heartbeats, their answers without news, and the leader's ticks. */
+    enum Routine {
+        INCLUDED,
+        LEFT_OUT
+    }
+
+    private static final class Sum {
+        long messages;
+        long bytes;
+
+        void add(long moreMessages, long moreBytes) {
+            messages += moreMessages;
+            bytes += moreBytes;
+        }
+
+        Costs.Traffic traffic() {
+            return new Costs.Traffic((double) messages, (double) bytes);
+        }
+    }
+
+    private final LongSupplier clockNanos;
+    private final Routine routine;
+    private final Sum leader = new Sum();
+    private final Sum attached = new Sum();
+    private final Sum bystander = new Sum();
+    private long leaderNanos;
+    private long bystanderNanos;
+
+    CostMeter(LongSupplier clockNanos, Routine routine) {
+        this.clockNanos = clockNanos;
+        this.routine = routine;
+    }
+
+    boolean includesRoutine() {
+        return routine == Routine.INCLUDED;
+    }
+
+    void withLeader(ProcessId node, long messages, long bytes) {
+        leader.add(messages, bytes);
+        if (node.equals(BYSTANDER)) bystander.add(messages, bytes);
+    }
+
+    void withAttached(long messages, long bytesEach) {
+        attached.add(messages, messages * bytesEach);
+    }
+
+    <T> T inLeader(Supplier<T> work) {
+        long start = clockNanos.getAsLong();
+        T result = work.get();
+        leaderNanos += clockNanos.getAsLong() - start;
+        return result;
+    }
+
+    <T> T inBystander(Supplier<T> work) {
+        long start = clockNanos.getAsLong();
+        T result = work.get();
+        bystanderNanos += clockNanos.getAsLong() - start;
+        return result;
+    }
+
+    Costs costs() {
+        return new Costs(leader.traffic(), attached.traffic(), bystander.traffic(), (double) leaderNanos, (double)
+                bystanderNanos);
+    }
+}
