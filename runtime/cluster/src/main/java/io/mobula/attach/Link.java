@@ -14,7 +14,6 @@ import io.mobula.core.message.Demand;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,8 +56,7 @@ final class Link implements AutoCloseable {
     }
 
     /** @throws ConnectionException if the handshake fails or takes too long */
-    static Link open(
-            Dialer dialer, Address node, Duration timeout, AttachTiming timing, Consumer<StateUpdate> events) {
+    static Link open(Dialer dialer, Address node, Duration timeout, AttachTiming timing, Consumer<StateUpdate> events) {
         return over(dialer.dial(node, new Purpose.Attach(), timeout), node, timing, events);
     }
 
