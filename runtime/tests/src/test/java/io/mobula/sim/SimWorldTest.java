@@ -60,10 +60,12 @@ class SimWorldTest {
 
     /**
      * Transitions that simulations rarely take. {@code HostTasksTest} covers the first, {@code OwnerRecoveryTest} the
-     * second.
+     * second, {@code OwnerTasksTest} the third.
      */
-    private static final Set<String> TOO_RARE =
-            Set.of("A push at its host: ANSWERING to GONE", "A task at its owner: DELAYED to WAITING");
+    private static final Set<String> TOO_RARE = Set.of(
+            "A push at its host: ANSWERING to GONE",
+            "A task at its owner: DELAYED to WAITING",
+            "A task at its owner: QUEUED to QUEUED");
 
     /** The reports of seeds 1 to {@link #SEEDS}. */
     private static List<SimWorld.Report> reports = List.of();

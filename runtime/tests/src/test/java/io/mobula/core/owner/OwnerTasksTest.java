@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.mobula.core.InvariantViolation;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Failure;
@@ -81,6 +82,15 @@ class OwnerTasksTest extends OwnerTasksFixture {
         orders.clear();
         tasks.handle(died(ONE));
         expect("ended at node-1.1", "queue 1");
+    }
+
+    @Test
+    void aTaskAssignedToAHostThatIsKnownToBeDeadIsQueuedAgain() {
+        tasks.handle(new TaskEvent.EarlierDeaths(ProcessSet.EMPTY.with(ONE)));
+        OwnedTask task = submitted(0, RetryRule.NONE);
+        orders.clear();
+        tasks.handle(new TaskEvent.Assigned(task, ONE));
+        expect("queue 1");
     }
 
     @Test
