@@ -56,21 +56,29 @@ final class CostMeter {
     }
 
     <T> T inLeader(Supplier<T> work) {
-        long start = clockNanos.getAsLong();
+        long start = start();
         T result = work.get();
         leaderNanos += clockNanos.getAsLong() - start;
         return result;
     }
 
     <T> T inBystander(Supplier<T> work) {
-        long start = clockNanos.getAsLong();
+        long start = start();
         T result = work.get();
         bystanderNanos += clockNanos.getAsLong() - start;
         return result;
     }
 
+    /** The time now, plus the time of one reading of the clock, which may be longer than the work that it measures. */
+    private long start() {
+        long before = clockNanos.getAsLong();
+        long now = clockNanos.getAsLong();
+        return now + (now - before);
+    }
+
     Costs costs() {
-        return new Costs(leader.traffic(), attached.traffic(), bystander.traffic(), (double) leaderNanos, (double)
-                bystanderNanos);
+        return new Costs(
+                leader.traffic(), attached.traffic(), bystander.traffic(), (double) Math.max(0, leaderNanos), (double)
+                        Math.max(0, bystanderNanos));
     }
 }

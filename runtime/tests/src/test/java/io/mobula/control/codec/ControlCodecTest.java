@@ -5,14 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.mobula.control.proto.ControlSnapshotProto;
+import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlState;
+import io.mobula.core.control.DeathList;
 import io.mobula.core.control.Draining;
 import io.mobula.core.control.EntryAnswer;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
+import io.mobula.core.control.PublishedState;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
@@ -104,6 +108,54 @@ class ControlCodecTest {
         assertEquals(state, SnapshotCodec.decode(SnapshotCodec.encode(state)));
         state = state.apply(new ControlEntry.NodeDown(ProcessId.node(1, 1), Cause.LEFT, "bye"))
                 .state();
+        assertEquals(state, SnapshotCodec.decode(SnapshotCodec.encode(state)));
+    }
+
+    @Test
+    void aSnapshotWithoutVersionsOfMembersOpensToTheStateOfItsLog() throws Exception {
+        String written =
+                "12070a0161100118011a1c0a170a0410012001120d0a01611201681a03683a313009180112016d22130a060801100220"
+                        + "0112090a016a12041001200128023241080212170a0410012001120d0a01611201681a03683a31300918019203239203"
+                        + "060801100220019a03170a06100118012001120d0a01611201681a03683a32300a3a0f08011206080110012001180322"
+                        + "017840014a110a091101000000000000001204100120014a130a0911020000000000000012060801100120014a130a09"
+                        + "11030000000000000012060801100220014a130a0911040000000000000012061001180120015200900301";
+        var home = ProcessId.node(1, 1);
+        var job = new Job("j", home, List.of());
+        var node = new NodeDescription("a", "h", "h:1", "", Demand.NONE, 9);
+        var executor = new ClusterView.Node(home, "a", "h", "h:2", "", Demand.NONE, false, 10);
+        ControlState replayed = ControlState.EMPTY;
+        for (ControlEntry entry : List.of(
+                new ControlEntry.NodeJoined(new UUID(0, 1), node, NodeRole.CONTROL, "m"),
+                new ControlEntry.JobStarted(new UUID(0, 2), job),
+                new ControlEntry.JobStarted(new UUID(0, 3), job),
+                new ControlEntry.ExecutorJoined(new UUID(0, 4), ProcessId.driver(2), executor),
+                new ControlEntry.DriverDown(ProcessId.driver(1), Cause.LEFT, "x"),
+                new ControlEntry.Settled(1, 4)))
+            replayed = replayed.apply(entry).state();
+
+        var proto = ControlSnapshotProto.parseFrom(HexFormat.of().parseHex(written));
+        assertEquals(
+                proto,
+                SnapshotCodec.encode(replayed).toBuilder().clearListedAt().build());
+        PublishedState opened = SnapshotCodec.decode(proto).published();
+        assertEquals(replayed.published().deaths(), opened.deaths());
+        var first = opened.forNodeSince(PublishedState.Progress.NONE, new PublishedState.UpdateLimit(1));
+        assertEquals(
+                replayed.published().view(), PublishedState.NOTHING.learn(first).view());
+    }
+
+    @Test
+    void decodesASnapshotWithForgottenDeaths() {
+        ControlState state = ControlState.EMPTY;
+        for (int i = 1; i <= 2 * DeathList.KEPT; i++) {
+            state = state.apply(new ControlEntry.JobStarted(new UUID(0, i), new Job("j", NODE, List.of())))
+                    .state();
+            if (i % 10 > 0)
+                state = state.apply(new ControlEntry.DriverDown(ProcessId.driver(i), Cause.LEFT, ""))
+                        .state();
+        }
+        state = state.apply(new ControlEntry.SettledUpTo(state.lastDeath())).state();
+        assertFalse(state.published().deaths().earlier().processes().isEmpty());
         assertEquals(state, SnapshotCodec.decode(SnapshotCodec.encode(state)));
     }
 
