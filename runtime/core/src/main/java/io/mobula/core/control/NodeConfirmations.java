@@ -17,9 +17,9 @@ public final class NodeConfirmations {
     /** Whether the leader should hear of a new or a leaving process. */
     private boolean changed;
 
-    /** Starts to report for a process. Returns false if the node already does. */
+    /** Starts to report for a process. Returns false if the node already does, or if the process is dead. */
     public boolean add(ProcessId process) {
-        return processes.add(process, 0);
+        return !processes.each().containsKey(process) && !deaths.contains(process) && processes.add(process, 0);
     }
 
     /** Records a confirmation. A number beyond the last death comes from a process that is leaving (REF-8); the leader needs it before that process's death. */
