@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the lifetime of a driver, its lease, and changes of its home node (ATT-1 to ATT-4). */
@@ -40,10 +39,6 @@ class DriverLivesTest {
 
     private static List<Integer> indexes(List<Died> deaths) {
         return deaths.stream().map(died -> (int) died.index()).toList();
-    }
-
-    private static List<Integer> upTo(int last) {
-        return IntStream.rangeClosed(1, last).boxed().toList();
     }
 
     private static List<Died> deathsHeardBy(Attachment driver) {

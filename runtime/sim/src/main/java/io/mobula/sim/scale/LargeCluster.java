@@ -51,7 +51,7 @@ final class LargeCluster {
     private final ArrayDeque<Runnable> underWay = new ArrayDeque<>();
 
     /** The effects of the updates of this step. The leader sends one object to all nodes with the same progress. */
-    private final Map<StateUpdate, Map<Progress, Learned>> learned = new IdentityHashMap<>();
+    private final IdentityHashMap<StateUpdate, Map<Progress, Learned>> learned = new IdentityHashMap<>();
 
     /** The sizes of the updates that a new driver gets from a node with this progress, in this step. */
     private final Map<Progress, Sent> firstUpdates = new HashMap<>();
