@@ -32,6 +32,12 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <!-- The value codec, so that a program without the runtime reads and writes checkpoints. No source here can use it. -->
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-wire</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.mobula</groupId>
       <artifactId>mobula-runtime</artifactId>
       <scope>test</scope>

@@ -21,9 +21,9 @@ public interface CheckpointFormat extends Serializable {
     <S> S read(Class<S> type, byte[] bytes);
 
     /**
-     * Returns the default format. It has its own encoding for records, enums, strings, boxed primitives, arrays, {@code
-     * List}, {@code Set}, {@code Map} and {@code Optional}. Other classes must be {@code Serializable} and use Java
-     * serialization. Arrays of primitives are copied as blocks.
+     * Returns the default format. It uses the codec of {@code mobula-runtime} for records, enums, strings, boxed primitives, arrays, {@code
+     * List}, {@code Set}, {@code Map} and {@code Optional}. {@code Serializable} classes use Java
+     * serialization. Other classes are written as in the value of a task, and must keep their fields. Arrays of primitives are copied as blocks.
      *
      * <p>Collections of the JDK keep their order, class and comparator. Results of {@code List.of} and similar methods
      * are loaded as ordinary mutable collections. An object that is referenced twice is loaded as two objects.
@@ -32,8 +32,8 @@ public interface CheckpointFormat extends Serializable {
      * a constructor that takes the earlier ones in their order. Any other added or removed component causes an error
      * that names it.
      *
-     * <p>Security: reading creates records, enums and serializable objects of the classes that the bytes name. These
-     * come only from {@code java.base} and from the class loader of the requested type. For a type of the JDK, such as
+     * <p>Security: reading creates objects of the classes that the bytes name. These
+     * come only from the JDK and from the class loader of the requested type. For a type of the JDK, such as
      * {@code List}, the class loader of this library is used, which is also the program's. Load checkpoints only from
      * folders that trusted programs write to.
      */

@@ -1,13 +1,18 @@
 package io.mobula.train.checkpoint;
 
+import io.mobula.api.error.MobulaException;
+import io.mobula.api.spi.ArchiveCodec;
 import io.mobula.train.checkpoint.CheckpointException.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** See {@link CheckpointFormat#standard()}. */
 enum StandardFormat implements CheckpointFormat {
     STANDARD;
+
+    private static volatile @Nullable ArchiveCodec found;
 
     @Override
     public String id() {
@@ -16,13 +21,44 @@ enum StandardFormat implements CheckpointFormat {
 
     @Override
     public byte[] write(Object value) {
-        return new ValueWriter(value.getClass()).write(value);
+        try {
+            return codec().write(value, loader(value.getClass()));
+        } catch (MobulaException refused) {
+            throw notWritable(value, refused.detail(), refused);
+        } catch (OutOfMemoryError tooLarge) {
+            throw notWritable(
+                    value,
+                    "its encoded form does not fit into this JVM's memory. Raise -Xmx, or report a part of it from each rank",
+                    tooLarge);
+        }
+    }
+
+    private static ArchiveCodec codec() {
+        ArchiveCodec known = found;
+        if (known == null) found = known = ArchiveCodec.find();
+        return known;
+    }
+
+    private static CheckpointException notWritable(Object value, String why, Throwable cause) {
+        return new CheckpointException(
+                Reason.NOT_WRITABLE, "A " + value.getClass().getName() + " cannot be a checkpoint: " + why, cause);
+    }
+
+    /**
+     * Chooses the class loader for a value. A type of the JDK, such as {@code List}, may contain the program's records;
+     * then this library's loader is used, which also loads the program.
+     */
+    private static ClassLoader loader(Class<?> root) {
+        ClassLoader own = root.getClassLoader();
+        return own == null ? StandardFormat.class.getClassLoader() : own;
     }
 
     @Override
     public <S> S read(Class<S> type, byte[] bytes) {
         try {
-            Object value = new ValueReader(type, new DataInputStream(new ByteArrayInputStream(bytes))).read();
+            Object value = bytes.length > 0 && bytes[0] == ArchiveCodec.MARK
+                    ? codec().read(bytes, loader(type))
+                    : new EarlierValueReader(loader(type), new DataInputStream(new ByteArrayInputStream(bytes))).read();
             if (type.isInstance(value)) return type.cast(value);
             String found = value == null ? "null" : value.getClass().getName();
             throw new CheckpointException(
@@ -30,6 +66,11 @@ enum StandardFormat implements CheckpointFormat {
                     "The checkpoint holds a " + found + ", not a " + type.getName()
                             + ". Load it with the class of the reported value",
                     null);
+        } catch (MobulaException refused) {
+            throw new CheckpointException(
+                    Reason.NOT_READABLE,
+                    "The checkpoint cannot be read as a " + type.getName() + " of this program: " + refused.detail(),
+                    refused);
         } catch (IOException e) {
             throw new CheckpointException(
                     Reason.NOT_READABLE,

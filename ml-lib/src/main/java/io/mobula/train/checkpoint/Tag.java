@@ -2,11 +2,9 @@ package io.mobula.train.checkpoint;
 
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
-import java.util.Arrays;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The type marker before each encoded value. Files contain the ordinals, so new tags must be added at the end. */
+/** The type marker before each value that an earlier release has written. Files contain the ordinals. */
 @SuppressWarnings("ImmutableEnumChecker") // layouts of values are immutable
 enum Tag {
     NULL,
@@ -61,12 +59,5 @@ enum Tag {
     ValueLayout element() {
         if (element == null) throw new IllegalStateException(this + " is not the tag of a primitive array");
         return element;
-    }
-
-    /** The tag of arrays of this type, if they are copied as a block. */
-    static Optional<Tag> ofBlock(Class<?> component) {
-        return Arrays.stream(values())
-                .filter(tag -> tag.element != null && tag.element.carrier() == component)
-                .findFirst();
     }
 }

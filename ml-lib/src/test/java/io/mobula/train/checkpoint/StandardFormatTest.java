@@ -178,15 +178,9 @@ class StandardFormatTest {
             new double[] {-2}
         };
         assertEquals(
-                "14" + "00000010" + "6a6176612e6c616e672e4f626a656374" + "00000008"
-                        + "0c000000020100"
-                        + "0d0000000201fe"
-                        + "0e000000020003fffc"
-                        + "0f000000010061"
-                        + "100000000200000001fffffffe"
-                        + "11000000010000000000000005"
-                        + "12000000013f800000"
-                        + "1300000001c000000000000000",
+                "f50185" + "0010" + "6a6176612e6c616e672e4f626a656374" + "08"
+                        + "87020100" + "860201fe" + "88020300fcff" + "89016100" + "8a0201000000feffffff"
+                        + "8b010500000000000000" + "8c010000803f" + "8d0100000000000000c0",
                 HexFormat.of().formatHex(FORMAT.write(arrays)));
     }
 
@@ -297,14 +291,36 @@ class StandardFormatTest {
     }
 
     @Test
-    void aValueThatCannotBeEncodedIsRefusedWithTheRemedy() {
+    void aValueThatCannotBeEncodedIsRefusedWithItsPath() {
         CheckpointException refused =
-                assertThrows(CheckpointException.class, () -> FORMAT.write(new Holder(new Plain())));
+                assertThrows(CheckpointException.class, () -> FORMAT.write(new Holder(Thread.currentThread())));
         assertEquals(Reason.NOT_WRITABLE, refused.reason());
-        assertTrue(
-                refused.getMessage().contains("Plain in it is not a record, array or collection, and not Serializable"),
-                refused.getMessage());
-        assertEquals(1, new Plain().x);
+        assertTrue(refused.getMessage().contains("Holder.held"), refused.getMessage());
+    }
+
+    @Test
+    void aPlainClassNeedNotBeSerializable() {
+        assertEquals(1, FORMAT.read(Plain.class, FORMAT.write(new Plain())).x);
+    }
+
+    @Test
+    void anArrayThatOccursTwiceIsLoadedAsTwo() {
+        var zeros = new float[1];
+        float[][] read = FORMAT.read(float[][].class, FORMAT.write(new float[][] {zeros, zeros}));
+        read[0][0] = 1;
+        assertArrayEquals(zeros, read[1]);
+    }
+
+    record Narrow(int width, String name) {}
+
+    record Turned(String name, long width) {}
+
+    @Test
+    void componentsMayChangeTheirOrderAndBecomeWider() {
+        byte[] renamed = new String(FORMAT.write(new Narrow(3, "n")), StandardCharsets.ISO_8859_1)
+                .replace("$Narrow", "$Turned")
+                .getBytes(StandardCharsets.ISO_8859_1);
+        assertEquals(new Turned("n", 3), FORMAT.read(Turned.class, renamed));
     }
 
     @Test
@@ -348,7 +364,7 @@ class StandardFormatTest {
     @Test
     void aConstructorThatRefusesIsQuoted() {
         byte[] bytes = FORMAT.write(new Checked(3));
-        bytes[bytes.length - 4] = (byte) 0xff;
+        bytes[bytes.length - 1] = (byte) 0xff;
         CheckpointException refused = assertThrows(CheckpointException.class, () -> FORMAT.read(Checked.class, bytes));
         assertTrue(refused.getMessage().contains("width is negative"), refused.getMessage());
     }

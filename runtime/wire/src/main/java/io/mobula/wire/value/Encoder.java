@@ -25,6 +25,7 @@ final class Encoder {
 
     final ByteSink sink = new ByteSink();
     private final ProgramForms forms;
+    private final boolean keepsIdentity;
     private final RefsPort port;
     private int depth;
 
@@ -47,6 +48,7 @@ final class Encoder {
 
     Encoder(ProgramForms forms, RefsPort port) {
         this.forms = forms;
+        this.keepsIdentity = forms.keepsIdentity();
         this.port = port;
         sink.u8(Tag.VERSION);
     }
@@ -56,10 +58,16 @@ final class Encoder {
             sink.u8(Tag.NULL);
             return;
         }
-        if (++depth > DEPTH_MAX) throw tooDeep();
+        if (++depth > DEPTH_MAX) throw keepsIdentity ? tooDeep() : probablyCyclic();
         if (snippets != null) snippets.addObject(value);
         forms.of(value.getClass()).write(this, value);
         depth--;
+    }
+
+    private static Unshippable probablyCyclic() {
+        return Unshippable.of(
+                "it is nested more than " + DEPTH_MAX + " objects deep, so it probably contains a cycle",
+                "Use a value without cycles, or a Serializable class");
     }
 
     static Unshippable tooDeep() {
@@ -69,6 +77,10 @@ final class Encoder {
 
     /** Writes the tag and returns true for a new object. For a known one, writes a back reference and returns false. */
     boolean begin(Object value, int tag) {
+        if (!keepsIdentity) {
+            sink.u8(tag);
+            return true;
+        }
         if (objects == null) objects = new IdentityNumbers();
         int number = objects.numberOrAdd(value);
         if (number < 0) {
@@ -92,7 +104,7 @@ final class Encoder {
         if (!begin(value, tag)) return false;
         if (unfinishedCount == unfinished.length)
             unfinished = Arrays.copyOf(unfinished, Math.max(8, 2 * unfinishedCount));
-        unfinished[unfinishedCount++] = objects.size() - 1;
+        unfinished[unfinishedCount++] = objects == null ? -1 : objects.size() - 1;
         return true;
     }
 

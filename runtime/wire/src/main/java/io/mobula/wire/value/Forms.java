@@ -52,6 +52,8 @@ final class Forms {
         register(Tag.ENUM, new EnumForm.Reader());
         register(Tag.CONSTANT, new Constants.Reader());
         register(Tag.BY_SERIALIZER, new SerializerForm.Reader());
+        register(Tag.NAMED_RECORD, NamedRecordForm.INSTANCE);
+        register(Tag.SERIALIZED_GRAPH, new SerializedGraphForm.Reader());
         ArrayForms.register();
         CollectionForms.register();
     }

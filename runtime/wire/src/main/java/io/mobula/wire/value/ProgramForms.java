@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread safety: any thread. Cost: the class path is searched for serializers once, on first need.
  */
-final class ProgramForms {
+sealed class ProgramForms permits ArchiveForms {
     private final @Nullable ClassLoader program;
     private final ConcurrentHashMap<Class<?>, Form> forms = new ConcurrentHashMap<>();
     private volatile @Nullable Found found;
@@ -36,6 +36,11 @@ final class ProgramForms {
         if (found().serializers().isEmpty()) return own;
         return forms.computeIfAbsent(
                 type, _ -> serializerFor(type).<Form>map(SerializerForm::new).orElse(own));
+    }
+
+    /** Whether an object that occurs twice in a value is decoded as one object. */
+    boolean keepsIdentity() {
+        return true;
     }
 
     private static void refuse(String failure) {

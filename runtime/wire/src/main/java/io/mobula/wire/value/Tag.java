@@ -58,6 +58,8 @@ final class Tag {
     static final int ACTOR = 41;
     static final int GROUP = 42;
     static final int BUNDLE = 43;
+    static final int NAMED_RECORD = 44;
+    static final int SERIALIZED_GRAPH = 45;
 
     static final int LONG_LATIN1 = TRACKED | 1;
     static final int LONG_UTF16 = TRACKED | 2;

@@ -38,10 +38,19 @@ public final class ValueCodec {
 
     /** @param heapBytes the most heap that a decoded value may need */
     ValueCodec(ClassLoader loader, long heapBytes) {
+        this(loader, heapBytes, new ProgramForms(loader), JShellCode.snippets(loader));
+    }
+
+    private ValueCodec(ClassLoader loader, long heapBytes, ProgramForms forms, @Nullable Snippets snippets) {
         this.loader = new ClassResolver(loader);
-        this.forms = new ProgramForms(loader);
+        this.forms = forms;
         this.heapBytes = heapBytes;
-        this.snippets = JShellCode.snippets(loader);
+        this.snippets = snippets;
+    }
+
+    /** A codec for values that a later version of the program reads. They never carry code. */
+    static ValueCodec forArchives(ClassLoader loader) {
+        return new ValueCodec(loader, Runtime.getRuntime().maxMemory(), new ArchiveForms(loader), null);
     }
 
     /** Whether the program runs in jshell. */

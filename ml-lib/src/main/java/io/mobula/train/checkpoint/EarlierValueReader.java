@@ -1,12 +1,9 @@
 package io.mobula.train.checkpoint;
 
-import java.io.ByteArrayInputStream;
+import io.mobula.api.spi.ProgramSerialization;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.ObjectInputFilter;
-import java.io.ObjectInputStream;
-import java.io.ObjectStreamClass;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.reflect.Array;
@@ -21,34 +18,26 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes one value of the standard format. Lengths are checked against the bytes that are left before anything is allocated for them. */
-final class ValueReader {
+/** Decodes one value that an earlier release has written. Lengths are checked against the bytes that are left before anything is allocated for them. */
+final class EarlierValueReader {
+    private static final int MAX_DEPTH = 500;
+
     private final ClassLoader loader;
     private final DataInputStream in;
     private int depth;
 
-    ValueReader(Class<?> root, DataInputStream in) {
-        this.loader = loader(root);
+    EarlierValueReader(ClassLoader loader, DataInputStream in) {
+        this.loader = loader;
         this.in = in;
-    }
-
-    /**
-     * Chooses the class loader for a value. A type of the JDK, such as {@code List}, may contain the program's records;
-     * then this library's loader is used, which also loads the program.
-     */
-    static ClassLoader loader(Class<?> root) {
-        ClassLoader own = root.getClassLoader();
-        return own == null ? ValueReader.class.getClassLoader() : own;
     }
 
     @Nullable
     Object read() throws IOException {
-        if (++depth > ValueWriter.MAX_DEPTH) throw new IOException("it is nested deeper than " + ValueWriter.MAX_DEPTH);
+        if (++depth > MAX_DEPTH) throw new IOException("it is nested deeper than " + MAX_DEPTH);
         Tag tag = tag();
         Object value = switch (tag) {
             case NULL -> null;
@@ -71,7 +60,7 @@ final class ValueReader {
             case MAP -> map();
             case EMPTY -> Optional.empty();
             case PRESENT -> Optional.of(present());
-            case SERIALIZED -> serialized();
+            case SERIALIZED -> ProgramSerialization.read(in.readNBytes(length(1)), loader);
             case CONTAINER -> container();
         };
         depth--;
@@ -209,48 +198,5 @@ final class ValueReader {
         var values = new boolean[length(1)];
         for (int i = 0; i < values.length; i++) values[i] = in.readBoolean();
         return values;
-    }
-
-    private Object serialized() throws IOException {
-        try (var objects = new FilteredInput(in.readNBytes(length(1)), loader)) {
-            return objects.readObject();
-        } catch (ClassNotFoundException e) {
-            throw new IOException("its class " + e.getMessage() + " is not in this program", e);
-        }
-    }
-
-    /** Whether Java serialization may create objects of this class. */
-    static boolean isAllowed(Class<?> type, ClassLoader loader) {
-        Class<?> element = type;
-        while (element.isArray()) element = element.getComponentType();
-        return element.isPrimitive()
-                || Objects.equals(element.getClassLoader(), loader)
-                || element.getModule() == Object.class.getModule();
-    }
-
-    /** Deserializes only classes of the user's class loader and of {@code java.base}. */
-    private static final class FilteredInput extends ObjectInputStream {
-        private final ClassLoader loader;
-
-        FilteredInput(byte[] bytes, ClassLoader loader) throws IOException {
-            super(new ByteArrayInputStream(bytes));
-            this.loader = loader;
-            setObjectInputFilter(this::check);
-        }
-
-        @Override
-        protected Class<?> resolveClass(ObjectStreamClass description) throws IOException, ClassNotFoundException {
-            try {
-                return Class.forName(description.getName(), false, loader);
-            } catch (ClassNotFoundException e) {
-                return super.resolveClass(description);
-            }
-        }
-
-        private ObjectInputFilter.Status check(ObjectInputFilter.FilterInfo info) {
-            Class<?> type = info.serialClass();
-            if (type == null) return ObjectInputFilter.Status.UNDECIDED;
-            return isAllowed(type, loader) ? ObjectInputFilter.Status.ALLOWED : ObjectInputFilter.Status.REJECTED;
-        }
     }
 }
