@@ -3,13 +3,16 @@ package io.mobula.link;
 import io.mobula.call.Address;
 import io.mobula.call.PeerAddresses;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.owner.FailedFetch;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.core.place.Routes;
 import io.mobula.core.place.Routes.Way;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +27,7 @@ public final class Reachability implements PeerAddresses {
 
     private final ViewAddresses addresses;
     private final Routes routes; // guarded by this
+    private final Set<List<ProcessId>> failedFetches = new HashSet<>(); // guarded by this
     private volatile Runnable onChange = () -> {};
 
     public Reachability(ProcessId self, ViewAddresses addresses) {
@@ -112,6 +116,19 @@ public final class Reachability implements PeerAddresses {
                             + " stopped. Check the network and the firewalls between here and there",
                     String.join(", ", named));
         onChange.run();
+    }
+
+    /** Warns, once for each pair of nodes, that a host of this process's tasks cannot fetch their arguments. */
+    synchronized void fetchRepeated(FailedFetch failed) {
+        Optional<Address> address = of(failed.at());
+        if (address.isEmpty()
+                || !failedFetches.add(List.of(failed.host().node(), failed.at().node()))) return;
+        LOG.warn(
+                "{} could not fetch the argument of a task from {} at {}, and no other node can run the task. It tries"
+                        + " again. Check the network and the firewalls between these nodes",
+                name(failed.host()),
+                name(failed.at()),
+                address.get());
     }
 
     synchronized void died(ProcessId peer) {

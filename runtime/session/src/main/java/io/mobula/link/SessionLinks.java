@@ -10,7 +10,7 @@ import io.mobula.core.id.DeadProcesses;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.Message;
-import io.mobula.core.place.PlaceEvent;
+import io.mobula.core.owner.FailedFetch;
 import io.mobula.process.Links;
 import io.mobula.process.LocalProcess;
 import io.mobula.wire.UnknownFrame;
@@ -203,7 +203,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
         for (Unreached peer : peers) {
             ProcessId id = peer.session().peer();
             if (dead.contains(id)) continue;
-            process().core().placer().accept(new PlaceEvent.OutOfReach(id));
+            process().core().outOfReach(id);
             living.add(new Reachability.Unreachable(id, peer.why()));
         }
         reachability.unreachable(living);
@@ -216,7 +216,12 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
 
     @Override
     public void reached(Session session) {
-        process().core().placer().accept(new PlaceEvent.Reached(session.peer()));
+        process().core().reached(session.peer());
+    }
+
+    @Override
+    public void fetchRepeated(FailedFetch failed) {
+        reachability.fetchRepeated(failed);
     }
 
     /** Sets the processes that died before this one started. */

@@ -2,6 +2,7 @@ package io.mobula.process;
 
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Message;
+import io.mobula.core.owner.FailedFetch;
 import java.util.function.BooleanSupplier;
 
 /** Sends messages to other processes. */
@@ -32,4 +33,7 @@ public interface Links {
      * @return false if there is no connection to the peer, or at the deadline
      */
     boolean await(ProcessId peer, BooleanSupplier done, long deadlineNanos) throws InterruptedException;
+
+    /** Reports that a host is asked to repeat a fetch that has failed. */
+    default void fetchRepeated(FailedFetch failed) {}
 }

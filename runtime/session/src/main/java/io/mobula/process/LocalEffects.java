@@ -13,6 +13,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.core.message.Message;
 import io.mobula.core.message.Outcome;
 import io.mobula.core.object.RefEvent;
+import io.mobula.core.owner.FailedFetch;
 import io.mobula.core.owner.OwnedStream;
 import io.mobula.core.owner.OwnedTask;
 import io.mobula.core.owner.TaskEvent;
@@ -88,6 +89,11 @@ final class LocalEffects implements ProcessEffects {
         if (message instanceof Message.Push push && push.work() instanceof LocalWork work)
             work.cell().pushedTo(to);
         return process.links().send(to, message);
+    }
+
+    @Override
+    public void fetchRepeated(FailedFetch failed) {
+        process.links().fetchRepeated(failed);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.mobula.sim;
 
-import io.mobula.core.place.PlaceEvent;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -34,7 +33,7 @@ final class SimFaults {
             case 2 -> control.paused(node, random.nextLong(1_000_000, 1_500_000_000));
             case 3 -> {
                 SimProcess other = alive.get(random.nextInt(alive.size()));
-                if (other != node) partition(node, other, random.nextLong(1_000_000, 800_000_000));
+                if (other != node) partition(node, other, random.nextLong(1_000_000, 3_000_000_000L));
             }
             case 4 -> control.drained(node, random.nextLong(1_000_000, 1_000_000_000));
             default -> {
@@ -54,13 +53,7 @@ final class SimFaults {
     }
 
     private void notices(SimProcess one, SimProcess other, long nanos) {
-        one.later(
-                nanos / 4,
-                "cannot reach " + other.self(),
-                () -> one.core().placer().accept(new PlaceEvent.OutOfReach(other.self())));
-        one.later(
-                nanos,
-                "reaches " + other.self() + " again",
-                () -> one.core().placer().accept(new PlaceEvent.Reached(other.self())));
+        one.later(nanos / 4, "cannot reach " + other.self(), () -> one.core().outOfReach(other.self()));
+        one.later(nanos, "reaches " + other.self() + " again", () -> one.core().reached(other.self()));
     }
 }

@@ -16,6 +16,7 @@ final class Load implements AutoCloseable {
 
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
+    private final AtomicLong longestWaitNanos = new AtomicLong();
     private volatile String firstFailure = "";
     private volatile boolean stopped;
     private final Thread thread;
@@ -41,7 +42,9 @@ final class Load implements AutoCloseable {
             }
             ObjectRef<Long> oldest = open.remove();
             try {
+                long before = System.nanoTime();
                 oldest.get(LIMIT);
+                longestWaitNanos.accumulateAndGet(System.nanoTime() - before, Math::max);
                 done.incrementAndGet();
             } catch (RuntimeException broken) {
                 if (failed.incrementAndGet() == 1) firstFailure = broken.toString();
@@ -55,6 +58,11 @@ final class Load implements AutoCloseable {
 
     long failed() {
         return failed.get();
+    }
+
+    /** The longest time for which the next result was awaited. */
+    Duration longestWait() {
+        return Duration.ofNanos(longestWaitNanos.get());
     }
 
     String firstFailure() {

@@ -23,6 +23,10 @@ final class LoggedMessages extends AppenderBase<ILoggingEvent> implements AutoCl
         messages.add(event.getFormattedMessage());
     }
 
+    long count(String text) {
+        return messages.stream().filter(message -> message.contains(text)).count();
+    }
+
     /** Waits for a message that contains the text, and returns it. */
     String await(String text) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);

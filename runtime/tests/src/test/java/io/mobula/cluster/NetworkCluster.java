@@ -143,6 +143,12 @@ final class NetworkCluster implements AutoCloseable {
         return Files.readString(log(node));
     }
 
+    /** Waits until the node has logged this text. */
+    void awaitLog(int node, String text) throws Exception {
+        Until.holds(
+                name(node) + " logs '" + text + "'", LIMIT, () -> logOf(node).contains(text));
+    }
+
     /** Connects this JVM as a driver. */
     Mobula connect(int home) {
         return Mobula.connect(ConnectOptions.to(address(home)).withDirectory(dir));

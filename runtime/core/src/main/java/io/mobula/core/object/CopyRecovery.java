@@ -6,9 +6,11 @@ import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Message.CopyAsked;
 import io.mobula.core.message.Outcome;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,9 @@ final class CopyRecovery {
     private final Ownership ownership;
     private final Replicas replicas;
 
+    /** Living processes that this one cannot reach. They are asked last. */
+    private final Set<ProcessId> outOfReach = new HashSet<>();
+
     CopyRecovery(RefTable table, Ownership ownership, Replicas replicas) {
         this.table = table;
         this.ownership = ownership;
@@ -45,11 +50,27 @@ final class CopyRecovery {
 
     /** Handles a death. Copies on the dead process are lost at once; its borrows remain until the death is settled. */
     void died(ProcessId dead, RefEffects out) {
+        outOfReach.remove(dead);
         for (OwnedRef own : List.copyOf(table.owned.values())) {
             own.died(dead);
             if (isAt(own, dead)) begin(own, false, out);
             else if (own.search.isPresent() && dead.equals(own.search.get().asked)) askNext(own, out);
         }
+    }
+
+    /** Asks other processes first where a search waits for this peer. */
+    void outOfReach(ProcessId peer, RefEffects out) {
+        outOfReach.add(peer);
+        for (OwnedRef own : List.copyOf(table.owned.values())) {
+            Search search = own.search.orElse(null);
+            if (search == null || !peer.equals(search.asked) || outOfReach.containsAll(search.left)) continue;
+            search.left.add(peer);
+            askNext(own, out);
+        }
+    }
+
+    void reached(ProcessId peer) {
+        outOfReach.remove(peer);
     }
 
     /** Called when an own value is known. The process that stores it may have died meanwhile; then the search starts. */
@@ -95,8 +116,12 @@ final class CopyRecovery {
 
     private void askNext(OwnedRef own, RefEffects out) {
         Search search = own.search.orElseThrow();
-        search.asked = search.left.poll();
-        while (search.asked != null && table.deaths.isDead(search.asked)) search.asked = search.left.poll();
+        search.left.removeIf(table.deaths::isDead);
+        search.asked = search.left.stream()
+                .filter(process -> !outOfReach.contains(process))
+                .findFirst()
+                .orElse(search.left.peek());
+        search.left.remove(search.asked);
         if (search.asked == null) {
             own.search = Optional.empty();
             out.lost(own.key, Optional.of(search.missing.at()));

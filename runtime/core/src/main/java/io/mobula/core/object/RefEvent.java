@@ -26,6 +26,12 @@ public sealed interface RefEvent {
     /** An own ref has its outcome. The refs in it are still held or covered at this time. */
     record Sealed(RefKey ref, Outcome outcome) implements RefEvent {}
 
+    /** This process cannot connect to a living peer. */
+    record OutOfReach(ProcessId peer) implements RefEvent {}
+
+    /** The peer is connected again. */
+    record Reached(ProcessId peer) implements RefEvent {}
+
     /** A local reader could not get these bytes from {@code at} (REF-12). */
     record CopyMissed(CopyKey copy, ProcessId at) implements RefEvent {}
 

@@ -116,6 +116,8 @@ public final class References {
             }
             case RefEvent.InsideDied(RefKey value, RefKey lost) -> replacements.insideDied(value, lost, out);
             case RefEvent.NotRenewed(RefKey value) -> replacements.notRenewed(value, out);
+            case RefEvent.OutOfReach(ProcessId peer) -> copyRecovery.outOfReach(peer, out);
+            case RefEvent.Reached(ProcessId peer) -> copyRecovery.reached(peer);
             case RefEvent.CopyMissed(CopyKey copy, ProcessId at) -> {
                 if (table.isOwn(copy.ref())) copyRecovery.missed(copy, at, out);
                 else if (!table.isDead(copy.ref())) out.send(copy.ref().owner(), new Message.CopyMissed(copy, at));

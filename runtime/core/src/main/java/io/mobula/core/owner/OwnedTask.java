@@ -224,8 +224,22 @@ public class OwnedTask {
     }
 
     /** Counts a push that missed bytes of an argument. Returns false if there were too many. */
-    boolean mayMissAgain() {
+    boolean mayMissAgain(FailedFetch failed) {
+        recovery().failedFetch = failed;
         return ++recovery().misses <= RecoveryState.MOST_MISSES;
+    }
+
+    /** The last fetch of an argument that failed, or null. Safe to call once the task is queued. */
+    public @Nullable FailedFetch failedFetch() {
+        return recovery == null ? null : recovery.failedFetch;
+    }
+
+    /** The process that stores the bytes of an argument; empty if that is not known. */
+    Optional<ProcessId> locationOf(RefKey argument) {
+        for (Outcome outcome : dependencies)
+            if (outcome instanceof Outcome.Stored stored && stored.copy().ref().equals(argument))
+                return Optional.of(stored.at());
+        return Optional.empty();
     }
 
     /** Number of the attempt, starting at 1. Safe to call once the task is queued. */

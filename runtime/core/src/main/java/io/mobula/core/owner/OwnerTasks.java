@@ -35,15 +35,19 @@ public final class OwnerTasks {
     private final HashMap<RefKey, RefKey> replacements = new HashMap<>();
 
     private final TaskEffects out;
+    private final StreamElements elements;
+    private final AbandonedPushes abandoned;
     /** True when the session has ended. Tasks submitted later fail. */
     private boolean closed;
 
     public OwnerTasks(TaskEffects out) {
         this.out = out;
+        this.elements = new StreamElements(out);
+        this.abandoned = new AbandonedPushes(out);
     }
 
     public int size() {
-        return tasks.size();
+        return tasks.size() + abandoned.size();
     }
 
     /** Number of tasks that end with their job and have no outcome yet. Cancelled tasks have one, and tasks of detached actors do not end with a job. */
@@ -63,10 +67,13 @@ public final class OwnerTasks {
             }
             case TaskEvent.ResultArrived(ProcessId from, Message.Result result) -> resultArrived(from, result);
             case TaskEvent.RefusedArrived(ProcessId from, Message.Refused refused) -> refusedArrived(from, refused);
-            case TaskEvent.EmitArrived(ProcessId from, Message.Emit emit) -> emitArrived(from, emit);
-            case TaskEvent.ElementsTaken(long number, long upTo) -> elementsTaken(tasks.get(number), upTo);
+            case TaskEvent.EmitArrived(ProcessId from, Message.Emit emit) ->
+                elements.arrived(tasks.get(emit.task()), from, emit);
+            case TaskEvent.ElementsTaken(long number, long upTo) -> elements.taken(tasks.get(number), upTo);
             case TaskEvent.ProcessDied died -> processDied(died);
             case TaskEvent.EarlierDeaths(var processes) -> dead.startWith(processes);
+
+            case TaskEvent.HostOutOfReach(ProcessId host, int shape) -> moveAway(host, shape);
             case TaskEvent.RefReplaced(RefKey ref, var replacement) ->
                 replacement.ifPresentOrElse(next -> replacements.put(ref, next), () -> replacements.remove(ref));
             case TaskEvent.RetryDue(long number, int attempt) -> {
@@ -168,62 +175,21 @@ public final class OwnerTasks {
                             task.inlineArgumentBytes(), Failure.ArgumentsTooLarge.MOST_IN_HAND)));
             return;
         }
+        FailedFetch failed = task.failedFetch();
+        if (failed != null && failed.repeats(task, host)) out.shell().fetchRepeated(failed);
         task.become(State.PUSHED);
         task.host = host;
         task.push++;
         if (!replacements.isEmpty()) task.rename(replacements);
         task.hasLeft = out.push(task, host, task.attempt, task.push);
-        if (task instanceof OwnedStream stream && task.push > 1) streamPushedAgain(stream, host);
-    }
-
-    /** Tells the host of a repeated push which elements the consumer has already, so that they are not sent again (STR-4). */
-    private void streamPushedAgain(OwnedStream stream, ProcessId host) {
-        switch (stream.replay) {
-            case CONTINUE -> {
-                if (stream.delivered > 0) out.send(host, standing(stream));
-            }
-            case RESTART -> {
-                stream.delivered = 0;
-                out.shell().restartElements(stream);
-            }
-        }
-    }
-
-    private static Message.Taken standing(OwnedStream stream) {
-        return new Message.Taken(stream.number, stream.push, stream.taken, stream.delivered);
-    }
-
-    /** Accepts the next element of a stream. Drops elements of old or cancelled pushes, and elements that an earlier push has delivered (STR-2). */
-    private void emitArrived(ProcessId from, Message.Emit emit) {
-        OwnedTask task = tasks.get(emit.task());
-        if (task == null || task.state != State.PUSHED || !isCurrent(task, from, emit.push())) {
-            out.dropElement(from, emit);
-            return;
-        }
-        if (!(task instanceof OwnedStream stream))
-            throw new InvariantViolation("STR-1", task + " is not a stream, but sent an element");
-        if (emit.index() > stream.delivered)
-            throw new InvariantViolation(
-                    "STR-2",
-                    "element " + emit.index() + " of " + task + " arrived, but " + stream.delivered + " is next");
-        if (emit.index() < stream.delivered) {
-            out.dropElement(from, emit);
-            return;
-        }
-        stream.delivered++;
-        out.element(stream, from, emit);
-    }
-
-    private void elementsTaken(@Nullable OwnedTask task, long upTo) {
-        if (!(task instanceof OwnedStream stream)) return;
-        stream.taken = Math.max(stream.taken, Math.min(upTo, stream.delivered));
-        if (stream.state == State.PUSHED && stream.host != null) out.send(stream.host, standing(stream));
+        if (task instanceof OwnedStream stream && task.push > 1) elements.pushedAgain(stream, host);
     }
 
     private void resultArrived(ProcessId from, Message.Result result) {
         OwnedTask task = tasks.get(result.task());
         if (task == null || !isCurrent(task, from, result.push())) {
-            out.acknowledge(task, from, result, Verdict.STALE); // also for tasks that were deleted long ago (TASK-5)
+            // also for tasks that were deleted long ago (TASK-5)
+            if (!abandoned.answered(from, result)) out.acknowledge(task, from, result, Verdict.STALE);
             return;
         }
         boolean closing = task.state == State.CLOSING;
@@ -245,7 +211,7 @@ public final class OwnerTasks {
         out.complete(task, result.outcome());
     }
 
-    private static boolean isCurrent(OwnedTask task, ProcessId from, int push) {
+    static boolean isCurrent(OwnedTask task, ProcessId from, int push) {
         return (task.state == State.PUSHED || task.state == State.CLOSING)
                 && task.push == push
                 && from.equals(task.host);
@@ -293,21 +259,25 @@ public final class OwnerTasks {
     /** Queues a refused task again. It has certainly not run, so this costs no attempt (TASK-3). */
     private void refusedArrived(ProcessId from, Message.Refused refused) {
         OwnedTask task = tasks.get(refused.task());
-        if (task == null || !isCurrent(task, from, refused.push())) return;
+        if (task == null || !isCurrent(task, from, refused.push())) {
+            abandoned.refused(from, refused);
+            return;
+        }
         out.pushRefused(task, from, refused);
         task.host = null;
         boolean closing = task.state == State.CLOSING;
         if (closing || !task.isCall()) out.pushEnded(task, from); // a refused call is reported by queueing it again
         if (closing) close(task);
         else if (refused.missed().isEmpty()) queue(task);
-        else argumentsMissed(task, refused.missed());
+        else argumentsMissed(task, from, refused.missed());
     }
 
     /** Lets the task wait until the missing arguments are available again. This costs no attempt. */
-    private void argumentsMissed(OwnedTask task, List<RefKey> missed) {
-        if (!task.mayMissAgain()) {
-            RefKey first = missed.getFirst();
-            end(task, new Outcome.Failed(new Failure.CopyLost(first, first.owner(), Why.UNREACHABLE)));
+    private void argumentsMissed(OwnedTask task, ProcessId host, List<RefKey> missed) {
+        RefKey first = missed.getFirst();
+        ProcessId at = task.locationOf(first).orElse(first.owner());
+        if (!task.mayMissAgain(new FailedFetch(host, first, at))) {
+            end(task, new Outcome.Failed(new Failure.CopyLost(first, at, Why.UNREACHABLE)));
             return;
         }
         reopen(task, stored -> missed.contains(stored.copy().ref()));
@@ -328,6 +298,7 @@ public final class OwnerTasks {
     private void processDied(TaskEvent.ProcessDied died) {
         ProcessId process = died.process();
         dead.add(process);
+        abandoned.died(process);
         for (OwnedTask task : tasks.inOrder()) {
             if (task.endsWith(process)) giveUp(task, new Failure.JobEnded(), false);
             if (!process.equals(task.host)) {
@@ -361,6 +332,20 @@ public final class OwnerTasks {
                 task.attempt++;
                 queueWhenWhole(task);
             }
+        }
+    }
+
+    /** Starts another attempt of the tasks that were pushed to an unreachable host and may run twice (TASK-12). */
+    private void moveAway(ProcessId host, int shape) {
+        for (OwnedTask task : tasks.inOrder()) {
+            boolean there = task.state == State.PUSHED
+                    && host.equals(task.host)
+                    && task.options.shape().number() == shape;
+            if (!there || task instanceof OwnedStream || task.isExhausted()) continue;
+            abandoned.add(task, host);
+            task.host = null;
+            task.attempt++;
+            queueWhenWhole(task);
         }
     }
 

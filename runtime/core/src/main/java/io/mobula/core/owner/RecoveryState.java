@@ -37,6 +37,11 @@ final class RecoveryState {
     Map<RefKey, RefKey> renamed = Map.of();
 
     int misses;
+
+    /** The last of these misses. */
+    @Nullable
+    FailedFetch failedFetch;
+
     /** True if the task recomputes a value that nothing needs any more. */
     boolean abandoned;
 }

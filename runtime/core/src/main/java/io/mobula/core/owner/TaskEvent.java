@@ -48,6 +48,9 @@ public sealed interface TaskEvent {
     /** These processes died before this one started. */
     record EarlierDeaths(ProcessSet processes) implements TaskEvent {}
 
+    /** This process cannot reach the host, and another host can run tasks of this shape. */
+    record HostOutOfReach(ProcessId host, int shape) implements TaskEvent {}
+
     /** The part that running bodies had in the death of their process. */
     enum Blame {
         /** Each listed push may have caused it. If none is listed, each push on the process may have. */

@@ -15,4 +15,7 @@ public interface TaskShell {
 
     /** Reports {@link TaskEvent.RetryDue} after the delay. */
     void retryLater(OwnedTask task, int attempt, long delayNanos);
+
+    /** Reports that a task returns to a host that could not fetch its argument, because no other can run it. */
+    default void fetchRepeated(FailedFetch failed) {}
 }

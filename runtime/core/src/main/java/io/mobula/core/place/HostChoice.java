@@ -2,6 +2,7 @@ package io.mobula.core.place;
 
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Outcome;
+import io.mobula.core.owner.FailedFetch;
 import io.mobula.core.owner.OwnedTask;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,21 @@ final class HostChoice {
     private static final int TOP_SHARE = 5;
 
     private HostChoice() {}
+
+    /** Leaves out a host that could not fetch an argument of the task, if another host may run it. */
+    static Window[] withoutFailedFetch(Window[] all, OwnedTask task) {
+        FailedFetch failed = task.failedFetch();
+        if (failed == null || !failed.repeats(task, failed.host())) return all;
+        Window[] others = Arrays.stream(all)
+                .filter(window -> !window.host.node.process().equals(failed.host()))
+                .toArray(Window[]::new);
+        return anyMayRun(others) ? others : all;
+    }
+
+    /** Whether one of the hosts can run such tasks, now or when others have ended. */
+    static boolean anyMayRun(Window[] all) {
+        return Arrays.stream(all).anyMatch(window -> window.feasible && window.hasRoom());
+    }
 
     /**
      * Chooses a host by the packing policy.

@@ -16,6 +16,9 @@ public interface PlaceEffects {
     /** Asks the host to send back pushes that have not started. */
     void recall(ProcessId host, int shape, int count);
 
+    /** Queues the tasks of the shape again that were pushed to an unreachable host, as far as they may run twice. */
+    void moveAway(ProcessId host, int shape);
+
     /** Asks a node to start an executor for the job. */
     void startExecutor(ProcessId node, ProcessId job);
 

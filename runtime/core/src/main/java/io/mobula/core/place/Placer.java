@@ -65,6 +65,9 @@ public final class Placer {
     /** Time of the next search for pushes to call back; {@link Long#MAX_VALUE} while no push is open. */
     private long recallAtNanos = Long.MAX_VALUE;
 
+    /** Time when tasks are moved away from unreachable hosts; {@link Long#MAX_VALUE} if that is not due. */
+    private long moveAtNanos = Long.MAX_VALUE;
+
     public Placer(Settings settings, PlaceEffects out) {
         this.settings = settings;
         this.out = out;
@@ -142,10 +145,33 @@ public final class Placer {
                 if (unstarted.giveUpOverdue(nowNanos)) queues.values().forEach(this::placeWaiting);
                 forgetCrowded(nowNanos);
                 recall(nowNanos);
+                moveAway(nowNanos);
             }
             case PlaceEvent.QueuesAsked(var answer) -> answer.accept(unended());
             case PlaceEvent.WaitReasonsAsked(Shape shape, Consumer<List<String>> answer) ->
                 answer.accept(waitReasons(shape));
+        }
+        if (event instanceof PlaceEvent.OutOfReach
+                || event instanceof PlaceEvent.Reached
+                || event instanceof PlaceEvent.Viewed) watchUnreachable();
+    }
+
+    /** Tasks are moved after a pause, because hosts that were cut off together are reported one after the other. */
+    private void watchUnreachable() {
+        if (moveAtNanos != Long.MAX_VALUE || hosts.values().stream().noneMatch(host -> host.outOfReach)) return;
+        moveAtNanos = out.shell().nowNanos() + Recalls.PERIOD_NANOS;
+        out.shell().checkGraceAt(moveAtNanos);
+    }
+
+    private void moveAway(long nowNanos) {
+        if (moveAtNanos == Long.MAX_VALUE || nowNanos - moveAtNanos < 0) return;
+        moveAtNanos = Long.MAX_VALUE;
+        for (ShapeQueue queue : List.copyOf(queues.values())) {
+            Window[] windows = windows(queue);
+            if (queue.shape.bundle().isPresent() || !HostChoice.anyMayRun(windows)) continue;
+            for (Window window : windows)
+                if (window.host.outOfReach && window.open > 0)
+                    out.moveAway(window.host.node.process(), queue.shape.number());
         }
     }
 
@@ -276,7 +302,7 @@ public final class Placer {
             Window window = host == null ? null : host.window(queue.shape);
             return window != null && window.hasCredit() ? window : null;
         }
-        Window[] windows = windows(queue);
+        Window[] windows = HostChoice.withoutFailedFetch(windows(queue), task);
         if (windows.length < 2) return windows.length == 1 && windows[0].canAccept() ? windows[0] : null;
         if (++choices % CHOICES_PER_FADING == 0) hosts.values().forEach(Host::decayOthersLoad);
         if (queue.shape.target() != Shape.Anywhere.SPREAD)

@@ -25,6 +25,11 @@ final class PlaceRouter extends Router implements PlaceEffects {
     }
 
     @Override
+    public void moveAway(ProcessId host, int shape) {
+        core.tasks.tellAll(new TaskEvent.HostOutOfReach(host, shape));
+    }
+
+    @Override
     public void startExecutor(ProcessId node, ProcessId job) {
         core.send(node, new Message.StartExecutor(job));
     }

@@ -151,6 +151,18 @@ public final class ProcessCore {
         messages.route(from, message);
     }
 
+    /** Reports that no connection to a living process succeeds. */
+    public void outOfReach(ProcessId peer) {
+        placer.accept(new PlaceEvent.OutOfReach(peer));
+        refs.accept(new RefEvent.OutOfReach(peer));
+    }
+
+    /** Reports that a process that was out of reach is connected again. */
+    public void reached(ProcessId peer) {
+        placer.accept(new PlaceEvent.Reached(peer));
+        refs.accept(new RefEvent.Reached(peer));
+    }
+
     /** Takes an event of the control log. The caller must pass all events, in the log's order. */
     public void handleControlEvent(ControlEvent event) {
         control.route(event);

@@ -123,6 +123,28 @@ class CopyRecoveryTest {
     }
 
     @Test
+    void anotherCopyIsUsedWhileTheValuesHostIsOutOfReach() {
+        toldTo(b);
+        o.tell(new RefEvent.CopyMissed(copy, a.id));
+        o.tell(new RefEvent.OutOfReach(a.id));
+        ownStoreSays(false);
+        says(b, true);
+        assertEquals(List.of(new Outcome.Stored(copy, b.id, 1 << 20, List.of())), o.located);
+    }
+
+    @Test
+    void theOnlyCopyIsNotLostWhileItsHostIsOutOfReach() {
+        toldTo();
+        o.tell(new RefEvent.OutOfReach(a.id));
+        o.tell(new RefEvent.CopyMissed(copy, a.id));
+        ownStoreSays(false);
+        o.tell(new RefEvent.ResolveWanted(r, 1));
+        assertEquals(List.of(), o.lost);
+        says(a, true);
+        assertEquals(value, o.resolved.get(1L));
+    }
+
+    @Test
     void aHolderTellsTheOwnerWhatItMissed() {
         o.tell(new RefEvent.Sealed(r, value));
         b.hold(r);

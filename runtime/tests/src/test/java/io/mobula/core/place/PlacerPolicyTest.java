@@ -61,6 +61,9 @@ class PlacerPolicyTest {
             public void declare(ProcessId host, Shape shape) {}
 
             @Override
+            public void moveAway(ProcessId host, int shape) {}
+
+            @Override
             public void recall(ProcessId host, int shape, int count) {
                 recalls.add(count + " from " + host.number());
             }

@@ -74,6 +74,11 @@ class PlacerTest {
         }
 
         @Override
+        public void moveAway(ProcessId host, int shape) {
+            orders.add("move " + shape + " away from " + host.number());
+        }
+
+        @Override
         public void recall(ProcessId host, int shape, int count) {
             orders.add("recall " + count + " of " + shape + " from " + host.number());
         }
@@ -180,7 +185,7 @@ class PlacerTest {
     }
 
     @Test
-    void anUnreachableNodeKeepsItsTasksAndGetsNoNewOnes() {
+    void anUnreachableNodeGetsNoNewTasks() {
         viewed(1, 1, 1);
         queue(ONE_CPU, 1);
         placer.handle(new PlaceEvent.OutOfReach(node(1)));
@@ -190,6 +195,23 @@ class PlacerTest {
         expect();
         placer.handle(new PlaceEvent.Reached(node(1)));
         expect("3 to 1");
+    }
+
+    @Test
+    void tasksMoveAwayFromAnUnreachableNodeOnlyIfAnotherCanRunThem() {
+        viewed(0, 1, 1);
+        queue(ONE_CPU, 2);
+        orders.clear();
+        placer.handle(new PlaceEvent.OutOfReach(node(1)));
+        placer.handle(new PlaceEvent.OutOfReach(node(2)));
+        now += Recalls.PERIOD_NANOS;
+        placer.handle(new PlaceEvent.GraceChecked(now));
+        expect();
+
+        placer.handle(new PlaceEvent.Reached(node(2)));
+        now += Recalls.PERIOD_NANOS;
+        placer.handle(new PlaceEvent.GraceChecked(now));
+        expect("recall 0 of 1 from 2", "move 1 away from 1");
     }
 
     @Test
