@@ -156,6 +156,17 @@ public final class DriverLeases implements AutoCloseable {
         return new Lease(leased.process(), holder);
     }
 
+    /** Closes the connections of all drivers, so that they look for another home. */
+    public void evictAll() {
+        List<Runnable> connections;
+        synchronized (this) {
+            connections = List.copyOf(holders.values());
+        }
+        if (connections.isEmpty()) return;
+        LOG.warn("This node reaches neither the control log nor other nodes, so its drivers look for another home");
+        connections.forEach(Runnable::run);
+    }
+
     /** Removes a driver that the control log has declared dead. */
     synchronized void died(ProcessId driver) {
         table.died(driver);

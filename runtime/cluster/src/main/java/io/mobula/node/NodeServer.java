@@ -38,6 +38,7 @@ final class NodeServer implements AutoCloseable {
                 control,
                 setup.host(),
                 AttachTiming.DEFAULT.withGrace(setup.config().driver().grace()));
+        control.onCutOff(leases::evictAll);
         attach = new AttachServer(host, control, leases, capabilities);
         journal = new JournalServer(control::journal, this::diskIsNearlyFull);
         gate = setup.gate(new DriverGate(capabilities, control.self()));

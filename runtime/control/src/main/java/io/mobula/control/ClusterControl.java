@@ -240,4 +240,9 @@ final class ClusterControl extends BaseControlClient {
             LOG.warn("The control plane of {} could not be closed cleanly", self, e);
         }
     }
+
+    @Override
+    public void onCutOff(Runnable listener) {
+        feed.onCutOff(listener);
+    }
 }

@@ -33,6 +33,9 @@ public interface ControlClient extends AutoCloseable {
      */
     void subscribe(Consumer<ControlEvent> listener);
 
+    /** Sets the listener that is called, a few times, when this node hears neither the leader nor other nodes. */
+    default void onCutOff(Runnable listener) {}
+
     /** Records a job in the log and returns the id of its driver. */
     CompletionStage<ProcessId> startJob(JobSpec spec);
 

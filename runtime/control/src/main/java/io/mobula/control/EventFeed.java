@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
  * the log.
  */
 public final class EventFeed implements AutoCloseable {
+    private volatile Runnable cutOffListener = () -> {};
     private static final Logger LOG = LoggerFactory.getLogger(EventFeed.class);
 
     private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofPlatform()
@@ -98,5 +99,14 @@ public final class EventFeed implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdown();
+    }
+
+    void onCutOff(Runnable listener) {
+        cutOffListener = listener;
+    }
+
+    /** Tells the listener, on the feed's thread, that this node is cut off from its cluster. */
+    void cutOff() {
+        run(cutOffListener);
     }
 }

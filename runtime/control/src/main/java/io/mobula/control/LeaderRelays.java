@@ -56,8 +56,16 @@ final class LeaderRelays {
                 detour.get());
     }
 
-    void beforeHeartbeat() {
-        choice.beforeHeartbeat(this::candidates, System.nanoTime());
+    /** @param cutOff called if neither the leader nor other nodes answer */
+    void beforeHeartbeat(Runnable cutOff) {
+        long now = System.nanoTime();
+        choice.beforeHeartbeat(this::candidates, now);
+        if (choice.evictsDrivers(this::hasLostPeers, now)) cutOff.run();
+    }
+
+    /** Pekko watches two members from each node. */
+    private boolean hasLostPeers() {
+        return membership.unreachable().size() >= Math.min(2, candidates().size());
     }
 
     /** The members on other hosts. Those on this host have the same network. */

@@ -252,7 +252,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
     private void beat() {
         long now = System.nanoTime();
         search.beforeHeartbeat(now);
-        relays.beforeHeartbeat();
+        relays.beforeHeartbeat(setup.feed()::cutOff);
         pending.expire(now);
         endUnknownExecutors(now);
         pending.unanswered(setup.timing().heartbeat().toNanos(), now).forEach(this::send);

@@ -1,5 +1,6 @@
 package io.mobula.core.control;
 
+import java.util.function.BooleanSupplier;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -14,10 +15,20 @@ public final class RelayChoice {
     /** Relayed answers must arrive for this many heartbeats before the link counts as broken. A slow leader answers on both ways. */
     private static final int BEATS_UNTIL_BROKEN = 4;
 
+    /** The node counts as cut off after this many heartbeats without any answer. */
+    private static final int BEATS_UNTIL_CUT_OFF = 3;
+
+    /** Drivers are sent away repeatedly, because one may come here from another node that is cut off too. */
+    private static final int MOST_EVICTIONS = 4;
+
+    private static final long EVICTION_INTERVAL_NANOS = 2_000_000_000L;
+
     private final long heartbeatNanos;
     private long directNanos;
     private long relayedNanos;
     private long firstRelayedNanos;
+    private long evictedNanos;
+    private int evictions;
     private int turn;
     private List<String> relays = List.of();
 
@@ -33,6 +44,7 @@ public final class RelayChoice {
 
     public void answeredDirectly(long nowNanos) {
         directNanos = nowNanos;
+        evictions = 0;
         working = Optional.empty();
         relays = List.of();
     }
@@ -42,6 +54,7 @@ public final class RelayChoice {
         if (working.isEmpty()) firstRelayedNanos = nowNanos;
         working = Optional.of(relay);
         relayedNanos = nowNanos;
+        evictions = 0;
     }
 
     /**
@@ -65,6 +78,22 @@ public final class RelayChoice {
     /** Whether this is the time of an answer to the last heartbeat. */
     private boolean isRecent(long answerNanos, long nowNanos) {
         return nowNanos - answerNanos < heartbeatNanos * 3 / 2;
+    }
+
+    /**
+     * Whether this node should send its drivers away now, so that they find a home that the leader hears. That helps
+     * only if the fault is here. If the other nodes still answer, the leader is away for all of them.
+     *
+     * @param hasLostPeers whether other nodes are silent too
+     */
+    public boolean evictsDrivers(BooleanSupplier hasLostPeers, long nowNanos) {
+        long answeredNanos = working.isPresent() ? relayedNanos : directNanos;
+        if (relays.isEmpty() || nowNanos - answeredNanos < BEATS_UNTIL_CUT_OFF * heartbeatNanos) return false;
+        if (evictions == MOST_EVICTIONS || (evictions > 0 && nowNanos - evictedNanos < EVICTION_INTERVAL_NANOS)) return false;
+        if (!hasLostPeers.getAsBoolean()) return false;
+        evictions++;
+        evictedNanos = nowNanos;
+        return true;
     }
 
     /** The nodes that get a copy of each message for the leader. */

@@ -27,7 +27,7 @@ final class AbandonedPushes {
     /** Abandons the task's current push. The host gets the cancel when it is reached again. */
     void add(OwnedTask task, ProcessId host) {
         pushes.put(new Key(host, task.number, task.push), task);
-        out.cancel(host, new Message.Cancel(task.number, task.push, false));
+        out.send(host, new Message.Cancel(task.number, task.push, false));
     }
 
     /** Drops the result of an abandoned push. Returns false for other results. */
