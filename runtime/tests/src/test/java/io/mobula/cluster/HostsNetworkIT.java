@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.cli.cluster.JvmCommand;
+import java.time.Duration;
+import java.io.BufferedReader;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.TaskLostException;
 import java.nio.file.Path;
@@ -21,7 +24,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the loss and the replacement of hosts, in a cluster whose three nodes all keep the control log. One driver lives through all cases. */
+/** Tests the loss, the restart and the replacement of hosts, in a cluster whose three nodes all keep the control log. One driver lives through all cases. */
 @OnRoutedNetwork
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostsNetworkIT {
@@ -90,6 +93,47 @@ class HostsNetworkIT {
 
     @Test
     @Order(3)
+    void aRollingRestartFailsNoTaskAndNoRequest() throws Exception {
+        Process serving = startServingLoad();
+        try (BufferedReader printed = serving.inputReader();
+                Load load = Load.on(mobula)) {
+            assertEquals("ready", printed.readLine());
+
+            cluster.command(1, "cluster", "restart", "--rolling");
+
+            serving.getOutputStream().close();
+            String longestMillis = printed.readLine();
+            assertEquals(0, serving.waitFor(), "the exit code of the serving program");
+            load.finish();
+            assertEquals(0, load.failed(), load.firstFailure());
+            Stall.print("rolling restart", "longest wait for a result", load.longestWait());
+            Stall.print("rolling restart", "longest wait for a replica", Duration.ofMillis(Long.parseLong(longestMillis)));
+        } finally {
+            serving.destroyForcibly();
+        }
+    }
+
+    /** Runs a source file, because these tests are compiled without the libraries. */
+    private static Process startServingLoad() throws Exception {
+        Path source = Path.of(HostsNetworkIT.class.getResource("/network/ServingLoad.java").toURI());
+        JvmCommand jvm = Product.command();
+        var builder = new ProcessBuilder(
+                jvm.java().toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                jvm.classPath(),
+                source.toString(),
+                cluster.host(1).address(),
+                cluster.host(2).address());
+        builder.environment().put("MOBULA_DIR", cluster.dir().toString());
+        builder.environment().put("MOBULA_ADDRESS", cluster.address(1));
+        Process process = builder.start();
+        Thread.ofVirtual().start(() -> process.errorReader().lines().forEach(System.err::println));
+        return process;
+    }
+
+    @Test
+    @Order(4)
     void aHostIsReplacedAtANewAddressUnderLoad() throws Exception {
         try (Load load = Load.on(mobula)) {
             Until.holds("tasks end", LIMIT, () -> load.done() > 500);

@@ -1,8 +1,8 @@
 package io.mobula.core.control;
 
-import java.util.function.BooleanSupplier;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -89,7 +89,8 @@ public final class RelayChoice {
     public boolean evictsDrivers(BooleanSupplier hasLostPeers, long nowNanos) {
         long answeredNanos = working.isPresent() ? relayedNanos : directNanos;
         if (relays.isEmpty() || nowNanos - answeredNanos < BEATS_UNTIL_CUT_OFF * heartbeatNanos) return false;
-        if (evictions == MOST_EVICTIONS || (evictions > 0 && nowNanos - evictedNanos < EVICTION_INTERVAL_NANOS)) return false;
+        if (evictions == MOST_EVICTIONS || (evictions > 0 && nowNanos - evictedNanos < EVICTION_INTERVAL_NANOS))
+            return false;
         if (!hasLostPeers.getAsBoolean()) return false;
         evictions++;
         evictedNanos = nowNanos;

@@ -1,0 +1,65 @@
+import io.mobula.api.Mobula;
+import io.mobula.serve.Handle;
+import io.mobula.serve.Serve;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+
+/**
+ * Deploys two replicas and calls them, by handle and by HTTP, until its standard input ends. Then prints the longest
+ * wait in milliseconds. Any failed call ends it with an error. Arguments: two hosts that listen for HTTP.
+ */
+public class ServingLoad {
+    private static final int PORT = 8000;
+
+    record Number(int value) {}
+
+    static class Model {
+        Number next(Number number) {
+            return new Number(number.value() + 1);
+        }
+    }
+
+    private static volatile boolean stopped;
+
+    public static void main(String[] hosts) throws Exception {
+        try (Mobula mobula = Mobula.connect();
+                Serve serve = Serve.on(mobula).http(hosts[0], PORT).http(hosts[1], PORT);
+                HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            Handle<Model> model = serve.deployment("model", Model.class)
+                    .replicas(2)
+                    .post("/next", Number.class, Model::next)
+                    .deploy(Model::new);
+            for (String host : hosts) post(client, List.of(host));
+            Thread.ofVirtual().start(() -> stopped = IO.readln() == null);
+            IO.println("ready");
+
+            long longestNanos = 0;
+            while (!stopped) {
+                long before = System.nanoTime();
+                if (model.call(each -> each.next(new Number(1))).get().value() != 2) throw new AssertionError();
+                post(client, List.of(hosts));
+                longestNanos = Math.max(longestNanos, System.nanoTime() - before);
+                Thread.sleep(50);
+            }
+            IO.println(longestNanos / 1_000_000);
+        }
+    }
+
+    /** Tries the next host if one has no listener, as a load balancer does. */
+    private static void post(HttpClient client, List<String> hosts) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + hosts.getFirst() + ":" + PORT + "/next"))
+                .POST(HttpRequest.BodyPublishers.ofString("{\"value\":1}"))
+                .build();
+        try {
+            HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
+            if (!answer.body().contains("\"value\":2")) throw new AssertionError(answer + " " + answer.body());
+        } catch (IOException down) {
+            if (hosts.size() == 1) throw down;
+            post(client, hosts.subList(1, hosts.size()));
+        }
+    }
+}
