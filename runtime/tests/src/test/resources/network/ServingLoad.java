@@ -28,7 +28,9 @@ public class ServingLoad {
     public static void main(String[] hosts) throws Exception {
         try (Mobula mobula = Mobula.connect();
                 Serve serve = Serve.on(mobula).http(hosts[0], PORT).http(hosts[1], PORT);
-                HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+                HttpClient client = HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .build()) {
             Handle<Model> model = serve.deployment("model", Model.class)
                     .replicas(2)
                     .post("/next", Number.class, Model::next)

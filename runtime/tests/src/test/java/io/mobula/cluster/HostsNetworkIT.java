@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.cli.cluster.JvmCommand;
-import java.time.Duration;
-import java.io.BufferedReader;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.TaskLostException;
+import io.mobula.cli.cluster.JvmCommand;
+import java.io.BufferedReader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -42,8 +42,7 @@ class HostsNetworkIT {
 
     @AfterEach
     void heal() throws Exception {
-        cluster.network().heal();
-        cluster.awaitNodes(3);
+        cluster.heal();
     }
 
     @AfterAll
@@ -107,7 +106,8 @@ class HostsNetworkIT {
             load.finish();
             assertEquals(0, load.failed(), load.firstFailure());
             Stall.print("rolling restart", "longest wait for a result", load.longestWait());
-            Stall.print("rolling restart", "longest wait for a replica", Duration.ofMillis(Long.parseLong(longestMillis)));
+            Stall.print(
+                    "rolling restart", "longest wait for a replica", Duration.ofMillis(Long.parseLong(longestMillis)));
         } finally {
             serving.destroyForcibly();
         }
@@ -115,7 +115,8 @@ class HostsNetworkIT {
 
     /** Runs a source file, because these tests are compiled without the libraries. */
     private static Process startServingLoad() throws Exception {
-        Path source = Path.of(HostsNetworkIT.class.getResource("/network/ServingLoad.java").toURI());
+        Path source = Path.of(
+                HostsNetworkIT.class.getResource("/network/ServingLoad.java").toURI());
         JvmCommand jvm = Product.command();
         var builder = new ProcessBuilder(
                 jvm.java().toString(),

@@ -168,6 +168,14 @@ final class NetworkCluster implements AutoCloseable {
         return output.toString();
     }
 
+    /** Ends all faults, and waits until all nodes are members and exchange control messages. */
+    void heal() throws Exception {
+        network.heal();
+        awaitNodes(hosts.size());
+        for (SimulatedHost host : hosts.values())
+            Until.holds("connections recover", LIMIT, () -> host.hasRecovered(7401));
+    }
+
     /** Waits until the first node lists this many nodes, and all of them answer. */
     void awaitNodes(int count) throws Exception {
         Until.value("the cluster has " + count + " nodes", LIMIT, this::statusOrFailure, status -> {

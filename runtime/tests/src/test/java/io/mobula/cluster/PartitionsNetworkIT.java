@@ -55,9 +55,7 @@ class PartitionsNetworkIT {
     @AfterEach
     void heal() throws Exception {
         log.close();
-        network.heal();
-        Bodies.openGate(gate);
-        cluster.awaitNodes(3);
+        cluster.heal();
     }
 
     @AfterAll

@@ -96,12 +96,13 @@ final class RoutedNetwork implements AutoCloseable {
     }
 
     /**
-     * Drops the packets to some ports of a host, as a firewall does.
+     * Drops the packets to and from some ports of a host, as a firewall does.
      *
      * @param ports one port, or a range such as {@code 7410-7499}
      */
     void closePorts(int host, String ports) {
         dropMatching("to " + subnet(host) + " ipproto tcp dport " + ports);
+        dropMatching("from " + subnet(host) + " ipproto tcp sport " + ports);
     }
 
     private void dropMatching(String selector) {

@@ -3,6 +3,7 @@ package io.mobula.cluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,9 @@ final class SimulatedHost implements AutoCloseable {
             echo ready
             read -r _
             """;
+
+    /** The state of a connected socket in {@code /proc/net/tcp}. */
+    private static final String ESTABLISHED = "01";
 
     private final int number;
     private final Process holder;
@@ -80,6 +84,24 @@ final class SimulatedHost implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Whether this host's connections to these ports carry data again. After a cut, TCP repeats its packets at growing
+     * intervals, so a connection stays silent for some time although the network works.
+     */
+    boolean hasRecovered(int... ports) throws IOException {
+        var sockets = new ArrayList<String>();
+        for (String table : List.of("tcp", "tcp6")) {
+            Path file = Path.of("/proc/" + pid + "/net/" + table);
+            if (Files.exists(file)) Files.readAllLines(file).stream().skip(1).forEach(sockets::add);
+        }
+        for (String socket : sockets) {
+            String[] columns = socket.strip().split("\\s+", -1);
+            boolean repeats = columns[3].equals(ESTABLISHED) && Integer.parseInt(columns[6], 16) > 0;
+            for (int port : ports) if (repeats && columns[2].endsWith(":%04X".formatted(port))) return false;
+        }
+        return true;
     }
 
     /** Kills all processes of this host, and waits for their end. */

@@ -58,6 +58,9 @@ final class DialedSession extends SocketSession {
     /** Whether no process listened at the peer's address at the last dial. */
     private volatile boolean refused;
 
+    /** False once all detours have failed since the last connection. The report of an unreachable peer waits for that. */
+    private volatile boolean detoursUntried = true;
+
     // used by the background thread: the last logged refusal, which is not logged again
     private @Nullable String refusal;
     private long awaySinceNanos; // background thread
@@ -193,6 +196,7 @@ final class DialedSession extends SocketSession {
             return Reach.REGAINED;
         }
         long away = nowNanos - contactNanos;
+        if (detoursUntried && away < 2 * reportAfterNanos) return Reach.SAME;
         if (reportedAway || isEnded() || closing || away < reportAfterNanos || mayBeStarting(away)) return Reach.SAME;
         // not a member of the cluster: its death will be reported soon
         if (addresses.of(peer()).isEmpty()) return Reach.SAME;
@@ -359,6 +363,7 @@ final class DialedSession extends SocketSession {
             return true;
         }
         unreachableReason = why;
+        detoursUntried = false;
         return false;
     }
 
@@ -371,6 +376,7 @@ final class DialedSession extends SocketSession {
         try {
             Dialer.Dialed dialed = interruptibly(dial);
             known = true;
+            detoursUntried = true;
             attach(dialed.channel(), dialed.welcome().received());
             unreachableReason = "it sends no data";
             waiters.wakeAll();
