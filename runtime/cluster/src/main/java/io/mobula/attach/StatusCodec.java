@@ -86,6 +86,7 @@ final class StatusCodec {
                     .setFrom(CommonProtos.process(pair.from()))
                     .setTo(CommonProtos.process(pair.to()));
             pair.through().ifPresent(node -> one.setThrough(CommonProtos.process(node)));
+            pair.controlAddress().ifPresent(one::setControlAddress);
             proto.addPairs(one);
         }
         return proto.build();
@@ -96,7 +97,8 @@ final class StatusCodec {
                 .map(pair -> new BrokenPair(
                         CommonProtos.process(pair.getFrom()),
                         CommonProtos.process(pair.getTo()),
-                        pair.hasThrough() ? Optional.of(CommonProtos.process(pair.getThrough())) : Optional.empty()))
+                        pair.hasThrough() ? Optional.of(CommonProtos.process(pair.getThrough())) : Optional.empty(),
+                        pair.hasControlAddress() ? Optional.of(pair.getControlAddress()) : Optional.empty()))
                 .toList();
     }
 }

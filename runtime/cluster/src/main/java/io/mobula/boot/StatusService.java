@@ -57,7 +57,7 @@ public final class StatusService implements StatusSource {
                 .map(pair -> new ClusterStatus.BrokenLink(
                         names.apply(pair.from()),
                         names.apply(pair.to()),
-                        living.get(pair.to()).address(),
+                        pair.controlAddress().orElse(living.get(pair.to()).address()),
                         pair.through().map(names).orElse("")))
                 .distinct()
                 .toList();

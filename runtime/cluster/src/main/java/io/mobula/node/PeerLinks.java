@@ -27,10 +27,12 @@ import io.mobula.store.ObjectStore;
 import io.mobula.store.ServedData;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The connections between this process and others of its cluster: sessions for messages, and bulk connections for objects and code. */
 final class PeerLinks implements AutoCloseable {
     private final NodeSetup setup;
+    private final ControlClient control;
     private final ViewAddresses addresses;
     private final Reachability reachability;
     private final ServedData served;
@@ -46,6 +48,7 @@ final class PeerLinks implements AutoCloseable {
      */
     PeerLinks(NodeSetup setup, ControlClient control, ObjectStore store, CodeStore code) {
         this.setup = setup;
+        this.control = control;
         ProcessId self = control.self();
         addresses = new ViewAddresses(setup.host());
         addresses.viewed(control.view());
@@ -76,7 +79,8 @@ final class PeerLinks implements AutoCloseable {
 
     /** The peers that this process cannot reach directly. */
     List<BrokenPair> brokenPairs() {
-        return reachability.brokenPairs();
+        return Stream.concat(reachability.brokenPairs().stream(), control.brokenLinkToLeader().stream())
+                .toList();
     }
 
     ClusterJournal journal() {

@@ -11,6 +11,7 @@ import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.place.BrokenPair;
 import io.mobula.journal.JournalLog;
 import java.time.Duration;
 import java.util.List;
@@ -244,5 +245,21 @@ final class ClusterControl extends BaseControlClient {
     @Override
     public void onCutOff(Runnable listener) {
         feed.onCutOff(listener);
+    }
+
+    @Override
+    public Optional<BrokenPair> brokenLinkToLeader() {
+        return contacts.detour()
+                .flatMap(detour -> nodeAt(detour.leader())
+                        .map(leader ->
+                                new BrokenPair(self(), leader, nodeAt(detour.relay()), Optional.of(detour.leader()))));
+    }
+
+    /** A node on the host of this Pekko address. */
+    private Optional<ProcessId> nodeAt(String address) {
+        return view().nodes().stream()
+                .filter(node -> LeaderRelays.onSameHost(node.address(), address))
+                .map(ClusterView.Node::process)
+                .findFirst();
     }
 }

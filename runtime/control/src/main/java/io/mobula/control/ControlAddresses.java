@@ -2,6 +2,7 @@ package io.mobula.control;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Addresses ({@code host:port}) of the control nodes: those in the configuration, and those that a leader has named since. The two can differ when replicas were added or removed.
@@ -11,6 +12,10 @@ import java.util.List;
 final class ControlAddresses {
     private final List<String> configured;
     private volatile List<String> all;
+    private volatile Optional<Detour> detour = Optional.empty();
+
+    /** The leader at one address is reached only through the node at another. */
+    record Detour(String leader, String relay) {}
 
     ControlAddresses(List<String> configured) {
         this.configured = List.copyOf(configured);
@@ -30,5 +35,13 @@ final class ControlAddresses {
         var union = new LinkedHashSet<>(told);
         union.addAll(configured);
         all = List.copyOf(union);
+    }
+
+    Optional<Detour> detour() {
+        return detour;
+    }
+
+    void setDetour(Optional<Detour> present) {
+        detour = present;
     }
 }

@@ -9,6 +9,7 @@ import io.mobula.core.control.PublishedState;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.place.BrokenPair;
 import io.mobula.journal.JournalLog;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,11 @@ public interface ControlClient extends AutoCloseable {
 
     /** Sets the listener that is called, a few times, when this node hears neither the leader nor other nodes. */
     default void onCutOff(Runnable listener) {}
+
+    /** This node and the leader, while heartbeats go through a third node. */
+    default Optional<BrokenPair> brokenLinkToLeader() {
+        return Optional.empty();
+    }
 
     /** Records a job in the log and returns the id of its driver. */
     CompletionStage<ProcessId> startJob(JobSpec spec);

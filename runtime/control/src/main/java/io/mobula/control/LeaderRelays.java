@@ -22,14 +22,18 @@ final class LeaderRelays {
 
     private final ActorContext<AgentCommand> agent;
     private final MembershipSystem membership;
+    private final ControlAddresses contacts;
     private final RelayChoice choice;
 
     /** For each relay, an actor that receives the answers and tells the agent their way. */
     private final Map<String, ActorRef<ToAgent>> receivers = new HashMap<>();
 
-    private boolean warned;
-
-    LeaderRelays(ActorContext<AgentCommand> agent, MembershipSystem membership, Duration heartbeat) {
+    LeaderRelays(
+            ActorContext<AgentCommand> agent,
+            MembershipSystem membership,
+            ControlAddresses contacts,
+            Duration heartbeat) {
+        this.contacts = contacts;
         this.agent = agent;
         this.membership = membership;
         this.choice = new RelayChoice(heartbeat.toNanos(), membership.member().hashCode(), System.nanoTime());
@@ -39,16 +43,18 @@ final class LeaderRelays {
     void received(ToAgent message) {
         if (!(message instanceof ToAgent.Update)) return;
         choice.answeredDirectly(System.nanoTime());
-        if (warned) LOG.info("The leader of the control log can be reached directly again");
-        warned = false;
+        if (contacts.detour().isPresent()) LOG.info("The leader of the control log can be reached directly again");
+        contacts.setDetour(Optional.empty());
     }
 
     void received(AgentCommand.Relayed relayed) {
         if (!(relayed.message() instanceof ToAgent.Update update)) return;
         choice.answeredThrough(relayed.relay(), System.nanoTime());
         Optional<String> detour = choice.detour();
+        boolean warned = contacts.detour().isPresent();
+        contacts.setDetour(
+                detour.map(relay -> new ControlAddresses.Detour(update.lead().contact(), relay)));
         if (warned || detour.isEmpty()) return;
-        warned = true;
         LOG.warn(
                 "This node cannot reach the leader of the control log at {} directly and sends its heartbeats through"
                         + " the node at {}. Check the network and the firewalls between here and there",
@@ -77,7 +83,7 @@ final class LeaderRelays {
                 .toList();
     }
 
-    private static boolean onSameHost(String one, String other) {
+    static boolean onSameHost(String one, String other) {
         return one.substring(0, one.lastIndexOf(':')).equals(other.substring(0, other.lastIndexOf(':')));
     }
 

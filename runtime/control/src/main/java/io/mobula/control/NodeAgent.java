@@ -97,8 +97,8 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
                 setup.contacts(),
                 UNANSWERED_BEATS_MAX * setup.timing().heartbeat().toNanos(),
                 System.nanoTime());
-        this.relays =
-                new LeaderRelays(context, setup.membership(), setup.timing().heartbeat());
+        this.relays = new LeaderRelays(
+                context, setup.membership(), setup.contacts(), setup.timing().heartbeat());
         ActorRef<ThisActorSystemQuarantinedEvent> quarantined = context.messageAdapter(
                 ThisActorSystemQuarantinedEvent.class,
                 event -> new AgentCommand.Quarantined(

@@ -79,7 +79,11 @@ class AttachCodecTest {
                 new ToNode.Waits(List.of("3 actors wait")),
                 new ToNode.BrokenPairs(List.of(
                         new BrokenPair(DRIVER, ProcessId.node(1, 1), Optional.empty()),
-                        new BrokenPair(DRIVER, ProcessId.node(2, 1), Optional.of(ProcessId.node(3, 1))))),
+                        new BrokenPair(
+                                DRIVER,
+                                ProcessId.node(2, 1),
+                                Optional.of(ProcessId.node(3, 1)),
+                                Optional.of("h:7401")))),
                 new ToNode.Stop())) {
             assertEquals(new AttachCodec.Numbered<>(3, message), AttachCodec.toNode(AttachCodec.encode(3, message)));
         }

@@ -135,6 +135,7 @@ class PartitionsNetworkIT {
         assertEquals(1, childOfTask(2, 1).get(LIMIT));
         stall.ended("child task ended");
         cluster.awaitLog(2, "cannot reach the leader of the control log at 10.77.1.2:7401");
+        awaitStatus("node-2 cannot reach node-1 at 10.77.1.2:7401, and connects through node-3");
     }
 
     @Test
