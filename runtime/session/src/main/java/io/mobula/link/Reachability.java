@@ -71,6 +71,11 @@ public final class Reachability implements PeerAddresses {
     }
 
     @Override
+    public synchronized boolean hasNoWay(ProcessId peer) {
+        return routes.wayToNode(peer) == Way.NONE;
+    }
+
+    @Override
     public synchronized void answeredDirectly(ProcessId peer) {
         if (!isCutOff(peer)) return;
         if (routes.direct(peer).after() == Way.DIRECT) LOG.info("{} can be reached directly again", name(peer));

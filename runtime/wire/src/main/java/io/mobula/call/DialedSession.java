@@ -196,7 +196,7 @@ final class DialedSession extends SocketSession {
             return Reach.REGAINED;
         }
         long away = nowNanos - contactNanos;
-        if (detoursUntried && away < 2 * reportAfterNanos) return Reach.SAME;
+        if (detoursUntried && away < 2 * reportAfterNanos && !addresses.hasNoWay(peer())) return Reach.SAME;
         if (reportedAway || isEnded() || closing || away < reportAfterNanos || mayBeStarting(away)) return Reach.SAME;
         // not a member of the cluster: its death will be reported soon
         if (addresses.of(peer()).isEmpty()) return Reach.SAME;

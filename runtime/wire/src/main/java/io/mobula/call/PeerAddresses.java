@@ -26,6 +26,11 @@ public interface PeerAddresses {
         return false;
     }
 
+    /** Whether a process on the peer's machine cannot be reached even by a detour. */
+    default boolean hasNoWay(ProcessId peer) {
+        return false;
+    }
+
     /** Called when the peer has accepted a direct connection. */
     default void answeredDirectly(ProcessId peer) {}
 }

@@ -157,7 +157,7 @@ public final class OwnerTasks {
     }
 
     private void assigned(OwnedTask task, ProcessId host) {
-        if (task.state != State.QUEUED) {
+        if (task.state != State.QUEUED || abandoned.holdsBack(task, host)) {
             out.creditUnused(task, host);
             return;
         }

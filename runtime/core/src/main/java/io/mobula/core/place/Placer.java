@@ -168,7 +168,8 @@ public final class Placer {
         moveAtNanos = Long.MAX_VALUE;
         for (ShapeQueue queue : List.copyOf(queues.values())) {
             Window[] windows = windows(queue);
-            if (queue.shape.bundle().isPresent() || !HostChoice.anyMayRun(windows)) continue;
+            boolean elsewhere = HostChoice.anyMayRun(windows) || unstarted.anyFeasible(queue.shape);
+            if (queue.shape.bundle().isPresent() || !elsewhere) continue;
             for (Window window : windows)
                 if (window.host.outOfReach && window.open > 0)
                     out.moveAway(window.host.node.process(), queue.shape.number());

@@ -37,6 +37,17 @@ class UnreachableHostTest extends OwnerTasksFixture {
     }
 
     @Test
+    void aTaskReturnsToItsFirstHostOnlyAfterThatHasAnswered() {
+        OwnedTask task = pushed(1, RetryRule.NONE);
+        tasks.handle(OUT_OF_REACH);
+        tasks.handle(new TaskEvent.Assigned(task, ONE));
+        expect("cancel 1 push 1", "queue 1", "credit unused");
+        result(ONE, 1, 1, VALUE);
+        tasks.handle(new TaskEvent.Assigned(task, ONE));
+        expect("ack STALE", "ended at node-1.1", "queue 1", "push 1 to node-1.1 attempt 2 push 2");
+    }
+
+    @Test
     void aDeadHostNeedNotAnswer() {
         endsElsewhere();
         tasks.handle(died(ONE));

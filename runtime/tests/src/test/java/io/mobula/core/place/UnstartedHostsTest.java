@@ -62,6 +62,9 @@ class UnstartedHostsTest {
             public void declare(ProcessId host, Shape shape) {}
 
             @Override
+            public void moveAway(ProcessId host, int shape) {}
+
+            @Override
             public void recall(ProcessId host, int shape, int count) {
                 recalled += count;
             }
