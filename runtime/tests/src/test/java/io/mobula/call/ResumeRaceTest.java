@@ -25,7 +25,7 @@ public class ResumeRaceTest {
     private final AcceptedSession session = new AcceptedSession(
             ProcessId.driver(1),
             1,
-            new SessionShared(TestPlane.ignore(), LIMITS, SilenceRule.DEFAULT, new ChunkPool()),
+            new SessionShared(TestPlane.ignore(), LIMITS, SilenceRule.DEFAULT, new ChunkPool(), new IdleWires()),
             new AcceptedSession.Readers(() -> false, spares, new ReaderMonitor(spares)),
             _ -> {});
     private final AtomicInteger sent = new AtomicInteger();
