@@ -7,7 +7,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** The actor that passes messages between the leader and nodes that cannot reach it (CTL-20). Every node has one. */
+/** The actor that passes messages between the leader and nodes that cannot reach it (CTL-19). Every node has one. */
 final class ControlRelay {
     /**
      * Asks for a message to be passed on, and its answers to be passed back.

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the messages of a {@link NodeAgent} through other nodes while the leader does not answer directly (CTL-20).
+ * Sends the messages of a {@link NodeAgent} through other nodes while the leader does not answer directly (CTL-19).
  *
  * <p>Thread safety: confined to the agent.
  */

@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Chooses the nodes through which a node also sends its messages while the leader does not answer it directly (CTL-20).
+ * Chooses the nodes through which a node also sends its messages while the leader does not answer it directly (CTL-19).
  * Nodes are named by their addresses.
  *
  * <p>Confined to its caller, which passes the time.
