@@ -6,6 +6,7 @@ import io.mobula.control.log.ControlLog;
 import io.mobula.control.log.LogSettings.Start;
 import io.mobula.control.log.LogStatus;
 import io.mobula.core.control.Replica;
+import io.mobula.core.control.ReplicaRules;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -37,6 +39,9 @@ final class ReplicaAgent extends AbstractBehavior<AgentCommand> {
     /** Checks that may find the replica ended before the node gives up: 5 s. The leader may remove the replica properly in that time. */
     private static final int CHECKS_UNTIL_FAILED = 25;
 
+    /** Checks in which a replica at a new address hears no leader before it is replaced: 5 s, longer than an election. */
+    private static final int CHECKS_UNTIL_REPLACED = 25;
+
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaAgent.class);
 
     private final Setup setup;
@@ -49,6 +54,7 @@ final class ReplicaAgent extends AbstractBehavior<AgentCommand> {
 
     private boolean failed;
     private int checksSinceEnded;
+    private int checksUnreached;
 
     /**
      * The services and settings with which the agent of a replica starts.
@@ -155,12 +161,35 @@ final class ReplicaAgent extends AbstractBehavior<AgentCommand> {
             return;
         }
         Replica self = setup.replica().self().orElseThrow();
+        if (ReplicaRules.hasMoved(status.get().group(), self)) {
+            checkMoved(status.get(), self);
+            return;
+        }
         boolean settled = status.get().alive()
                 && status.get().leader().isPresent()
                 && status.get().group().contains(self);
         if (settled || !setup.replica().hasFixedPorts()) return;
         var offer = new ToLeader.Offer(setup.cluster().orElseThrow(), setup.token(), self);
         for (String contact : setup.contacts().all()) tell(contact, offer);
+    }
+
+    /**
+     * Replaces a replica that the others know at an earlier address, because Ratis cannot change the address of a member.
+     * This is safe when the node has joined although the replica hears no leader: the others then have a majority without it.
+     */
+    private void checkMoved(LogStatus status, Replica self) {
+        boolean unreached =
+                setup.began().state() == Future.State.SUCCESS && status.leader().isEmpty();
+        checksUnreached = unreached ? checksUnreached + 1 : 0;
+        if (checksUnreached != CHECKS_UNTIL_REPLACED) return;
+        LOG.warn(
+                "The other control nodes know this node at an earlier address. It gets a new replica at {}.",
+                self.address());
+        ActorRef<AgentCommand> agent = getContext().getSelf();
+        var _ = setup.replica().drop().whenComplete((_, failure) -> {
+            if (failure == null) agent.tell(new ToAgent.KeepLog());
+            else cannotKeep(failure);
+        });
     }
 
     private List<String> others() {

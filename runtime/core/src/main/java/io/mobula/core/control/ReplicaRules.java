@@ -49,6 +49,14 @@ public final class ReplicaRules {
                         .toList());
     }
 
+    /** Whether other members of the group have this replica at an address that it has left. */
+    public static boolean hasMoved(List<Replica> group, Replica self) {
+        return group.size() > 1
+                && group.stream()
+                        .anyMatch(one ->
+                                one.id().equals(self.id()) && !one.address().equals(self.address()));
+    }
+
     private static boolean isSamePlace(Replica one, Replica other) {
         return one.id().equals(other.id()) || one.contact().equals(other.contact());
     }

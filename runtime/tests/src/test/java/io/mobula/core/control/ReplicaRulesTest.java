@@ -47,6 +47,14 @@ class ReplicaRulesTest {
     }
 
     @Test
+    void aReplicaHasMovedOnlyIfOthersHaveItAtAnotherAddress() {
+        var moved = new Replica(B.id(), "elsewhere:2", "elsewhere:1");
+        assertTrue(ReplicaRules.hasMoved(List.of(A, B, C), moved));
+        assertFalse(ReplicaRules.hasMoved(List.of(A, B, C), B));
+        assertFalse(ReplicaRules.hasMoved(List.of(B), moved));
+    }
+
+    @Test
     void anUnknownNodeDoesNotBecomeAReplica() {
         assertEquals(Optional.empty(), ReplicaRules.returned(List.of(A, B, C), replica("d", 1)));
     }
