@@ -247,7 +247,8 @@ final class ConfigBuilder {
                 keeper,
                 values.integer("control.pekko-port", PORT),
                 values.integer("control.raft-port", PORT),
-                values.duration("control.node-timeout", time(Duration.ofMillis(500), Duration.ofMinutes(10))));
+                values.duration("control.node-timeout", time(Duration.ofMillis(500), Duration.ofMinutes(10))),
+                values.duration("control.gossip-interval", time(Duration.ofMillis(500), Duration.ofMinutes(10))));
     }
 
     private CallConfig call() {

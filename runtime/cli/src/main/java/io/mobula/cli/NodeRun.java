@@ -1,6 +1,7 @@
 package io.mobula.cli;
 
 import io.mobula.cli.NodeStarter.RunningNode;
+import io.mobula.cli.cluster.ClusterRun;
 import io.mobula.cli.cluster.ParentWatcher;
 import io.mobula.cli.cluster.RestartBudget;
 import io.mobula.cli.cluster.UpRequest.Lifetime;
@@ -24,7 +25,7 @@ record NodeRun(Services services, Console console) {
                 RunningNode node = services.nodes().get().start(config, output.log())) {
             Runtime.getRuntime().addShutdownHook(new Thread(node::close, "stop-node"));
             if (lifetime == Lifetime.UNTIL_STDIN_ENDS) ParentWatcher.onEnd(parent, node::close);
-            console.line("%s (%s) is up at %s".formatted(config.node().name(), node.identity(), node.address()));
+            console.line(config.node().name() + " (" + node.identity() + ClusterRun.NODE_IS_UP + node.address());
             node.awaitStopped();
             node.declaredDead().ifPresent(why -> console.failure(dead(config, node, why)));
             return node.restarts() || node.declaredDead().isPresent() ? RestartBudget.START_AGAIN : Main.OK;

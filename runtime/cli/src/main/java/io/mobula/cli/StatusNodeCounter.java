@@ -9,9 +9,9 @@ record StatusNodeCounter(StatusSource source, ClusterFolder folder) implements C
     @Override
     public int nodesInView(String address, String token) {
         try {
-            return (int) source.status(new Target(address, token, folder.ca())).nodes().stream()
-                    .filter(node -> node.uptimeMillis() > 0) // the view may still list nodes of the last run
-                    .count();
+            return source.status(new Target(address, token, folder.ca()))
+                    .nodes()
+                    .size();
         } catch (RuntimeException notYet) {
             return 0; // The node does not answer yet; the caller has its own time limit.
         }

@@ -145,8 +145,11 @@ public final class Attachment implements AutoCloseable {
      * answer, so each node gets its part of the time.
      */
     private record Limits(long deadlineNanos, int nodes) {
+        /** With smaller parts, a long list of addresses would leave no busy node enough time. */
+        private static final int MOST_PARTS = 4;
+
         Duration toGreet() {
-            return left().dividedBy(nodes);
+            return left().dividedBy(Math.min(nodes, MOST_PARTS));
         }
 
         /** The time for starting the job. The control log of a busy cluster may answer slowly. */

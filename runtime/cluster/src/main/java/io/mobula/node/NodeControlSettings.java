@@ -61,6 +61,7 @@ final class NodeControlSettings {
                 config.driver().grace(),
                 Duration.ofNanos(limits.heartbeatNanos()),
                 REQUEST_LIMIT,
-                config.placement().infeasibleGrace());
+                config.placement().infeasibleGrace(),
+                config.control().gossipInterval());
     }
 }

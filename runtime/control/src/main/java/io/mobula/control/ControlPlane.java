@@ -85,7 +85,11 @@ public final class ControlPlane {
                 .orElse(false);
         Optional<UUID> cluster = keeps ? Optional.of(openReplica(settings, contacts)) : settings.cluster();
 
-        var system = MembershipSystem.start(settings.host(), settings.port(), settings.tls());
+        var system = MembershipSystem.start(
+                settings.host(),
+                settings.port(),
+                settings.tls(),
+                settings.timing().gossip());
         membership = Optional.of(system);
         if (settings.controlNodes().isEmpty()) contacts.learn(List.of(system.address()));
         Runnable startLeader = () -> startLeader(settings, system, contacts, cluster.orElseThrow());

@@ -56,19 +56,22 @@ public record ControlSettings(
      * @param heartbeat interval between two heartbeats of a node
      * @param requestLimit longest wait for the leader's answer, for requests and for the start of a node
      * @param infeasibleGrace time after which an actor or a placement group fails that does not fit on any node of the cluster
+     * @param gossip interval of Pekko's gossip and of its own heartbeats
      */
     public record Timing(
             Duration nodeTimeout,
             Duration driverGrace,
             Duration heartbeat,
             Duration requestLimit,
-            Duration infeasibleGrace) {
+            Duration infeasibleGrace,
+            Duration gossip) {
         public static final Timing DEFAULT = new Timing(
                 Duration.ofSeconds(3),
                 Duration.ofSeconds(8),
                 Duration.ofMillis(500),
                 Duration.ofSeconds(60),
-                Duration.ofSeconds(10));
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(1));
 
         /** For nodes on one network. */
         public static final Timing LAN = DEFAULT.withNodeTimeout(Duration.ofMillis(1_500));
@@ -81,15 +84,15 @@ public record ControlSettings(
         }
 
         public Timing withNodeTimeout(Duration timeout) {
-            return new Timing(timeout, driverGrace, heartbeat, requestLimit, infeasibleGrace);
+            return new Timing(timeout, driverGrace, heartbeat, requestLimit, infeasibleGrace, gossip);
         }
 
         public Timing withRequestLimit(Duration limit) {
-            return new Timing(nodeTimeout, driverGrace, heartbeat, limit, infeasibleGrace);
+            return new Timing(nodeTimeout, driverGrace, heartbeat, limit, infeasibleGrace, gossip);
         }
 
         public Timing withInfeasibleGrace(Duration grace) {
-            return new Timing(nodeTimeout, driverGrace, heartbeat, requestLimit, grace);
+            return new Timing(nodeTimeout, driverGrace, heartbeat, requestLimit, grace, gossip);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
 import io.mobula.tls.Credentials;
 import java.net.BindException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.UniqueAddress;
 
 /** This process as a member of the Pekko cluster. It reads only its own Pekko configuration, so that the configuration of a program cannot change it. */
@@ -46,11 +48,20 @@ final class MembershipSystem implements AutoCloseable {
         this.cluster = Cluster.get(system);
     }
 
-    static MembershipSystem start(String host, int port, Optional<Credentials> tls) {
+    static MembershipSystem start(String host, int port, Optional<Credentials> tls, Duration gossip) {
         Config address = ConfigFactory.parseMap(Map.of(
-                "pekko.remote.artery.canonical.hostname", host,
-                "pekko.remote.artery.canonical.port", port,
-                "pekko.remote.artery.transport", tls.isPresent() ? "tls-tcp" : "tcp"));
+                "pekko.remote.artery.canonical.hostname",
+                host,
+                "pekko.remote.artery.canonical.port",
+                port,
+                "pekko.remote.artery.transport",
+                tls.isPresent() ? "tls-tcp" : "tcp",
+                "pekko.cluster.gossip-interval",
+                gossip.toMillis() + " ms",
+                "pekko.cluster.failure-detector.heartbeat-interval",
+                gossip.toMillis() + " ms",
+                "pekko.cluster.failure-detector.acceptable-heartbeat-pause",
+                gossip.toMillis() * 3 / 2 + " ms"));
         ClassLoader loader = MembershipSystem.class.getClassLoader();
         Config config = address.withFallback(ConfigFactory.parseResources(loader, "mobula-control.conf"))
                 .withFallback(ConfigFactory.defaultReference(loader))
@@ -147,12 +158,13 @@ final class MembershipSystem implements AutoCloseable {
         }
     }
 
-    /** True if {@link #downAllBut} would remove a member. */
+    /** True if {@link #downAllBut} would remove a member that is not already on its way out. */
     boolean hasDeadMembers(Set<String> living) {
         var addresses = new TreeSet<String>();
         for (String member : living) addresses.add(addressOf(member));
         for (Member member : cluster.state().getMembers())
-            if (!addresses.contains(addressOf(name(member.uniqueAddress())))) return true;
+            if (!member.status().equals(MemberStatus.down())
+                    && !addresses.contains(addressOf(name(member.uniqueAddress())))) return true;
         return false;
     }
 

@@ -72,7 +72,12 @@ class ControlClusterIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     /** Long enough for many heartbeats, so that the node stays alive even when a fifth of them is lost. */
     private static final ControlSettings.Timing TIMING = new ControlSettings.Timing(
-            NODE_TIMEOUT, Duration.ofSeconds(8), Duration.ofMillis(100), LIMIT, Duration.ofMillis(300));
+            NODE_TIMEOUT,
+            Duration.ofSeconds(8),
+            Duration.ofMillis(100),
+            LIMIT,
+            Duration.ofMillis(300),
+            Duration.ofMillis(500));
 
     private static final String TOKEN = "secret";
     private static final ProcessId A = ProcessId.node(1, 1);
@@ -282,7 +287,7 @@ class ControlClusterIT {
         Node a = startControl();
         await(a.control.driverDied(await(a.control.startJob(job(A))), Cause.LEFT, "done"));
         var answered = new CompletableFuture<ToAgent>();
-        try (var other = MembershipSystem.start("127.0.0.1", 0, Optional.empty())) {
+        try (var other = MembershipSystem.start("127.0.0.1", 0, Optional.empty(), TIMING.gossip())) {
             ActorRef<ToAgent> self = other.system()
                     .systemActorOf(
                             Behaviors.receiveMessage(answer -> {
@@ -327,7 +332,7 @@ class ControlClusterIT {
             }
             return Behaviors.same();
         });
-        try (var control = MembershipSystem.start("127.0.0.1", port, Optional.empty())) {
+        try (var control = MembershipSystem.start("127.0.0.1", port, Optional.empty(), TIMING.gossip())) {
             control.system().systemActorOf(leader, MembershipSystem.LEADER, Props.empty());
             Node b = startWorker("b");
             for (int i = 1; i <= deaths; i++) b.control.confirm(B, i);

@@ -54,7 +54,12 @@ class ReplicatedControlIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);
     /** Long, because nobody confirms for the drivers of these tests while their home nodes are down. */
     private static final ControlSettings.Timing TIMING = new ControlSettings.Timing(
-            Duration.ofSeconds(4), Duration.ofMinutes(10), Duration.ofMillis(500), LIMIT, Duration.ofSeconds(10));
+            Duration.ofSeconds(4),
+            Duration.ofMinutes(10),
+            Duration.ofMillis(500),
+            LIMIT,
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(1));
 
     private static final String TOKEN = "secret";
 

@@ -9,6 +9,7 @@ import io.mobula.config.MobulaConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,6 +31,11 @@ final class ClusterPlanner {
 
     private static final long MIN_STORE_BYTES = 16L << 20;
     private static final int PORTS_PER_NODE = 3;
+
+    private static final int CROWDED_NODES_PER_CPU = 3;
+
+    /** Pairs of nodes for each second of the gossip interval: 4 s for 8 nodes, 64 s for 32. */
+    private static final int PAIRS_PER_GOSSIP_SECOND = 16;
 
     private final ClusterFolder folder;
     private final MobulaConfig base;
@@ -151,7 +157,21 @@ final class ClusterPlanner {
                 cpusPerNode.orElse(Math.max(1, Math.floor(base.node().cpus() / nodes))),
                 base.node().memoryBytes() / nodes,
                 Math.max(MIN_STORE_BYTES, base.store().memoryBytes() / nodes),
-                base.node().heapBytes());
+                base.node().heapBytes(),
+                new NodePlan.Background(gossipInterval(nodes), spareExecutors(nodes)));
+    }
+
+    /** A spare executor saves time only if a CPU is free to start it. A user who asks for several gets them anyway. */
+    private int spareExecutors(int nodes) {
+        int configured = base.executor().spares();
+        return configured == 1 && nodes > CROWDED_NODES_PER_CPU * base.node().cpus() ? 0 : configured;
+    }
+
+    /** Gossip connects every node with every other in the end. On one machine, that must happen slowly enough to leave the CPUs to the nodes' work. */
+    private Duration gossipInterval(int nodes) {
+        Duration needed = Duration.ofSeconds((long) nodes * nodes / PAIRS_PER_GOSSIP_SECOND);
+        Duration configured = base.control().gossipInterval();
+        return needed.compareTo(configured) > 0 ? needed : configured;
     }
 
     private void write(List<NodePlan> plans) {

@@ -21,6 +21,9 @@ import java.util.concurrent.TimeUnit;
  * <p>The run ends on SIGTERM or SIGINT, or when every node has ended. It stops all nodes before it ends.
  */
 public final class ClusterRun {
+    /** Words of the line that a node prints when it has joined its cluster and listens. */
+    public static final String NODE_IS_UP = ") is up at ";
+
     /** Time for the processes of jobs to end after their nodes have ended. */
     private static final Duration JOBS_GRACE = Duration.ofSeconds(6);
 
@@ -133,14 +136,16 @@ public final class ClusterRun {
                 launched = due;
                 state(Phase.STARTING, folder, plans, supervisor.pids()).write(folder);
             }
-            // Each count asks every node, so a larger cluster is asked less often.
-            switch (supervisor.pump(POLL_EVERY.multipliedBy(1 + seen / 3))) {
+            switch (supervisor.pump(POLL_EVERY)) {
                 case STOPPED -> {
                     return false;
                 }
                 case NOTHING_LEFT, WATCHING -> refuseEnded(supervisor);
             }
-            seen = Math.clamp(nodeCounter.nodesInView(plans.getFirst().address(), token), seen, launched);
+            seen = supervisor.nodesUp();
+            // The first node must have heard of all. Asking it involves every node, so that waits for the last starts.
+            if (launched == plans.size() && (seen == launched || launched <= Supervisor.STARTS_TOGETHER))
+                seen = Math.min(seen, nodeCounter.nodesInView(plans.getFirst().address(), token));
             if (seen < plans.size()) checkTimeout(timeout, seen, plans.size(), supervisor, progress);
         }
         return true;

@@ -1,6 +1,7 @@
 package io.mobula.cli.cluster;
 
 import io.mobula.config.ControlPeer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
@@ -18,7 +19,10 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
     }
 
     /** The part of the machine's CPUs and memory that a node gets. */
-    record Share(double cpus, long memoryBytes, long storeBytes, long heapBytes) {}
+    record Share(double cpus, long memoryBytes, long storeBytes, long heapBytes, Background background) {}
+
+    /** The work that a node does without being asked. It is reduced when many nodes share the machine. */
+    record Background(Duration gossipInterval, int spareExecutors) {}
 
     NodePlan {
         control = List.copyOf(control);
@@ -52,9 +56,11 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
                     heap = %d
                   }
                   store.memory = %d
+                  executor.spares = %d
                   control {
                     pekko-port = %d
                     raft-port = %d
+                    gossip-interval = %d ms
                     nodes = [
                 %s    ]
                   }
@@ -68,8 +74,10 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
                 share.memoryBytes(),
                 share.heapBytes(),
                 share.storeBytes(),
+                share.background().spareExecutors(),
                 ports.pekko(),
                 ports.raft(),
+                share.background().gossipInterval().toMillis(),
                 peers);
     }
 }

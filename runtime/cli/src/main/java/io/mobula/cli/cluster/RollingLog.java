@@ -27,6 +27,7 @@ final class RollingLog implements AutoCloseable {
     private Writer writer;
     private long written;
     private long lines;
+    private boolean up;
 
     RollingLog(Path file, long maxFileBytes) {
         this.file = file;
@@ -51,6 +52,7 @@ final class RollingLog implements AutoCloseable {
     synchronized void add(String line) {
         remember(line);
         lines++;
+        if (!up) up = line.contains(ClusterRun.NODE_IS_UP);
         try {
             if (written > maxFileBytes) roll();
             writer.write(line);
@@ -75,6 +77,11 @@ final class RollingLog implements AutoCloseable {
     /** Number of lines that the node has printed. */
     synchronized long lines() {
         return lines;
+    }
+
+    /** Whether the node has printed that it is up. */
+    synchronized boolean saidUp() {
+        return up;
     }
 
     synchronized List<String> lastLines() {

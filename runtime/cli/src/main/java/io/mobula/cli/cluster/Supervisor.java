@@ -147,6 +147,12 @@ final class Supervisor {
         return launches.values().stream().mapToLong(node -> node.log().lines()).sum();
     }
 
+    /** Number of nodes that have printed that they are up. */
+    int nodesUp() {
+        return (int)
+                launches.values().stream().filter(node -> node.log().saidUp()).count();
+    }
+
     Map<String, Long> pids() {
         Map<String, Long> pids = new LinkedHashMap<>();
         running.forEach((name, node) -> pids.put(name, node.pid()));

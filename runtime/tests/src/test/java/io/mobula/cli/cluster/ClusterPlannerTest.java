@@ -11,6 +11,7 @@ import io.mobula.config.MobulaConfig;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -44,6 +45,16 @@ class ClusterPlannerTest {
                 plans.stream().map(NodePlan::name).toList());
         assertEquals(2.0, plans.getFirst().share().cpus());
         assertEquals(1L << 30, plans.getFirst().share().memoryBytes());
+    }
+
+    @Test
+    void nodesOnACrowdedMachineDoLessInTheBackground() {
+        assertEquals(
+                new NodePlan.Background(Duration.ofSeconds(1), 1),
+                plan(3, "node.cpus=2").getFirst().share().background());
+        assertEquals(
+                new NodePlan.Background(Duration.ofSeconds(4), 0),
+                plan(8, "node.cpus=2").getFirst().share().background());
     }
 
     @Test

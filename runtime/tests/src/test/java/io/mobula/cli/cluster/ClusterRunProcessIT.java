@@ -52,7 +52,7 @@ class ClusterRunProcessIT {
         assertTrue(supervisor.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS));
         state.nodes().forEach(node -> assertFalse(isAlive(node.pid()), node.name()));
         assertTrue(SupervisorState.read(folder).isEmpty());
-        assertTrue(Files.readString(folder.nodeLog("node-1")).contains("node-1 listens on"));
+        assertTrue(Files.readString(folder.nodeLog("node-1")).contains("node-1 (fake) is up at"));
     }
 
     @Test
@@ -104,6 +104,15 @@ class ClusterRunProcessIT {
                 printed.toString());
         assertTrue(supervisor.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS));
         assertEquals(1, supervisor.exitValue());
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    void moreNodesThanStartTogetherAllStart() throws Exception {
+        ClusterFolder folder = new ClusterFolder(dir);
+        int nodes = Math.min(Supervisor.STARTS_TOGETHER + 2, ClusterPlanner.MAX_NODES);
+        readUntil(up(folder, nodes, "live"), line -> line.contains("Stop it"));
+        assertEquals(nodes, SupervisorState.read(folder).orElseThrow().nodes().size());
     }
 
     @Test

@@ -24,7 +24,8 @@ public final class FakeNode {
         }
         Path mark = Files.createDirectories(config.node().dataDir()).resolve(MARK);
         Files.writeString(mark, Long.toString(ProcessHandle.current().pid()));
-        System.out.println(config.node().name() + " listens on " + config.node().port());
+        System.out.println(config.node().name() + " (fake" + ClusterRun.NODE_IS_UP
+                + config.node().port());
         CountDownLatch ended = new CountDownLatch(1);
         ParentWatcher.onEnd(System.in, ended::countDown);
         ended.await();
