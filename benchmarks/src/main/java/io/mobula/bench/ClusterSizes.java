@@ -2,11 +2,9 @@ package io.mobula.bench;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
-import io.mobula.api.TaskContext;
 import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.text.Console;
 import java.io.IOException;
-import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -23,9 +21,6 @@ public final class ClusterSizes {
 
     private ClusterSizes() {}
 
-    /** The process that ran a task. */
-    private record Host(String node, long pid) implements Serializable {}
-
     /** @param arguments the sizes, separated by commas; then options for {@code mobula cluster up} */
     public static void main(String[] arguments) throws InterruptedException {
         Console console = Console.system(System.getenv());
@@ -33,7 +28,7 @@ public final class ClusterSizes {
             console.failure("--nodes needs numbers, such as 3,8,16,32.\nTry 'mobula bench --help'.");
             System.exit(USAGE_ERROR);
         }
-        console.line("| nodes | start | 100,000 tasks | nodes that ran tasks | deaths | memory |");
+        console.line("| nodes | start | 100,000 tasks | processes that ran tasks | deaths | memory |");
         console.line("|---|---|---|---|---|---|");
         String[] options = Arrays.copyOfRange(arguments, 1, arguments.length);
         long deaths = 0;
@@ -57,14 +52,12 @@ public final class ClusterSizes {
             List<SupervisorState.Node> before = cluster.nodes();
             try (Mobula mobula = Mobula.connect(cluster.options())) {
                 long submitNanos = System.nanoTime();
-                Set<Host> hosts = runTasks(mobula);
+                Set<Long> hosts = runTasks(mobula);
                 double taskSeconds = secondsSince(submitNanos);
                 double mebibytes = ProcessMemory.idle(List.of(cluster.process()));
-                long used = hosts.stream().map(Host::node).distinct().count();
                 // A dead node or executor ends, so its process id shows the death.
-                var pids = new HashSet<Long>();
+                var pids = new HashSet<>(hosts);
                 before.forEach(node -> pids.add(node.pid()));
-                hosts.forEach(host -> pids.add(host.pid()));
                 long ended = pids.stream()
                         .filter(pid -> ProcessHandle.of(pid).isEmpty())
                         .count();
@@ -75,7 +68,7 @@ public final class ClusterSizes {
                         nodes,
                         startSeconds,
                         taskSeconds,
-                        used,
+                        hosts.size(),
                         deaths,
                         mebibytes));
                 return deaths;
@@ -83,11 +76,11 @@ public final class ClusterSizes {
         }
     }
 
-    private static Set<Host> runTasks(Mobula mobula) {
-        var refs = new ArrayList<ObjectRef<Host>>();
+    /** Returns the ids of the processes that ran the tasks. */
+    private static Set<Long> runTasks(Mobula mobula) {
+        var refs = new ArrayList<ObjectRef<Long>>();
         for (int i = 0; i < TASKS; i++)
-            refs.add(mobula.submit(() -> new Host(
-                    TaskContext.current().node(), ProcessHandle.current().pid())));
+            refs.add(mobula.submit(() -> ProcessHandle.current().pid()));
         return new HashSet<>(mobula.getAll(refs));
     }
 

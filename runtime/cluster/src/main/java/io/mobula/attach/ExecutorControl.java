@@ -71,10 +71,10 @@ public final class ExecutorControl extends BaseControlClient {
                 timeout,
                 AttachTiming.DEFAULT,
                 update -> ready.join().learn(update, onEnd));
+        link.isWithItsNode(); // a starved node may be silent before it answers, too
         try {
             ProcessId self = link.ask(new ToNode.Enlist(me), timeout, ToDriver.Enlisted.class)
                     .self();
-            link.isWithItsNode();
             var control = new ExecutorControl(link, self);
             ready.complete(control);
             link.awaitState(control.viewed, timeout);

@@ -28,7 +28,8 @@ import java.util.concurrent.TimeoutException;
 
 /** The class loaders of the jobs that run here. Each is made by the job's first task, and closed when its driver is dead. */
 final class JobCode implements NodeSessions.Code {
-    private static final long LOOKUP_SECONDS = 30;
+    /** Longer than the limit of the request itself, whose failure says more. */
+    private static final long LOOKUP_SECONDS = 90;
 
     private final ControlClient control;
     private final JobLoaders loaders;

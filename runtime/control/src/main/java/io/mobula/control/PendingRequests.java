@@ -28,11 +28,14 @@ final class PendingRequests {
     /** Most requests to the directory that are sent and not answered. */
     static final int WINDOW = 128;
 
+    /** The wait before a repetition doubles after every second one, this many times. */
+    private static final int MOST_DOUBLINGS = 3;
+
     private final String leaderAddresses;
     private final Map<UUID, Pending> pending = new LinkedHashMap<>();
 
-    /** Time of the last attempt of each request that was sent. */
-    private final Map<UUID, Long> sentNanos = new HashMap<>();
+    /** The last attempt of each request that was sent. */
+    private final Map<UUID, Attempt> sent = new HashMap<>();
 
     /** Requests to be sent at once. */
     private final ArrayDeque<Pending> prompt = new ArrayDeque<>();
@@ -55,6 +58,9 @@ final class PendingRequests {
             long sinceNanos,
             long limitNanos) {}
 
+    /** @param repeats number of earlier attempts with the same leader */
+    private record Attempt(long atNanos, int repeats) {}
+
     /** Adds a request. If there are too many, fails it and returns false. */
     boolean add(Pending one) {
         if (pending.size() >= LIMIT) {
@@ -76,7 +82,7 @@ final class PendingRequests {
     }
 
     private void forget(Pending one) {
-        if (sentNanos.remove(one.request()) != null && isDirected(one)) directed--;
+        if (sent.remove(one.request()) != null && isDirected(one)) directed--;
     }
 
     /** Returns the requests that were not sent yet, as far as the window allows, and records them as sent. */
@@ -90,17 +96,22 @@ final class PendingRequests {
             directed++;
             fresh.add(one);
         }
-        for (Pending one : fresh) sentNanos.put(one.request(), nowNanos);
+        for (Pending one : fresh) sent.put(one.request(), new Attempt(nowNanos, 0));
         return fresh;
     }
 
-    /** Returns the requests whose last attempt is at least {@code afterNanos} ago, and records them as sent again. */
-    List<Pending> unanswered(long afterNanos, long nowNanos) {
+    /**
+     * Returns the requests to repeat now, and records them as sent again. The wait grows from {@code firstWaitNanos}, because a repetition can cost the leader a log entry, and the leader may be silent
+     * because it is overloaded.
+     */
+    List<Pending> unanswered(long firstWaitNanos, long nowNanos) {
         var again = new ArrayList<Pending>();
         for (Pending one : pending.values()) {
-            Long sent = sentNanos.get(one.request());
-            if (sent == null || nowNanos - sent < afterNanos) continue;
-            sentNanos.put(one.request(), nowNanos);
+            Attempt last = sent.get(one.request());
+            if (last == null
+                    || nowNanos - last.atNanos() < firstWaitNanos << Math.min(last.repeats() / 2, MOST_DOUBLINGS))
+                continue;
+            sent.put(one.request(), new Attempt(nowNanos, last.repeats() + 1));
             again.add(one);
         }
         return again;
@@ -108,7 +119,10 @@ final class PendingRequests {
 
     /** Returns all requests that were sent, to repeat them to a new leader, and records them as sent again. */
     List<Pending> all(long nowNanos) {
-        return unanswered(0, nowNanos);
+        sent.replaceAll((_, _) -> new Attempt(nowNanos, 0));
+        return pending.values().stream()
+                .filter(one -> sent.containsKey(one.request()))
+                .toList();
     }
 
     /** True while a request to start an executor is pending: the log may already list an executor that this node does not know yet. */
@@ -149,7 +163,7 @@ final class PendingRequests {
 
     private void clear() {
         pending.clear();
-        sentNanos.clear();
+        sent.clear();
         prompt.clear();
         held.clear();
         directed = 0;

@@ -52,6 +52,20 @@ class PendingRequestsTest {
     }
 
     @Test
+    void repetitionsBecomeRarerUntilThereIsANewLeader() {
+        pending.add(directed(1));
+        pending.fresh(0);
+        assertEquals(
+                List.of(1, 2, 4, 6, 10, 14, 22, 30, 38),
+                IntStream.rangeClosed(1, 40)
+                        .filter(now -> !pending.unanswered(1, now).isEmpty())
+                        .boxed()
+                        .toList());
+        assertEquals(List.of(1L), numbers(pending.all(40)));
+        assertEquals(List.of(1L), numbers(pending.unanswered(1, 41)));
+    }
+
+    @Test
     void anExpiredRequestMakesRoomInTheWindow() {
         IntStream.range(0, PendingRequests.WINDOW).forEach(number -> pending.add(directed(number)));
         pending.fresh(0);

@@ -324,7 +324,8 @@ final class DialedSession extends SocketSession {
     private boolean tryConnect() {
         Optional<Address> address = addresses.of(peer());
         if (address.isEmpty()) return false;
-        Duration timeout = silenced ? QUICK_TIMEOUT : DIAL_TIMEOUT;
+        Duration full = address.get() instanceof Address.Unix ? Listener.LOCAL_HANDSHAKE_TIMEOUT : DIAL_TIMEOUT;
+        Duration timeout = silenced ? QUICK_TIMEOUT : full;
         silenced = false; // a peer that is only slow gets the full time at the next attempt
         boolean connected =
                 tryDial(() -> dialDirectly(address.get(), timeout), "Dialing " + peer() + " at " + address.get());

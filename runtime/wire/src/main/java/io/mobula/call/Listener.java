@@ -3,6 +3,7 @@ package io.mobula.call;
 import io.mobula.api.error.ConnectionException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -30,6 +31,9 @@ public final class Listener implements AutoCloseable {
     static final int MAX_HANDSHAKES = 64;
 
     static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** For Unix sockets. Only this user's processes can connect there, and a slow one is starved, not cut off. */
+    static final Duration LOCAL_HANDSHAKE_TIMEOUT = Duration.ofSeconds(30);
 
     /** Pause after a failed accept, which mostly means that file descriptors have run out. */
     private static final long ACCEPT_PAUSE_NANOS = 50_000_000;
@@ -147,7 +151,10 @@ public final class Listener implements AutoCloseable {
         inHandshake.add(Thread.currentThread());
         try {
             TcpOptions.set(channel, channel.getLocalAddress());
-            welcomed = reception.receive(channel, System.nanoTime() + HANDSHAKE_TIMEOUT.toNanos());
+            Duration timeout = channel.getLocalAddress() instanceof UnixDomainSocketAddress
+                    ? LOCAL_HANDSHAKE_TIMEOUT
+                    : HANDSHAKE_TIMEOUT;
+            welcomed = reception.receive(channel, System.nanoTime() + timeout.toNanos());
         } catch (IOException | RuntimeException e) {
             LOG.debug("A handshake failed: {}", e.toString());
         } finally {

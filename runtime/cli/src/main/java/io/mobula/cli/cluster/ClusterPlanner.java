@@ -158,13 +158,14 @@ final class ClusterPlanner {
                 base.node().memoryBytes() / nodes,
                 Math.max(MIN_STORE_BYTES, base.store().memoryBytes() / nodes),
                 base.node().heapBytes(),
-                new NodePlan.Background(gossipInterval(nodes), spareExecutors(nodes)));
+                crowding(nodes));
     }
 
-    /** A spare executor saves time only if a CPU is free to start it. A user who asks for several gets them anyway. */
-    private int spareExecutors(int nodes) {
-        int configured = base.executor().spares();
-        return configured == 1 && nodes > CROWDED_NODES_PER_CPU * base.node().cpus() ? 0 : configured;
+    /** On a crowded machine, no CPU is free to start a spare executor. A user who asks for several gets them anyway. */
+    private NodePlan.Crowding crowding(int nodes) {
+        int spares = base.executor().spares();
+        boolean crowded = nodes > CROWDED_NODES_PER_CPU * base.node().cpus();
+        return new NodePlan.Crowding(gossipInterval(nodes), crowded && spares == 1 ? 0 : spares);
     }
 
     /** Gossip connects every node with every other in the end. On one machine, that must happen slowly enough to leave the CPUs to the nodes' work. */

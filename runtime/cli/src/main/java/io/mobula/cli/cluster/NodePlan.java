@@ -19,10 +19,10 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
     }
 
     /** The part of the machine's CPUs and memory that a node gets. */
-    record Share(double cpus, long memoryBytes, long storeBytes, long heapBytes, Background background) {}
+    record Share(double cpus, long memoryBytes, long storeBytes, long heapBytes, Crowding crowding) {}
 
-    /** The work that a node does without being asked. It is reduced when many nodes share the machine. */
-    record Background(Duration gossipInterval, int spareExecutors) {}
+    /** Settings that leave CPU time to the control plane when many nodes share the machine. */
+    record Crowding(Duration gossipInterval, int spareExecutors) {}
 
     NodePlan {
         control = List.copyOf(control);
@@ -74,10 +74,10 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
                 share.memoryBytes(),
                 share.heapBytes(),
                 share.storeBytes(),
-                share.background().spareExecutors(),
+                share.crowding().spareExecutors(),
                 ports.pekko(),
                 ports.raft(),
-                share.background().gossipInterval().toMillis(),
+                share.crowding().gossipInterval().toMillis(),
                 peers);
     }
 }

@@ -48,13 +48,13 @@ class ClusterPlannerTest {
     }
 
     @Test
-    void nodesOnACrowdedMachineDoLessInTheBackground() {
+    void aCrowdedMachineLeavesCpuTimeToTheControlPlane() {
         assertEquals(
-                new NodePlan.Background(Duration.ofSeconds(1), 1),
-                plan(3, "node.cpus=2").getFirst().share().background());
+                new NodePlan.Crowding(Duration.ofSeconds(1), 1),
+                plan(3, "node.cpus=2").getFirst().share().crowding());
         assertEquals(
-                new NodePlan.Background(Duration.ofSeconds(4), 0),
-                plan(8, "node.cpus=2").getFirst().share().background());
+                new NodePlan.Crowding(Duration.ofSeconds(4), 0),
+                plan(8, "node.cpus=2").getFirst().share().crowding());
     }
 
     @Test
