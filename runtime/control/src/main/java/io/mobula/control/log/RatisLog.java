@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.protocol.ClientId;
@@ -42,6 +43,8 @@ public final class RatisLog implements ControlLog {
 
     /** Interval at which {@link #close} checks whether the port is free. */
     private static final long PORT_CHECK_NANOS = 5_000_000;
+
+    private static final long FAILED_CLOSE_SECONDS = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisLog.class);
 
@@ -238,7 +241,10 @@ public final class RatisLog implements ControlLog {
     /** Returns when the log is on disk and its port is free. Netty's threads end two seconds later. */
     @Override
     public void close() {
+        boolean failed = failure().isPresent();
         var filesClosed = CompletableFuture.allOf(machine.closed(), journal.stop());
+        // After a failed write, Ratis may never finish closing. The node must end anyway, so that it is restarted.
+        if (failed) filesClosed = filesClosed.completeOnTimeout(null, FAILED_CLOSE_SECONDS, TimeUnit.SECONDS);
         var ended = CompletableFuture.runAsync(
                 this::end,
                 end -> Thread.ofPlatform()
