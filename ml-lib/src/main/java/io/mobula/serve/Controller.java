@@ -41,9 +41,10 @@ final class Controller implements Restorable<ControllerSnapshot>, AutoCloseable 
         loop.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         manager = new DeploymentManager(mobula.withNamespace(Serve.NAMESPACE), loop);
         BooleanSupplier processEnding = RunningActor.processEnding();
+        // A controller that is about to move starts nothing, because no further snapshot would tell its successor.
         Runnable tick = () -> {
-            manager.tick();
             if (processEnding.getAsBoolean()) manager.answerOpenCalls();
+            else manager.tick();
         };
         var _ = loop.scheduleAtFixedRate(tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
