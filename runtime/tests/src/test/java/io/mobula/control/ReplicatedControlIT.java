@@ -343,6 +343,26 @@ class ReplicatedControlIT {
         assertEquals("job", await(running.get("a").job(driver)).name());
     }
 
+    @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    void aControlNodeThatReturnsAtANewAddressGetsANewReplica() throws Exception {
+        ports("a", "b", "c");
+        keepers = List.of("a", "b", "c");
+        start("a", "b", "c");
+        var before = report(running.get("b"));
+        crash("c");
+        ports("c");
+        start("c");
+        until(
+                "c has a replica again",
+                () -> report(running.get("b")),
+                now -> now.keepers().stream()
+                        .anyMatch(
+                                one -> one.node().equals("c") && !ids(before).contains(one.id()) && one.applied() > 0));
+        crash("b");
+        assertEquals(ProcessId.driver(1), job(running.get("a")), "a and c are a majority");
+    }
+
     /** Pekko needs some time to remove a member. Meanwhile, only the confirmations of the leader's tick may be logged. */
     @Test
     @EnabledIfSystemProperty(named = "tests.long", matches = "true")
