@@ -65,6 +65,8 @@ public final class TestCluster implements AutoCloseable {
         var arguments = new ArrayList<>(List.of("cluster", "up", "--foreground", "--until-stdin-ends"));
         arguments.addAll(List.of("--dir", folder.dir().toString(), "--nodes", Integer.toString(nodes), "--cpus", "2"));
         arguments.addAll(options);
+        // These nodes end before the optimising compiler would pay for itself.
+        arguments.addAll(List.of("--set", "node.flags=[\"-XX:TieredStopAtLevel=1\"]"));
         for (String setting : settings) arguments.addAll(List.of("--set", setting));
         Process supervisor = new ProcessBuilder(JvmCommand.small(classPath).running(Main.class.getName(), arguments))
                 .redirectErrorStream(true)

@@ -51,7 +51,7 @@ record MachineMemory(Path root) {
     static long figure(List<String> lines, String name) {
         for (String line : lines)
             if (line.startsWith(name))
-                return Long.parseLong(line.substring(name.length()).strip().split(" ")[0]);
+                return Long.parseLong(line.substring(name.length()).strip().split(" ", 2)[0]);
         return 0;
     }
 }

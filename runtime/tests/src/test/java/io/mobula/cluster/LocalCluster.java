@@ -60,6 +60,8 @@ final class LocalCluster implements AutoCloseable {
         var arguments = new ArrayList<>(List.of("cluster", "up", "--foreground", "--until-stdin-ends"));
         arguments.addAll(List.of("--dir", folder.dir().toString(), "--nodes", Integer.toString(nodes), "--cpus", "2"));
         arguments.addAll(List.of("--control", Integer.toString(keepers)));
+        // These nodes end before the optimising compiler would pay for itself.
+        arguments.addAll(List.of("--set", "node.flags=[\"-XX:TieredStopAtLevel=1\"]"));
         for (String setting : settings) arguments.addAll(List.of("--set", setting));
         Path log = folder.dir().resolve("up.log");
         Process supervisor = new ProcessBuilder(Product.command().running(Main.class.getName(), arguments))

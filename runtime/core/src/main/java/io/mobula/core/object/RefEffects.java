@@ -40,7 +40,7 @@ public interface RefEffects extends MessageSender {
     /**
      * Reports that no process has the bytes of this own value. The ref waits for a new value (REF-12).
      *
-     * @param at the process that had them last; empty for a ref that was freed and {@linkplain #revived needed again}
+     * @param at the process that had them last; empty for a ref that was freed and needed again
      */
     void lost(RefKey ref, Optional<ProcessId> at);
 
