@@ -45,7 +45,8 @@ public class TrainAndServe {
                     .deploy(Doubler::new);
             System.out.println("any node: " + serve.http(Serve.NODE_HOST, 0).uri());
             System.out.println("all interfaces: " + serve.http("0.0.0.0", 8001).uri());
-            for (String host : arguments) System.out.println("one node: " + serve.http(host, 8000).uri());
+            for (String host : arguments)
+                System.out.println("one node: " + serve.http(host, 8000).uri());
         }
     }
 

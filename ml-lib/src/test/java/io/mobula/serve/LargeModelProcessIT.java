@@ -17,7 +17,13 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class LargeModelProcessIT {
     private static final int BYTES = 2_000_000_000;
 
-    record Model(byte[] weights) {
+    static final class Model {
+        private final byte[] weights;
+
+        Model(byte[] weights) {
+            this.weights = weights;
+        }
+
         int last() {
             return weights[BYTES - 1];
         }

@@ -38,7 +38,7 @@ public final class CommonWork {
         tasks.submit(() -> stored.get().clone()).get();
         tasks.submit(() -> Mobula.current().submit(() -> List.of("nested")).get())
                 .get();
-        tasks.submit(() -> {
+        var _ = tasks.submit(() -> {
                     System.out.println("printed by a task");
                     return Integer.parseInt("not a number");
                 })
