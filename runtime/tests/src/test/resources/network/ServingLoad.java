@@ -6,6 +6,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -51,17 +52,22 @@ public class ServingLoad {
         }
     }
 
-    /** Tries the next host if one has no listener, as a load balancer does. */
+    /** Tries the hosts in turn until one has a listener, as a load balancer does. */
     private static void post(HttpClient client, List<String> hosts) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + hosts.getFirst() + ":" + PORT + "/next"))
-                .POST(HttpRequest.BodyPublishers.ofString("{\"value\":1}"))
-                .build();
-        try {
-            HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-            if (!answer.body().contains("\"value\":2")) throw new AssertionError(answer + " " + answer.body());
-        } catch (IOException down) {
-            if (hosts.size() == 1) throw down;
-            post(client, hosts.subList(1, hosts.size()));
+        long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
+        for (int tries = 0; ; tries++) {
+            URI uri = URI.create("http://" + hosts.get(tries % hosts.size()) + ":" + PORT + "/next");
+            HttpRequest request = HttpRequest.newBuilder(uri)
+                    .POST(HttpRequest.BodyPublishers.ofString("{\"value\":1}"))
+                    .build();
+            try {
+                HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
+                if (!answer.body().contains("\"value\":2")) throw new AssertionError(answer + " " + answer.body());
+                return;
+            } catch (IOException down) {
+                if (System.nanoTime() - end > 0) throw down;
+                Thread.sleep(20);
+            }
         }
     }
 }

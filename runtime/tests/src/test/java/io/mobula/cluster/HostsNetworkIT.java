@@ -92,7 +92,7 @@ class HostsNetworkIT {
 
     @Test
     @Order(3)
-    void aRollingRestartFailsNoTaskAndNoRequest() throws Exception {
+    void tasksAndReplicasKeepAnsweringDuringARollingRestart() throws Exception {
         Process serving = startServingLoad();
         try (BufferedReader printed = serving.inputReader();
                 Load load = Load.on(mobula)) {
