@@ -21,7 +21,7 @@ public interface CheckpointFormat extends Serializable {
     <S> S read(Class<S> type, byte[] bytes);
 
     /**
-     * Returns the default format. It uses the codec of {@code mobula-runtime} for records, enums, strings, boxed primitives, arrays, {@code
+     * Returns the default format. It uses the codec of {@code mobula-wire} for records, enums, strings, boxed primitives, arrays, {@code
      * List}, {@code Set}, {@code Map} and {@code Optional}. {@code Serializable} classes use Java
      * serialization. Other classes are written as in the value of a task, and must keep their fields. Arrays of primitives are copied as blocks.
      *

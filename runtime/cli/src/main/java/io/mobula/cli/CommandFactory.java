@@ -25,7 +25,9 @@ final class CommandFactory implements CommandLine.IFactory {
                 entry(ControlCommand.Remove.class, () -> new ControlCommand.Remove(services.control(), console)),
                 entry(ControlCommand.Transfer.class, () -> new ControlCommand.Transfer(services.control(), console)),
                 entry(DrainCommand.class, () -> new DrainCommand(services.control(), services.status(), console)),
-                entry(RestartCommand.class, () -> new RestartCommand(services.control(), services.status(), console)),
+                entry(
+                        RestartCommand.class,
+                        () -> new RestartCommand(services.control(), services.status(), services.actors(), console)),
                 entry(NodeCommand.class, () -> new NodeCommand(services, console)),
                 entry(StatusCommand.class, () -> new StatusCommand(services, console)),
                 entry(SubmitCommand.class, () -> new SubmitCommand(services, console)),

@@ -1,5 +1,5 @@
 /**
- * Connects a program to a cluster. The program is attached through one node, has sessions with all nodes, and owns the
+ * Connects a program to a cluster. The program is attached through one node, dials the nodes that it uses, and owns the
  * tasks that it submits. Needs neither Pekko nor Ratis.
  */
 @NullMarked

@@ -113,7 +113,7 @@ final class NodeRecords implements AutoCloseable {
     }
 
     void heard(ControlEvent event) {
-        for (ClusterNews.News each : news.heard(event))
+        for (ClusterNews.Notice each : news.heard(event))
             events.add(each.severity(), each.subject(), each.text(), each.key());
     }
 
@@ -137,7 +137,7 @@ final class NodeRecords implements AutoCloseable {
 
     /** Records this process's join, under the same key as other nodes record it. */
     void joined(String name, ProcessId self, String address) {
-        ClusterNews.News own = ClusterNews.joined(name, self, address);
+        ClusterNews.Notice own = ClusterNews.joined(name, self, address);
         events.add(own.severity(), own.subject(), own.text(), own.key());
         String before = System.getenv(ExitCode.BEFORE);
         if (before != null)

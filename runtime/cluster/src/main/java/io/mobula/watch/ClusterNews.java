@@ -30,7 +30,7 @@ public final class ClusterNews {
      *
      * @param key identifies the event; the same on every node
      */
-    public record News(String key, Severity severity, String subject, String text) {}
+    public record Notice(String key, Severity severity, String subject, String text) {}
 
     private final Map<ProcessId, String> names = new HashMap<>();
     private Set<ProcessId> present = Set.of();
@@ -56,8 +56,8 @@ public final class ClusterNews {
         live |= listed;
     }
 
-    public List<News> heard(ControlEvent event) {
-        var news = new ArrayList<News>();
+    public List<Notice> heard(ControlEvent event) {
+        var news = new ArrayList<Notice>();
         switch (event) {
             case ControlEvent.Viewed(ClusterView view) -> viewed(view, news);
             case ControlEvent.Died died -> died(died, news);
@@ -70,7 +70,7 @@ public final class ClusterNews {
         return live ? news : List.of();
     }
 
-    private void viewed(ClusterView view, List<News> news) {
+    private void viewed(ClusterView view, List<Notice> news) {
         listed |= self.isPresent()
                 && view.processes().stream().anyMatch(node -> node.process().equals(self.get()));
         var now = new HashSet<ProcessId>();
@@ -83,12 +83,12 @@ public final class ClusterNews {
         present = now;
     }
 
-    public static News joined(String name, ProcessId node, String address) {
+    public static Notice joined(String name, ProcessId node, String address) {
         String text = "%s joined as %s at %s".formatted(name, node, address);
-        return new News("joined " + node, Severity.INFO, name, text);
+        return new Notice("joined " + node, Severity.INFO, name, text);
     }
 
-    private void died(ControlEvent.Died died, List<News> news) {
+    private void died(ControlEvent.Died died, List<Notice> news) {
         ProcessId process = died.process();
         boolean inOrder = died.cause() == ControlEvent.Cause.LEFT;
         String name = names.getOrDefault(process, process.toString());
@@ -98,10 +98,10 @@ public final class ClusterNews {
                 ? who + (inOrder ? " left: " : " died: ")
                 : "the job of " + who + (inOrder ? " ended: " : " was lost: ");
         Severity severity = inOrder ? Severity.INFO : process.isNode() ? Severity.ERROR : Severity.WARNING;
-        news.add(new News("died " + died.index(), severity, name, what + died.detail()));
+        news.add(new Notice("died " + died.index(), severity, name, what + died.detail()));
     }
 
-    private void actor(ActorRecord actor, List<News> news) {
+    private void actor(ActorRecord actor, List<Notice> news) {
         String state = actor.epoch() + " " + actor.state().getClass().getSimpleName();
         if (state.equals(actor.isDead() ? actors.remove(actor.id()) : actors.put(actor.id(), state))) return;
         boolean again = actor.epoch() > 1;
@@ -111,13 +111,13 @@ public final class ClusterNews {
         switch (actor.state()) {
             case ActorRecord.Placed _ -> {}
             case ActorRecord.Waiting(String why) ->
-                news.add(new News(
+                news.add(new Notice(
                         key,
                         again ? Severity.WARNING : Severity.INFO,
                         subject,
                         title + (again ? " is to be restarted, and waits: " : " waits: ") + why));
             case ActorRecord.Alive(ProcessId at) ->
-                news.add(new News(
+                news.add(new Notice(
                         key,
                         Severity.INFO,
                         subject,
@@ -126,7 +126,7 @@ public final class ClusterNews {
             case ActorRecord.Dead dead -> {
                 Severity severity = severity(dead);
                 String how = severity == Severity.INFO ? " ended: " : " died: ";
-                news.add(new News(key, severity, subject, title + how + dead.why()));
+                news.add(new Notice(key, severity, subject, title + how + dead.why()));
             }
         }
     }
@@ -144,7 +144,7 @@ public final class ClusterNews {
         return spec.name().isEmpty() ? type : type + " " + spec.name();
     }
 
-    private void group(GroupRecord group, List<News> news) {
+    private void group(GroupRecord group, List<Notice> news) {
         String state = group.epoch() + " " + group.state().getClass().getSimpleName();
         boolean over = group.state() instanceof GroupRecord.Removed;
         if (state.equals(over ? groups.remove(group.id()) : groups.put(group.id(), state))) return;
@@ -156,9 +156,9 @@ public final class ClusterNews {
         switch (group.state()) {
             case GroupRecord.Placed _ -> {}
             case GroupRecord.Waiting(String why) ->
-                news.add(new News(key, Severity.INFO, subject, title + " waits: " + why));
+                news.add(new Notice(key, Severity.INFO, subject, title + " waits: " + why));
             case GroupRecord.Ready ready ->
-                news.add(new News(
+                news.add(new Notice(
                         key,
                         Severity.INFO,
                         subject,
@@ -168,7 +168,7 @@ public final class ClusterNews {
                                         ready.nodes().size(),
                                         ready.nodes().stream().distinct().count())));
             case GroupRecord.Removed(String why) ->
-                news.add(new News(key, Severity.INFO, subject, title + " was removed: " + why));
+                news.add(new Notice(key, Severity.INFO, subject, title + " was removed: " + why));
         }
     }
 }

@@ -4,6 +4,7 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.cli.StatusSource;
 import io.mobula.cli.TargetOption;
 import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.text.Console;
 import io.mobula.report.ClusterStatus;
 import java.time.Duration;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Restart all nodes one after another, while the cluster keeps working.",
             "",
-            "Each node finishes its work or moves it to other nodes, stops, and is started again by its supervisor. The next node follows when this one has joined again. "
+            "Each node finishes its work or moves it to other nodes, stops, and is started again by its supervisor. The next node follows when this one has joined and its actors live again. "
                     + "If a node cannot finish or move its work before the deadline, it keeps running, and the command stops there."
         },
         footer = {"", "Exit codes: 0 all nodes were restarted, 1 a node could not be restarted, 2 wrong usage."})
@@ -41,6 +42,7 @@ public final class RestartCommand implements Callable<Integer> {
 
     private final Supplier<ControlSource> control;
     private final Supplier<StatusSource> status;
+    private final Supplier<ActorSource> actors;
     private final Console console;
 
     @Mixin
@@ -60,9 +62,14 @@ public final class RestartCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    public RestartCommand(Supplier<ControlSource> control, Supplier<StatusSource> status, Console console) {
+    public RestartCommand(
+            Supplier<ControlSource> control,
+            Supplier<StatusSource> status,
+            Supplier<ActorSource> actors,
+            Console console) {
         this.control = control;
         this.status = status;
+        this.actors = actors;
         this.console = console;
     }
 
@@ -94,6 +101,7 @@ public final class RestartCommand implements Callable<Integer> {
 
     private void restart(StatusPoller poller, ClusterStatus.Node before) throws InterruptedException {
         String name = before.name();
+        var returning = ReturningActors.on(name, actors.get().actors(poller.otherNode(name)));
         control.get().drain(poller.otherNode(name), name, ControlSource.Aim.RESTART, deadline);
         long end = System.nanoTime() + deadline.plus(RETURN_LIMIT).toNanos();
         String last = "";
@@ -115,6 +123,13 @@ public final class RestartCommand implements Callable<Integer> {
         }
         while (!control.get().report(poller.otherNode(name)).isWhole()) {
             failAfter(end, name, "has joined the cluster again, but its replica of the control log is still behind");
+            StatusPoller.pause();
+        }
+        while (true) {
+            Optional<String> missing = returning.missing(actors.get().actors(poller.otherNode(name)));
+            if (missing.isEmpty()) return;
+            failAfter(
+                    end, name, "is back, but its actor " + PrintableText.of(missing.get()) + " has not started again");
             StatusPoller.pause();
         }
     }

@@ -80,7 +80,11 @@ public record Demand(List<Amount> amounts) {
             text.append(shown(amount));
             text.append(' ').append(amount.resource());
         }
-        if (text.isEmpty()) text.append("nothing");
+        if (text.isEmpty())
+            text.append(
+                    amounts.stream().anyMatch(amount -> Selector.isRequired(amount.resource()))
+                            ? "a place"
+                            : "nothing");
         String before = " on a node with ";
         for (Amount amount : amounts) {
             if (!Selector.isRequired(amount.resource())) continue;
