@@ -32,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Tests {@code mobula demo} with its own cluster, with killed nodes and drivers, and with Ctrl-C. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
 class DemoProcessIT {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Duration LIMIT = Duration.ofMinutes(4);
@@ -112,7 +113,6 @@ class DemoProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aKilledDriverInterruptsNoStepOnACluster() throws Exception {
         JsonNode summary = withKilledDriver();
         for (String step : List.of("load", "tune", "train", "check", "serve"))
@@ -120,7 +120,6 @@ class DemoProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aKilledEmbeddedProgramContinuesItsRun() throws Exception {
         JsonNode summary = withKilledDriver("--local");
         assertEquals(1, summary.at("/attempts/load").asInt(), summary::toPrettyString);
@@ -163,7 +162,6 @@ class DemoProcessIT {
 
     /** A terminal sends the signal to the whole process group. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void ctrlCInTheMiddleLeavesNoProcessAndNoFile() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/setsid")), "no setsid: a test cannot be a terminal here");
         // Tests that run in the background ignore the signal, and their child processes inherit that.

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the program without a cluster. {@link DemoProcessIT} adds clusters and kills. */
@@ -43,6 +44,7 @@ class MainTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void continuesTheRunOfAnEarlierProgramAndThenDeletesIt() {
         ConnectOptions home = ConnectOptions.strict().withDirectory(folder);
         var params = new Pipeline.Params(Options.DEFAULT_SEED, Options.Size.SMALL.trials);

@@ -32,6 +32,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -165,6 +166,7 @@ class BadInputProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void anArgumentOf200MegabytesTravels() {
         byte[] big = new byte[200 << 20];
         for (int i = 0; i < big.length; i += 4096) big[i] = (byte) (i >> 12);

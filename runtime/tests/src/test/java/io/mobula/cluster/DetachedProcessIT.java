@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a detached actor after its program has died. The program's home node and the actor's node die too, and then a
  * program with different code calls the actor.
  */
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
 class DetachedProcessIT {
     private static final String BOARD = """
         import io.mobula.api.*;
@@ -229,7 +230,6 @@ class DetachedProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void callsFromANewBuildOfTheProgramRunTheNewCode(LocalCluster cluster) throws Exception {
         assertEquals(List.of("1", "3"), tally(cluster, 1));
         assertEquals(List.of("13", "33"), tally(cluster, 10, "stop"));

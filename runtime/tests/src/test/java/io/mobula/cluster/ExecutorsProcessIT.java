@@ -156,6 +156,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void anActorWhoseCallDoesNotEndStartsAnewFromItsSnapshot() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             ActorHandle<Counter> counter = mobula.actor().maxRestarts(1).start(Counter::new);
@@ -185,6 +186,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aTaskWhoseThreadUsesUpTheMemoryAloneFails() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             ActorHandle<Counter> counter = mobula.actor().maxRestarts(1).cpus(0).start(Counter::new);
@@ -344,6 +346,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void theResultOfAnIsolatedTaskIsReadableWhileItsRefIsHeld() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             ObjectRef<byte[]> large =

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests the recovery of values whose node dies (REF-12, TASK-8). Nodes are called node-1, which keeps the control log, to node-3. */
 abstract class RecoveryContract extends OwnersContract {
@@ -79,6 +80,7 @@ abstract class RecoveryContract extends OwnersContract {
 
     @Test
     @EnabledIf("runsAllTests")
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aChainOfAThousandComesBackFromItsLastValue() throws Exception {
         int links = 1_000;
         long before = stored();

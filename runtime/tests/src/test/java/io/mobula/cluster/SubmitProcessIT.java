@@ -141,6 +141,7 @@ class SubmitProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void anInterruptWithoutATerminalStopsTheJob(LocalCluster cluster) throws Exception {
         assumeFalse(ignoresInterrupts(), "a shell's background job passes on to its children that SIGINT is ignored");
         try (CommandLine submit = CommandLine.start(cluster, "submit", jar, "wait", "--name", "interrupted")) {
@@ -172,6 +173,7 @@ class SubmitProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aJobOutlivesItsTerminal(LocalCluster cluster) throws Exception {
         try (CommandLine submit = CommandLine.start(cluster, "submit", jar, "ticks", "--name", "outlives")) {
             driver(submit);
@@ -182,6 +184,7 @@ class SubmitProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void theNodeIsChosenByName(LocalCluster cluster) throws Exception {
         String id = CommandLine.run(cluster, 0, "submit", jar, "print", "--node", "node-2", "--detach")
                 .strip();

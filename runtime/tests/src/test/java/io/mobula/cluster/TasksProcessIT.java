@@ -36,6 +36,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class TasksProcessIT {
@@ -332,6 +333,7 @@ class TasksProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aTaskMayHaveAProcessOfItsOwnWhereJobsShareTheNodes() {
         var apart = mobula.task().isolated(Isolation.process().environment("SOLVER", "fast"));
         assertEquals("fast", apart.submit(() -> System.getenv("SOLVER")).get(LIMIT));

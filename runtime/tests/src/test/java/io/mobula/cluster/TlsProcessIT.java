@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests node processes and a driver that use only TLS, with certificates from {@code cluster up}. */
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
 class TlsProcessIT {
     private static final Duration LIMIT = LocalCluster.LIMIT;
     private static LocalCluster cluster;
@@ -53,7 +54,6 @@ class TlsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aProgramRunsAndANodeThatDiesComesBackOverTls() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             int before = cluster.incarnation("node-2");

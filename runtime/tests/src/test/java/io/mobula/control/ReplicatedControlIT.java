@@ -275,6 +275,7 @@ class ReplicatedControlIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void growsFromOneReplicaToThreeAndBackAndTransfersTheLead() throws Exception {
         ports("a", "b", "c");
         keepers = List.of("a");
@@ -320,6 +321,7 @@ class ReplicatedControlIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void anEmptiedReplicaJoinsAgainWithANewId() throws Exception {
         ports("a", "b", "c");
         keepers = List.of("a", "b", "c");

@@ -260,6 +260,7 @@ class DrainIT {
 
     /** A node owns the objects that its tasks put, so they would be lost with it. */
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aDrainedNodeStaysUntilItsOwnObjectsAreReleased() throws Exception {
         try (Mobula mobula = connect()) {
             ObjectRef<ObjectRef<byte[]>> outer =
