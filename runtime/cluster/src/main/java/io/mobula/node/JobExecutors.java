@@ -128,9 +128,13 @@ final class JobExecutors implements AutoCloseable {
         if (!restarts.containsKey(job)) ensureStarted(job);
     }
 
-    /** Called when a driver has this node as its first home. The only node of a cluster need not wait for the job's work. */
+    /** Called when a driver has this node as its first home. If the node has a spare, or is the only one, the executor starts now, so that it is ready for the first task. */
     void jobBegan(ProcessId job) {
-        if (control.view().nodes().size() == 1) wanted(job);
+        if (hasSpare() || control.view().nodes().size() == 1) wanted(job);
+    }
+
+    private synchronized boolean hasSpare() {
+        return !spares.isEmpty();
     }
 
     /** Starts an executor for the job, if it needs one and has none. */
