@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests failures and restarts in a cluster whose three nodes all keep the control log. */
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
 class ControlProcessIT {
     private static final Duration LIMIT = LocalCluster.LIMIT;
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
@@ -88,7 +89,6 @@ class ControlProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aRollingRestartUnderLoadFailsNoTask() throws Exception {
         awaitWhole();
         Map<String, Long> before = pids();
@@ -114,7 +114,6 @@ class ControlProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void eachReplicaIsKilledInTurn() throws Exception {
         killLeaders(6);
     }
@@ -149,7 +148,6 @@ class ControlProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void nothingAcknowledgedIsLostWhenAllThreeNodesAreKilled() throws Exception {
         awaitWhole();
         String namespace = "kept-by-all";
@@ -175,7 +173,6 @@ class ControlProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aPausedLeaderDecidesNothingWhenItResumes() throws Exception {
         awaitWhole();
         String leader = report().leader();

@@ -24,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the output of tasks at their driver, and the commands that show events, lists and timelines. */
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
 class WatchProcessIT {
     private static final String APP = """
         import io.mobula.api.*;
@@ -167,7 +168,6 @@ class WatchProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void excessiveOutputIsCutAtTheDriverAndCompleteOnTheNode(LocalCluster cluster) throws Exception {
         List<String> lines = printed(cluster, "flood");
         long shown =
@@ -268,7 +268,6 @@ class WatchProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aNodeThatIsKilledIsInTheEventsAndItsTasksPrintElsewhere(LocalCluster cluster) throws Exception {
         Path gate = gate();
         Path out = Files.createTempFile(folder, "out", ".txt");

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
 class ClusterRunProcessIT {
     private static final long LIMIT_SECONDS = 60;
 
@@ -107,7 +108,6 @@ class ClusterRunProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void moreNodesThanStartTogetherAllStart() throws Exception {
         ClusterFolder folder = new ClusterFolder(dir);
         int nodes = Math.min(Supervisor.STARTS_TOGETHER + 2, ClusterPlanner.MAX_NODES);
@@ -128,7 +128,6 @@ class ClusterRunProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void theStateOfAKilledSupervisorIsIgnored() throws Exception {
         ClusterFolder folder = new ClusterFolder(dir);
         folder.initialise();
