@@ -45,7 +45,7 @@ public final class Checkpoint {
             throw new CheckpointException(
                     Reason.CORRUPT,
                     "Folder " + folder + " is not a complete checkpoint: " + e.getMessage()
-                            + ". Use another checkpoint of the run",
+                            + ". Open the folder of one step, such as RUN/step-000000000010, or another step",
                     e);
         }
     }

@@ -36,7 +36,7 @@ public final class RestartCommand implements Callable<Integer> {
     private static final String REMEDIES = """
 
               Tasks and submitted jobs: give them a longer --deadline, or end the job with `mobula stop`.
-              Replicas of a deployment: they need room on another node; see `mobula serve status`.
+              Replicas of a deployment: they need CPUs and heap on another node; `mobula events` shows why one did not start.
               Other actors: they move only if they were started with maxRestarts; otherwise end them first.
             Then run the command again.""";
 
@@ -102,6 +102,7 @@ public final class RestartCommand implements Callable<Integer> {
     private void restart(StatusPoller poller, ClusterStatus.Node before) throws InterruptedException {
         String name = before.name();
         var returning = ReturningActors.on(name, actors.get().actors(poller.otherNode(name)));
+        long drainEnd = System.nanoTime() + deadline.toNanos();
         control.get().drain(poller.otherNode(name), name, ControlSource.Aim.RESTART, deadline);
         long end = System.nanoTime() + deadline.plus(RETURN_LIMIT).toNanos();
         String last = "";
@@ -110,9 +111,10 @@ public final class RestartCommand implements Callable<Integer> {
             Optional<ClusterStatus.Node> now = poller.node(name);
             boolean answers = now.isPresent() && now.get().uptimeMillis() > 0;
             if (answers && now.get().incarnation() > before.incarnation()) break;
-            if (answers && seen && now.get().leaving().isEmpty())
+            // Before the deadline, a node that names nothing to wait for is about to stop.
+            if (answers && seen && now.get().leaving().isEmpty() && System.nanoTime() > drainEnd)
                 throw new CommandFailed(
-                        "%s was not restarted and takes work again: after %d s it still had %s. The nodes before it were restarted.%s"
+                        "%s was not restarted and takes work again: after %d s it still had %s. No further node was restarted.%s"
                                 .formatted(name, deadline.toSeconds(), PrintableText.of(last), REMEDIES));
             if (answers && !now.get().leaving().isEmpty()) {
                 seen = true;

@@ -35,7 +35,7 @@ final class HeapShare {
         if (needed <= heapBytes) return;
         throw new ValueException(
                 ErrorCode.VALUE_TOO_LARGE,
-                "The value cannot be read here: it takes more than %,d MiB of heap, and this process has %,d MiB at most. Raise executor.heap for tasks and actors, or -Xmx of your program; or pass smaller parts, or a MemorySegment, which needs no heap"
+                "The value cannot be read here: it takes more than %,d MiB of heap, and this process has %,d MiB at most. Raise executor.heap for tasks and actors (mobula cluster up --set executor.heap=4g), or -Xmx of your program; or pass smaller parts, or a MemorySegment, which needs no heap"
                         .formatted(needed >> 20, heapBytes >> 20),
                 null);
     }
