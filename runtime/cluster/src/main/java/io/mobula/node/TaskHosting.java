@@ -21,6 +21,8 @@ import io.mobula.store.Transfers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs tasks and actors in this process: decides about them, loads the code of their jobs, and fetches their stored arguments. */
 final class TaskHosting implements AutoCloseable {
@@ -69,6 +71,8 @@ final class TaskHosting implements AutoCloseable {
         }
     }
 
+    private static final Logger LOG = LoggerFactory.getLogger(TaskHosting.class);
+
     private final JobLoaders loaders;
     private final NodeSessions sessions;
 
@@ -86,6 +90,8 @@ final class TaskHosting implements AutoCloseable {
         sessions.setSockets(node.setup().sockets());
         ProcessRole role = node.role();
         role.prepare(process());
+        if (!role.isNode())
+            process().setPreparation(done -> loadCode(role.job(process().self()), done));
         sessions.onOverdueBody(
                 role.interruptGrace(),
                 body -> role.onOverdue(body, node.records().events()));
@@ -95,6 +101,22 @@ final class TaskHosting implements AutoCloseable {
         node.peers().sessions().serve(process());
         sessions.watchCapacity(node.setup().name(), node.peers().capacityQuestions(self));
         process().onDeathsHandled(index -> node.control().confirm(self, index));
+    }
+
+    private void loadCode(ProcessId job, Runnable done) {
+        Thread.ofPlatform()
+                .inheritInheritableThreadLocals(false)
+                .daemon()
+                .name("mobula-prepare")
+                .start(() -> {
+                    try {
+                        var _ = sessions.of(job);
+                    } catch (RuntimeException | LinkageError e) {
+                        LOG.debug("Could not load the code of {}; its first task tries again", job, e);
+                    } finally {
+                        done.run();
+                    }
+                });
     }
 
     private static StoredValues stored(NodeParts node, Optional<NodeValues> durable) {

@@ -97,7 +97,9 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
             case Message.AboutRefs _, Message.CancelRequest _ -> to.isNode();
         };
         if (dials) {
-            if (message instanceof Message.Declare || message instanceof Message.Bind) onNewHost.accept(to);
+            if (message instanceof Message.Declare
+                    || message instanceof Message.Bind
+                    || message instanceof Message.Prepare) onNewHost.accept(to);
             MessageChannel channel = dialed(to);
             channel.send(message);
             if (message instanceof Message.Cancel)

@@ -45,6 +45,7 @@ final class LocalEffects implements ProcessEffects {
 
     volatile LongConsumer confirmed = _ -> {};
     volatile Consumer<ProcessId> executorWanted = _ -> {};
+    volatile Consumer<Runnable> preparation = Runnable::run;
 
     /** The node that lends resources to this process. Set only in an executor, before its first task. */
     volatile @Nullable NodeLender lender;
@@ -71,6 +72,11 @@ final class LocalEffects implements ProcessEffects {
     @Override
     public void startExecutor(ProcessId job) {
         executorWanted.accept(job);
+    }
+
+    @Override
+    public void prepare(Runnable done) {
+        preparation.accept(done);
     }
 
     @Override

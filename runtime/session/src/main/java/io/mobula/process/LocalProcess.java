@@ -275,6 +275,11 @@ public final class LocalProcess implements AutoCloseable {
         effects.executorWanted = listener;
     }
 
+    /** Sets the work that prepares this process for tasks. It must not block, and runs its argument at the end. */
+    public void setPreparation(Consumer<Runnable> preparation) {
+        effects.preparation = preparation;
+    }
+
     /** Sends a request to the directory without waiting for the answer. */
     public void tell(DirectoryRequest request) {
         OwnProcesses starter = processes;

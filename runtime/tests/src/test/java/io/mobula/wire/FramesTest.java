@@ -156,6 +156,8 @@ class FramesTest {
                 new Message.Grant(push, random.nextInt(1, 1000)),
                 new Message.Load(random.nextInt(5_000)),
                 new Message.StartExecutor(process()),
+                new Message.Prepare(),
+                new Message.Prepared(),
                 new Message.Recall(push, random.nextInt(1, 1000)),
                 new Message.Revoke(push, random.nextInt(1, 1000)),
                 new Message.Refused(task, push, oneOf(Message.Refused.Reason.values()), List.of(ref())),

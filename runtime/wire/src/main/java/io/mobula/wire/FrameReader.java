@@ -141,6 +141,8 @@ public final class FrameReader {
             }
             case LOAD -> new Message.Load(frame.getLoad().getThousandths());
             case START_EXECUTOR -> new Message.StartExecutor(CommonProtos.process(frame.getStartExecutor()));
+            case PREPARE -> new Message.Prepare();
+            case PREPARED -> new Message.Prepared();
             case RECALL ->
                 new Message.Recall(
                         frame.getRecall().getShape(), frame.getRecall().getCount());

@@ -126,6 +126,8 @@ public final class FrameWriter {
             case Message.Load(int thousandths) ->
                 frame.setLoad(LoadProto.newBuilder().setThousandths(thousandths));
             case Message.StartExecutor(ProcessId job) -> frame.setStartExecutor(CommonProtos.process(job));
+            case Message.Prepare _ -> frame.setPrepare(true);
+            case Message.Prepared _ -> frame.setPrepared(true);
             case Message.Recall(int shape, int count) ->
                 frame.setRecall(RecallProto.newBuilder().setShape(shape).setCount(count));
             case Message.Refused refused ->

@@ -115,7 +115,7 @@ public record ClusterView(
             boolean control,
             long pid) {
         /** A copy with another process id. */
-        Node as(ProcessId other) {
+        public Node as(ProcessId other) {
             return new Node(other, name, host, address, unixSocket, capacity, control, pid);
         }
 

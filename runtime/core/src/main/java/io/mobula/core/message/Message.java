@@ -99,6 +99,12 @@ public sealed interface Message {
     /** Asks a node to start an executor for the job. The cluster view shows it when it is there. */
     record StartExecutor(ProcessId job) implements ToHost {}
 
+    /** Asks a new executor to load its job's code. */
+    record Prepare() implements ToHost {}
+
+    /** Answers {@link Prepare}, also if the code cannot be loaded: the first task then reports why. */
+    record Prepared() implements ToOwner {}
+
     /** Defines a shape number as calls to one concurrency group of an actor in the given epoch (CALL-1). */
     record Bind(int shape, ActorId actor, int epoch, String lane) implements ToHost {}
 

@@ -21,6 +21,9 @@ final class Host {
     boolean draining;
     /** True while this process cannot reach the host. */
     boolean outOfReach;
+
+    /** True once the host has answered a push. */
+    boolean hasAnswered;
     /** The part of the node's CPUs that actors and bundles reserve; {@link #FULL} means all. */
     private long reservedLoad;
     /** Load of this owner's pushes that are not answered. */

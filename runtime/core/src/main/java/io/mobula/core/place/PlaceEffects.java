@@ -22,6 +22,9 @@ public interface PlaceEffects {
     /** Asks a node to start an executor for the job. */
     void startExecutor(ProcessId node, ProcessId job);
 
+    /** Asks a new executor to load its job's code, and to answer when it has. */
+    void prepare(ProcessId executor);
+
     void assign(OwnedTask task, ProcessId host);
 
     void unplaceable(OwnedTask task, Failure failure);

@@ -28,6 +28,9 @@ public sealed interface PlaceEvent {
 
     record Viewed(ClusterView view) implements PlaceEvent {}
 
+    /** A new executor can begin tasks at once. */
+    record Prepared(ProcessId host) implements PlaceEvent {}
+
     /** The location of an actor that uses resources of a node. Outdated records are ignored. */
     record ActorLearned(ActorRecord actor) implements PlaceEvent {}
 

@@ -14,7 +14,6 @@ import io.mobula.core.owner.Shape;
 import io.mobula.core.waiting.QueuedTasks;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,6 +47,7 @@ public final class Placer {
     private final Int2ObjectHashMap<ShapeQueue> queues = new Int2ObjectHashMap<>();
     private final TreeMap<ProcessId, Host> hosts = new TreeMap<>();
     private final UnstartedHosts unstarted;
+    private final PreparingHosts preparing;
 
     private final ReservedResources reserved = new ReservedResources();
     private final BundleLocations bundles = new BundleLocations();
@@ -72,6 +72,7 @@ public final class Placer {
         this.settings = settings;
         this.out = out;
         this.unstarted = new UnstartedHosts(settings.order(), out);
+        this.preparing = new PreparingHosts(out);
     }
 
     public void handle(PlaceEvent event) {
@@ -103,7 +104,13 @@ public final class Placer {
                 Host host = hosts.get(id);
                 if (host != null) host.setOthersLoad(thousandths);
             }
-            case PlaceEvent.Viewed(ClusterView view) -> viewed(view);
+            case PlaceEvent.Viewed(ClusterView view) -> {
+                preparing.viewed(view, host -> unstarted.wasAsked(host.node()) && anyAnswers());
+                updateHosts();
+            }
+            case PlaceEvent.Prepared(ProcessId id) -> {
+                if (preparing.release(id)) updateHosts();
+            }
             case PlaceEvent.ActorLearned(ActorRecord actor) -> {
                 if (reserved.learn(actor)) reservationsChanged();
             }
@@ -121,6 +128,7 @@ public final class Placer {
                 if (queue != null) unstarted.askForReturned(queue);
             }
             case PlaceEvent.OutOfReach(ProcessId id) -> {
+                if (preparing.release(id)) learnHosts();
                 Host host = hosts.get(id);
                 if (host != null) host.outOfReach = true;
                 if (host != null || unstarted.giveUp(id)) queues.values().forEach(this::placeWaiting);
@@ -133,6 +141,7 @@ public final class Placer {
                 }
             }
             case PlaceEvent.HostDied(ProcessId id) -> {
+                preparing.died(id);
                 if (hosts.remove(id) != null) hostLost();
             }
             case PlaceEvent.JobOver(ProcessId job) ->
@@ -142,6 +151,7 @@ public final class Placer {
                     failIfInfeasible(queue, nowNanos);
                     forgetIfOver(queue);
                 }
+                if (preparing.releaseOverdue(nowNanos)) updateHosts();
                 if (unstarted.giveUpOverdue(nowNanos)) queues.values().forEach(this::placeWaiting);
                 forgetCrowded(nowNanos);
                 recall(nowNanos);
@@ -210,7 +220,12 @@ public final class Placer {
         if (window.hasRoom() && queue.tasks.remove(task)) push(task, window);
     }
 
-    private void viewed(ClusterView view) {
+    private boolean anyAnswers() {
+        return hosts.values().stream().anyMatch(host -> host.hasAnswered && !host.isAvoided());
+    }
+
+    private void learnHosts() {
+        ClusterView view = preparing.view();
         for (ClusterView.Node node : view.nodes()) {
             Host known = hosts.get(node.process());
             if (known == null) {
@@ -224,6 +239,10 @@ public final class Placer {
                 .removeIf(id ->
                         view.nodes().stream().noneMatch(node -> node.process().equals(id)));
         views++;
+    }
+
+    private void updateHosts() {
+        learnHosts();
         if (recallAtNanos == Long.MAX_VALUE && hasChoice() && anyPushed()) watchForRecalls();
         queues.values().forEach(queue -> {
             placeWaiting(queue);
@@ -412,29 +431,7 @@ public final class Placer {
 
     private List<QueuedTasks> unended() {
         var unended = new ArrayList<QueuedTasks>();
-        for (ShapeQueue queue : queues.values()) {
-            queue.sweep();
-            int accepted = 0;
-            var at = new HashSet<ProcessId>();
-            for (Host host : hosts.values()) {
-                Window window = host.existingWindow(queue.shape.number());
-                if (window == null || window.open == 0) continue;
-                accepted += window.open;
-                at.add(host.node.process());
-            }
-            ProcessId job = queue.latestJob;
-            if (job == null || (accepted == 0 && queue.tasks.isEmpty())) continue;
-            unended.add(new QueuedTasks(
-                    queue.shape.number(),
-                    job,
-                    queue.latestName,
-                    queue.shape.demand(),
-                    queue.shape.bundle(),
-                    queue.tasks.size(),
-                    accepted,
-                    queue.answered,
-                    at));
-        }
+        for (ShapeQueue queue : queues.values()) queue.unended(hosts.values()).ifPresent(unended::add);
         return unended;
     }
 

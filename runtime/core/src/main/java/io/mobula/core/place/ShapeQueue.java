@@ -4,8 +4,11 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.owner.OwnedTask;
 import io.mobula.core.owner.Shape;
 import io.mobula.core.task.PrecedenceQueue;
+import io.mobula.core.waiting.QueuedTasks;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The tasks of one shape that wait for a host, and the hosts as seen for this shape. */
@@ -58,5 +61,22 @@ final class ShapeQueue {
         if (withdrawn.isEmpty()) return;
         tasks.removeAll(withdrawn);
         withdrawn.clear();
+    }
+
+    /** The tasks that wait here or that these hosts have accepted; empty if there are none. */
+    Optional<QueuedTasks> unended(Collection<Host> hosts) {
+        sweep();
+        int accepted = 0;
+        var at = new HashSet<ProcessId>();
+        for (Host host : hosts) {
+            Window window = host.existingWindow(shape.number());
+            if (window == null || window.open == 0) continue;
+            accepted += window.open;
+            at.add(host.node.process());
+        }
+        ProcessId job = latestJob;
+        if (job == null || (accepted == 0 && tasks.isEmpty())) return Optional.empty();
+        return Optional.of(new QueuedTasks(
+                shape.number(), job, latestName, shape.demand(), shape.bundle(), tasks.size(), accepted, answered, at));
     }
 }

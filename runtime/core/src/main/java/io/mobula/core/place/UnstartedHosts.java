@@ -57,7 +57,11 @@ final class UnstartedHosts {
     }
 
     boolean wasAsked(Host host) {
-        return asked.containsKey(host.node.process());
+        return wasAsked(host.node.process());
+    }
+
+    boolean wasAsked(ProcessId node) {
+        return asked.containsKey(node);
     }
 
     /** Whether one of these nodes could ever run the shape. */

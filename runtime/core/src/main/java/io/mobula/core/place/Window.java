@@ -74,6 +74,7 @@ final class Window {
         credits += count;
         open -= count;
         answered += count;
+        host.hasAnswered = true;
         host.own -= count * share;
     }
 

@@ -33,6 +33,8 @@ record MessageRouter(ProcessCore core, ProcessEffects effects) {
             case Message.Load(int thousandths) -> core.placer.accept(new PlaceEvent.LoadReported(from, thousandths));
             case Message.Recall recall -> core.host.accept(new HostEvent.RecallArrived(from, recall));
             case Message.StartExecutor(ProcessId job) -> effects.startExecutor(job);
+            case Message.Prepare _ -> effects.prepare(() -> core.send(from, new Message.Prepared()));
+            case Message.Prepared _ -> core.placer.accept(new PlaceEvent.Prepared(from));
             case Message.CancelRequest(RefKey ref, boolean alone) -> effects.unwanted(ref, alone);
             case Message.AboutRefs about -> core.refs.accept(new RefEvent.AboutRefsArrived(from, about));
         }

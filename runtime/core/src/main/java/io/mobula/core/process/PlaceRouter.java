@@ -35,6 +35,11 @@ final class PlaceRouter extends Router implements PlaceEffects {
     }
 
     @Override
+    public void prepare(ProcessId executor) {
+        core.send(executor, new Message.Prepare());
+    }
+
+    @Override
     public void assign(OwnedTask task, ProcessId host) {
         core.tasks.of(task.number).accept(new TaskEvent.Assigned(task, host));
     }

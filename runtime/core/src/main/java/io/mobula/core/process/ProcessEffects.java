@@ -62,6 +62,11 @@ public interface ProcessEffects extends TaskShell, PlaceShell, CallShell, HostSh
     /** An owner has tasks of this job for this node. Only a node that gives each job an executor has to act. */
     default void startExecutor(ProcessId job) {}
 
+    /** Loads the code of this executor's job, then runs {@code done} on any thread. */
+    default void prepare(Runnable done) {
+        done.run();
+    }
+
     /** Answers {@link RefEvent.ResolveWanted}. */
     void resolved(long token, Outcome outcome);
 

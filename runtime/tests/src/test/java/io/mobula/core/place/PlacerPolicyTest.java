@@ -55,6 +55,9 @@ class PlacerPolicyTest {
             }
 
             @Override
+            public void prepare(ProcessId executor) {}
+
+            @Override
             public void startExecutor(ProcessId node, ProcessId job) {}
 
             @Override

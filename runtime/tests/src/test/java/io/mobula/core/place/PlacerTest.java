@@ -64,6 +64,9 @@ class PlacerTest {
         }
 
         @Override
+        public void prepare(ProcessId executor) {}
+
+        @Override
         public void startExecutor(ProcessId node, ProcessId job) {
             orders.add("start at " + node.number());
         }

@@ -38,6 +38,7 @@ class UnstartedHostsTest {
     private static final Shape SPREAD = new Shape(2, demand(1), Shape.Anywhere.SPREAD);
 
     private final List<Integer> asked = new ArrayList<>();
+    private final List<Integer> preparing = new ArrayList<>();
     private final List<Integer> went = new ArrayList<>();
     private final List<Failure> failures = new ArrayList<>();
     private final Set<Integer> started = new TreeSet<>();
@@ -56,6 +57,11 @@ class UnstartedHostsTest {
             @Override
             public void startExecutor(ProcessId node, ProcessId job) {
                 asked.add(node.number());
+            }
+
+            @Override
+            public void prepare(ProcessId executor) {
+                preparing.add(executor.number());
             }
 
             @Override
@@ -118,6 +124,11 @@ class UnstartedHostsTest {
     }
 
     private void starts(int node) {
+        isListed(node);
+        placer.handle(new PlaceEvent.Prepared(executor(node)));
+    }
+
+    private void isListed(int node) {
         started.add(node);
         placer.handle(new PlaceEvent.Viewed(view()));
     }
@@ -240,6 +251,77 @@ class UnstartedHostsTest {
         assertEquals(List.of(1, 2, 3), asked);
         starts(2);
         assertEquals(List.of(2), went);
+    }
+
+    /** Node 1 has answered and is full, one task waits, and the view has just listed the executor of node 2. */
+    private void growToTheSecondNode() {
+        starts(1);
+        queue(PACKED, 1);
+        answers(1, PACKED);
+        queue(PACKED, 5);
+        went.clear();
+        isListed(2);
+    }
+
+    @Test
+    void aNewExecutorGetsNoTaskUntilItIsPreparedWhileAnotherHostAnswers() {
+        growToTheSecondNode();
+        assertEquals(List.of(2), preparing);
+        List<Integer> before = List.copyOf(asked);
+        placer.handle(new PlaceEvent.Viewed(view()));
+        assertEquals(List.of(2), preparing);
+        assertEquals(before, asked, "no further node replaces it");
+
+        answers(1, PACKED);
+        assertEquals(List.of(1), went);
+        placer.handle(new PlaceEvent.Prepared(executor(2)));
+        queue(PACKED, 1);
+        assertEquals(List.of(1, 2), went);
+    }
+
+    @Test
+    void theFirstExecutorsOfAJobGetTasksAtOnce() {
+        queue(PACKED, 8);
+        isListed(1);
+        isListed(2);
+        assertEquals(List.of(), preparing);
+        assertEquals(List.of(1, 1, 1, 1, 2, 2, 2, 2), went);
+    }
+
+    @Test
+    void anExecutorThatNeverAnswersIsNotAwaitedForEver() {
+        growToTheSecondNode();
+        now = UnstartedHosts.START_NANOS;
+        placer.handle(new PlaceEvent.GraceChecked(now));
+        assertEquals(List.of(2), went);
+    }
+
+    @Test
+    void aPreparingExecutorThatIsOutOfReachGetsTasksWhenItIsReached() {
+        growToTheSecondNode();
+        placer.handle(new PlaceEvent.OutOfReach(executor(2)));
+        assertEquals(List.of(), went);
+        placer.handle(new PlaceEvent.Reached(executor(2)));
+        assertEquals(List.of(2), went);
+    }
+
+    @Test
+    void theAnswerOfAnExecutorBringsBackNoDeadHost() {
+        growToTheSecondNode();
+        placer.handle(new PlaceEvent.HostDied(executor(1)));
+        placer.handle(new PlaceEvent.Prepared(executor(2)));
+        queue(PACKED, 10);
+        assertEquals(List.of(2, 2, 2, 2), went);
+    }
+
+    @Test
+    void anExecutorThatDiesWhileItPreparesGetsNoTask() {
+        growToTheSecondNode();
+        placer.handle(new PlaceEvent.HostDied(executor(2)));
+        placer.handle(new PlaceEvent.Prepared(executor(2)));
+        now = UnstartedHosts.START_NANOS;
+        placer.handle(new PlaceEvent.GraceChecked(now));
+        assertEquals(List.of(), went);
     }
 
     @Test
