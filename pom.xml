@@ -61,6 +61,7 @@
     <surefire.heap>-Xmx1g -Xmn64m</surefire.heap>
     <!-- The number of JVMs that run a module's tests in parallel. Cluster tests mostly wait. -->
     <surefire.forks>1</surefire.forks>
+    <surefire.timeout>1200</surefire.timeout>
     <!-- Turns off the checks for libraries that Mobula does not use. They take a twentieth of the compile time. -->
     <errorprone.absent>-Xep:ForOverride:OFF -Xep:FloggerArgumentToString:OFF -Xep:TruthIncompatibleType:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:FutureTransformAsync:OFF -Xep:DirectInvocationOnMock:OFF -Xep:JodaToSelf:OFF -Xep:MockNotUsedInProduction:OFF</errorprone.absent>
     <!-- Tests run without the optimising compiler: it would take a third of their time and gain little. -->
@@ -369,7 +370,7 @@
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <!-- A hung test fails the build instead of blocking it forever. -->
-            <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${surefire.timeout}</forkedProcessTimeoutInSeconds>
             <!-- A developer's own cluster must not change what a test sees. -->
             <excludedEnvironmentVariables>
               <excludedEnvironmentVariable>MOBULA_ADDRESS</excludedEnvironmentVariable>
@@ -532,7 +533,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <!-- Error Prone runs in Maven's JVM, which is already warm. .mvn/jvm.config gives it access to the compiler. -->
+                <!-- Error Prone runs in Maven's JVM. .mvn/jvm.config gives it access to the compiler. -->
                 <!-- MissingSummary: a comment that only explains a parameter is complete. -->
                 <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF ${errorprone.absent} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.*</arg>
               </compilerArgs>

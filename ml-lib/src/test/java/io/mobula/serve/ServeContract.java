@@ -32,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** End-to-end tests of serving. Each subclass runs them on another kind of session. */
@@ -44,7 +43,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void saysWhatIsWrongWithAnInput() throws Exception {
         adder().deploy(() -> new Adder(1));
         String malformed = answer("/add", "{\"x\":1,\n \"y\":}");
@@ -66,7 +64,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void refusesUnknownPathsMethodsAndMediaTypes() throws Exception {
         adder().deploy(() -> new Adder(1));
         assertEquals(404, send(post("/nothing", "{}")).statusCode());
@@ -86,7 +83,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aFailureOfUserCodeIsReportedWithAnIdAndWithoutAStack() throws Exception {
         adder().deploy(() -> new Adder(1));
         HttpResponse<String> response = send(post("/fail", "{\"x\":1,\"y\":2}"));
@@ -111,7 +107,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void requestsOfManyConnectionsShareABatch() throws Exception {
         adder().batch(8, Duration.ofSeconds(20)).deploy(() -> new Adder(1));
         var answers = new ArrayList<CompletableFuture<HttpResponse<String>>>();
@@ -153,7 +148,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void healthSaysWhetherRequestsCanBeAnswered() throws Exception {
         assertEquals(503, send(at("/-/healthz").build()).statusCode());
         serve.deployment("caf", Adder.class)
@@ -210,7 +204,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aFailedUpdateOfAnotherProgramsDeploymentDoesNotRemoveItAtClose() throws Exception {
         adder().deploy(() -> new Adder(1));
         try (Serve other = Serve.on(mobula)) {
@@ -261,7 +254,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void withoutRetriesALostRequestIsReportedAsLost() throws Exception {
         adder().retries(0).deploy(() -> new Adder(1));
         var lost = sendAsync("/gated", "{\"x\":1,\"y\":2}");
@@ -273,7 +265,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aFullQueueIsRefusedWithRetryAfter() throws Exception {
         Handle<Adder> handle = serve.deployment("small", Adder.class)
                 .post("/small", Point.class, Adder::gated)
@@ -299,7 +290,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aRequestThatTakesTooLongIsGivenUp() throws Exception {
         Handle<Adder> handle = adder().timeout(Duration.ofMillis(200)).deploy(() -> new Adder(1));
         assertTrue(answer("/gated", "{\"x\":1,\"y\":2}").startsWith("504 "));
@@ -311,7 +301,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void speaksTheOpenInferenceProtocol() throws Exception {
         adder().deploy(() -> new Adder(1));
         assertEquals(200, send(at("/v2/health/live").build()).statusCode());
@@ -360,7 +349,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void fiftyMegabytesOfTheWrongShapeAreRefusedWithTheReason() throws Exception {
         adder().deploy(() -> new Adder(1));
         String text = "x".repeat(FIFTY_MEGABYTES);
@@ -371,7 +359,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aClientThatGoesAwayEndsItsRequestInTheReplica() throws Exception {
         adder().maxOngoing(1).deploy(() -> new Adder(1));
         byte[] request =
@@ -386,7 +373,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void statusShowsTrafficAndReplicas() throws Exception {
         // Without retries no request runs twice, so the counts are exact.
         Handle<Adder> handle = adder().replicas(2).retries(0).deploy(() -> new Adder(1));
@@ -402,7 +388,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aRemovedDeploymentAnswersWhatItHasAndIsGone() throws Exception {
         adder().deploy(() -> new Adder(1));
         var running = sendAsync("/gated", "{\"x\":1,\"y\":2}");
@@ -417,7 +402,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aRemovalEndsWhenTheNameIsDeployedAgain() throws Exception {
         adder().deploy(() -> new Adder(1));
         var running = sendAsync("/gated", "{\"x\":1,\"y\":2}");
@@ -433,7 +417,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aListenerThatHasLostItsControllerMakesRoomForAnother() throws Exception {
         Mobula serving = mobula.withNamespace(Serve.NAMESPACE);
         serving.find(Controller.class, Controller.NAME).orElseThrow().kill();
@@ -445,7 +428,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void anEarlierServeDoesNotEndTheListenerOfTheCurrentController() throws Exception {
         Serve before = serve;
         Mobula serving = mobula.withNamespace(Serve.NAMESPACE);
@@ -458,7 +440,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aDeploymentMadeWhileItsServeClosesIsRemoved() throws Exception {
         adder().deploy(() -> new Adder(1));
         Serve other = Serve.on(mobula);
@@ -473,7 +454,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aKeptDeploymentOutlivesItsServe() throws Exception {
         URI uri = serve.uri();
         Serve first = Serve.on(mobula);
@@ -502,7 +482,6 @@ abstract class ServeContract extends ServeFixture {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aHandleWaitsForAStartingReplicaWhileHttpIsRefused(@TempDir Path folder) throws Exception {
         String hold = folder.resolve("hold").toString();
         Handle<Adder> handle = adder().deploy(() -> {

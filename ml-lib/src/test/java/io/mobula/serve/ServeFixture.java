@@ -20,11 +20,6 @@ abstract class ServeFixture {
     /** Opens a session whose actors run in this JVM. */
     abstract Mobula connect();
 
-    /** Whether to run all tests. Otherwise those are left out that send values to replicas in the same way as on other sessions. */
-    boolean runsAllTests() {
-        return true;
-    }
-
     List<ServeStatus.ReplicaStatus> replicas() {
         return serve.status().deployments().stream()
                 .flatMap(d -> d.replicas().stream())

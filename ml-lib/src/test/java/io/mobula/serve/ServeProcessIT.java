@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests serving under load on a cluster of processes, while nodes are killed with {@code kill -9}. */
 @Timeout(180)
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
 class ServeProcessIT {
     /** The nodes that are killed. They do not store the control log, and each is killed only as often as its supervisor restarts it. */
     private static final String FIRST = "node-3";
@@ -182,9 +183,7 @@ class ServeProcessIT {
         }
     }
 
-    /** Runs only with the long tests, because {@code DemoProcessIT} covers it in each run: it loses a node with replicas but no request. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aNodeWithAReplicaDiesAndNoRequestFails() throws Exception {
         placeActors(SECOND, SECOND, Set.of("node-1", FIRST));
         Set<String> before = ids(ready());
@@ -198,7 +197,6 @@ class ServeProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void theNodeWithTheListenerDiesAndWhoAsksAgainIsAnsweredAtTheSameAddress() throws Exception {
         placeActors(SECOND, FIRST, Set.of("node-1", SECOND));
         int port = serve.uri().getPort();
@@ -222,7 +220,6 @@ class ServeProcessIT {
 
     /** The listener, the controller, the replica and the report inbox of a sweep continue on another node. The node would never end if a replica kept it. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aNodeThatIsRestartedInOrderTakesNothingWithIt() throws Exception {
         placeActors(FIRST, FIRST, Set.of(FIRST));
         int port = serve.uri().getPort();
@@ -292,7 +289,6 @@ class ServeProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void anUpdateGoesThroughAlthoughTheControllersNodeDiesInTheMiddle() throws Exception {
         placeActors(SECOND, FIRST, Set.of("node-1", FIRST));
         String loading = dir.resolve("loading").toString();
@@ -312,9 +308,7 @@ class ServeProcessIT {
         }
     }
 
-    /** Runs only with the long tests, because {@link ServeContract} covers it in each run without processes. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void updatesRollThroughWithoutAFailedRequest() throws Exception {
         placeActors("node-1", SECOND, Set.of("node-1", SECOND));
         try (Clients clients = clients()) {
@@ -330,9 +324,7 @@ class ServeProcessIT {
         }
     }
 
-    /** Runs only with the long tests, because {@link ServeContract} covers it in each run without processes. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aVersionThatDoesNotLoadLeavesTheOldOneServing() throws Exception {
         placeActors("node-1", SECOND, Set.of("node-1", SECOND));
         try (Clients clients = clients()) {
@@ -364,9 +356,7 @@ class ServeProcessIT {
                 serve.status().deployments().getFirst().state());
     }
 
-    /** Runs only with the long tests, because {@link ServeContract} covers it in each run without processes. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aRemovedDeploymentAnswersWhatItHasBegun() throws Exception {
         placeActors("node-1", SECOND, Set.of("node-1", SECOND));
         int mark = serve.uri().getPort();

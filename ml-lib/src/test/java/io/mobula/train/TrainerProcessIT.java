@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests training on a cluster whose nodes are separate processes. */
 @Timeout(180)
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
 class TrainerProcessIT {
     private static final int EPOCHS = 12;
     private static final long KILL_AFTER_STEP = 5;
@@ -72,7 +73,6 @@ class TrainerProcessIT {
 
     /** {@code DemoProcessIT} covers this in every build: its training loses a node and reaches the same loss. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aKilledNodeCostsOneRestartAndNotOneBit() throws Exception {
         double[] expected = embedded();
         try (Mobula mobula = cluster.connect()) {

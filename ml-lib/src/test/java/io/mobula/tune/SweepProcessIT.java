@@ -65,7 +65,6 @@ class SweepProcessIT {
         }
     }
 
-    /** Runs only with the long tests, because {@code DemoProcessIT} covers it in each run: its sweep loses a node and has the same results as without a cluster. */
     @Test
     @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void theResultsAreTheSameWhereNodesDie() throws Exception {

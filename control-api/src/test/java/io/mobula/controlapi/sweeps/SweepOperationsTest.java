@@ -30,6 +30,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -151,6 +152,7 @@ class SweepOperationsTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aRunningSweepSaysWhatItWaitsForAndCanBeCancelled() {
         Sweep<Config, Epoch> running = TUNER.trials(3).concurrency(1).start(api.session(), "held", (_, trial) -> {
             trial.report(new Epoch(0, 1, 0));

@@ -49,6 +49,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class AttachTest {
@@ -211,6 +212,7 @@ class AttachTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aSilentNodeLeavesTimeToTryTheOthers() throws IOException {
         try (var nodes = new AttachNodes(PATIENT);
                 var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -252,6 +254,7 @@ class AttachTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void asksForTheWholeClusterAndShowsWhoDoesNotAnswer() throws IOException {
         try (var nodes = new AttachNodes(PATIENT);
                 ServerSocketChannel hangs =

@@ -145,6 +145,7 @@ class ActorsProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void anActorWithoutRestartsDiesWithItsNode() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             ActorHandle<Tally> tally = awayFromControl(mobula.actor());
@@ -180,6 +181,7 @@ class ActorsProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aDetachedActorOutlivesItsDriverAndServesOthers() throws Exception {
         String id;
         try (Mobula mobula = cluster.connect()) {

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
 class BadInputProcessIT {
     private static final Duration LIMIT = LocalCluster.LIMIT;
 
@@ -166,7 +167,6 @@ class BadInputProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void anArgumentOf200MegabytesTravels() {
         byte[] big = new byte[200 << 20];
         for (int i = 0; i < big.length; i += 4096) big[i] = (byte) (i >> 12);

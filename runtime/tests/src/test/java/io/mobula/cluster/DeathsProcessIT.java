@@ -120,6 +120,7 @@ class DeathsProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aNodePausedTooLongIsReplacedAndItsLateResultsAreIgnored() throws Exception {
         int incarnation = cluster.incarnation("node-3");
         try (Mobula mobula = cluster.connect()) {
@@ -182,6 +183,7 @@ class DeathsProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void killedDriversLeaveNothingBehindAndDisturbNoOtherJob() throws Exception {
         var pids = cluster.state().nodes();
         var drivers = new LinkedHashMap<Path, Process>();

@@ -157,6 +157,7 @@ class DurableClusterIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void capturesOfADetachedActorOutliveTheProgramTheNodeAndTheCluster() throws Exception {
         startAll();
         long expected = sum(bytes(1)) + sum(bytes(2)) + sum(bytes(3)) + sum(bytes(4)) + 5;

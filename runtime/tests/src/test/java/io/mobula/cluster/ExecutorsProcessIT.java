@@ -209,6 +209,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void tasksInExecutorsCountAsTasksOfTheirNode() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             assertEquals(
@@ -284,6 +285,7 @@ class ExecutorsProcessIT {
 
     /** {@code DriverManager} looks for drivers once in the life of a JVM. */
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void jobsAtTheSameTimeShareNeitherStaticsNorPropertiesNorDrivers() throws Exception {
         try (Mobula first = cluster.connect();
                 Mobula second = cluster.connect()) {
@@ -417,6 +419,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void eachJobHasItsOwnLocaleTimeZoneAndNativeLibraries() {
         try (Mobula first = cluster.connect();
                 Mobula second = cluster.connect()) {

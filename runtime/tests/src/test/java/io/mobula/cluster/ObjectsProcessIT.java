@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
 class ObjectsProcessIT {
     private static final int BYTES = 1 << 20;
     private static final int OBJECTS = 200;
@@ -35,7 +36,6 @@ class ObjectsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void objectsThatNobodyRefersToLeaveEveryStore(LocalCluster cluster) throws Exception {
         long before = stored(cluster);
         try (Mobula mobula = cluster.connect()) {

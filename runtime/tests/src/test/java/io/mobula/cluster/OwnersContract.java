@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests refs that tasks returned and whose owner, the node that ran the task, dies (REF-11). Nodes are called node-1, which keeps the control log, to node-3. */
@@ -29,11 +28,6 @@ abstract class OwnersContract {
 
     /** Kills a node. Returns when it has been replaced or declared dead. */
     abstract void kill(String node) throws Exception;
-
-    /** Whether to run the tests that another subclass already runs in every build. */
-    boolean runsAllTests() {
-        return true;
-    }
 
     @TempDir
     Path dir;
@@ -113,7 +107,6 @@ abstract class OwnersContract {
 
     /** The children have not ended, their parents are forgotten, and tasks wait for what they will return. */
     @Test
-    @EnabledIf("runsAllTests")
     void aTaskThatWaitsForARefOfADeadOwnerGetsTheReplacement() throws Exception {
         String folder = dir.toString();
         try (Mobula mobula = connect()) {
@@ -144,7 +137,6 @@ abstract class OwnersContract {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aRefThatCannotBeRecoveredFailsWithTheReason() throws Exception {
         String folder = dir.toString();
         try (Mobula mobula = connect()) {

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests the recovery of values whose node dies (REF-12, TASK-8). Nodes are called node-1, which keeps the control log, to node-3. */
@@ -79,7 +78,6 @@ abstract class RecoveryContract extends OwnersContract {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aChainOfAThousandComesBackFromItsLastValue() throws Exception {
         int links = 1_000;
@@ -96,7 +94,6 @@ abstract class RecoveryContract extends OwnersContract {
 
     /** While the value is recomputed, readers wait, including a task that takes it as an argument. */
     @Test
-    @EnabledIf("runsAllTests")
     void theRecomputationOfAValueIsReported() throws Exception {
         String folder = dir.toString();
         try (Mobula mobula = connect()) {
@@ -126,7 +123,6 @@ abstract class RecoveryContract extends OwnersContract {
 
     /** The driver had read one of two values: its copy takes the place of the lost one, and nothing runs again. */
     @Test
-    @EnabledIf("runsAllTests")
     void aFetchedCopyMakesRecomputationUnnecessary() throws Exception {
         String folder = dir.toString();
         try (Mobula mobula = connect()) {
@@ -152,7 +148,6 @@ abstract class RecoveryContract extends OwnersContract {
 
     /** The task cannot run again, and its result has two copies. A lost copy is replaced on another node. */
     @Test
-    @EnabledIf("runsAllTests")
     void aPersistedResultOutlivesItsNodesOneAfterTheOther() throws Exception {
         String folder = dir.toString();
         Until.value("earlier values are gone", LIMIT, this::stored, bytes -> bytes < Bodies.LARGE_BYTES);
@@ -177,7 +172,6 @@ abstract class RecoveryContract extends OwnersContract {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aPutWithReplicasIsOnAsManyNodesAndSaysWhenThereAreTooFew() throws Exception {
         try (Mobula mobula = connect()) {
             Until.holds(
@@ -204,7 +198,6 @@ abstract class RecoveryContract extends OwnersContract {
     }
 
     @Test
-    @EnabledIf("runsAllTests")
     void aValueThatCannotBeRecomputedFailsWithReasonAndRemedy() throws Exception {
         String folder = dir.toString();
         try (Mobula mobula = connect()) {

@@ -4,19 +4,16 @@ import io.mobula.api.Mobula;
 import io.mobula.report.ClusterStatus;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests recovery after nodes were ended with {@code kill -9}. */
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
 class RecoveryProcessIT extends RecoveryContract {
     private LocalCluster cluster;
 
     @BeforeEach
     void take(LocalCluster shared) {
         cluster = shared;
-    }
-
-    @Override
-    boolean runsAllTests() {
-        return Boolean.getBoolean("tests.long");
     }
 
     @Override

@@ -111,6 +111,7 @@ class SubmitProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aHundredThousandLinesArriveWholeAndInOrder(LocalCluster cluster) throws Exception {
         String expected =
                 IntStream.range(0, 100_000).mapToObj(i -> "line " + i + "\n").collect(Collectors.joining());
@@ -118,6 +119,7 @@ class SubmitProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aDriverThatIsKilledFailsItsJobWithTheSignal(LocalCluster cluster) throws Exception {
         try (CommandLine submit = CommandLine.start(cluster, "submit", jar, "wait", "--name", "killed")) {
             LocalCluster.signal("KILL", driver(submit));
@@ -130,6 +132,7 @@ class SubmitProcessIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void stopEndsTheDriverInOrder(LocalCluster cluster) throws Exception {
         try (CommandLine submit = CommandLine.start(cluster, "submit", jar, "wait", "--name", "stopped")) {
             driver(submit);

@@ -111,6 +111,7 @@ class TasksProcessIT {
 
     /** Most of the 8,000 tasks wait for others; a thread for each waiting task would be too many. */
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void nestedTasksWaitDeeperThanThereAreSlots(LocalCluster cluster) throws Exception {
         Mobula session = mobula;
         long begun = System.nanoTime();

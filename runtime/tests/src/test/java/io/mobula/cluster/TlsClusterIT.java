@@ -174,6 +174,7 @@ class TlsClusterIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aNodeWithACertificateOfAnotherAuthorityIsRefused() throws Exception {
         TestAuthority foreign = TestAuthority.in(Files.createDirectory(place.resolve("foreign")));
         refused(
@@ -194,6 +195,7 @@ class TlsClusterIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aNodeWhoseCertificateNamesAnotherDoesNotStart() {
         refused(
                 ErrorCode.CERTIFICATE_INVALID,

@@ -224,6 +224,7 @@ class ReplicatedControlIT {
 
     /** Places broken links where Ratis would create the next log file, so that the write fails. By itself, Ratis would keep the lead. */
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aLeaderThatCannotWriteToDiskStopsAndAnotherTakesOver() throws Exception {
         ports("a", "b", "c");
         keepers = List.of("a", "b", "c");

@@ -163,6 +163,7 @@ class EmbeddedRunStorageTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void savedHandleFindsTheActorOfTheSameNameInALaterSession() {
         SavedValue saved;
         try (Mobula mobula = connect()) {

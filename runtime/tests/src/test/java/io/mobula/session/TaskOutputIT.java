@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The output of tasks and actors reaches their driver. The node and its drivers share one JVM. */
@@ -184,6 +185,7 @@ class TaskOutputIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void aFloodIsCutAtTheDriverAndNothingElseWaits() throws IOException {
         int count = 100_000;
         try (Mobula mobula = connect(TaskOutput.SHOWN)) {

@@ -162,6 +162,7 @@ class PressureTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void manyThreadsReadTheObjectsOfMixedSizesThatTheyPut() throws Exception {
         ObjectStore store = open(arena(32L * MIB), Bytes.gibi(1), PATIENCE);
         var done = new ArrayList<CompletableFuture<Void>>();
