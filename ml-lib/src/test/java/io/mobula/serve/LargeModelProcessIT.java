@@ -46,6 +46,17 @@ class LargeModelProcessIT {
         }
     }
 
+    @Test
+    void twoGigabytesMayBeCapturedByValue() throws Exception {
+        try (var cluster = TestCluster.start(1, "executor.heap=3g");
+                Mobula mobula = cluster.connect();
+                Serve serve = Serve.on(mobula).http(0)) {
+            byte[] weights = weights();
+            Handle<Model> model = serve.deployment("model", Model.class).deploy(() -> new Model(weights));
+            assertEquals(42, model.call(Model::last).get());
+        }
+    }
+
     private static byte[] weights() {
         var weights = new byte[BYTES];
         weights[BYTES - 1] = 42;
