@@ -48,6 +48,8 @@
     <version.micrometer>1.17.2</version.micrometer>
     <version.lincheck>3.7</version.lincheck>
     <version.logback>1.6.6</version.logback>
+    <version.opentelemetry>1.68.0</version.opentelemetry>
+    <version.otlp>1.10.0-alpha</version.otlp>
     <version.pcollections>5.0.0</version.pcollections>
     <version.pekko>1.7.0</version.pekko>
     <version.picocli>4.7.7</version.picocli>
@@ -228,6 +230,17 @@
         <groupId>org.jetbrains.lincheck</groupId>
         <artifactId>lincheck</artifactId>
         <version>${version.lincheck}</version>
+      </dependency>
+      <dependency>
+        <!-- Tests of traces: a program's own spans, and a reader of OTLP that is not ours. -->
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-sdk-trace</artifactId>
+        <version>${version.opentelemetry}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry.proto</groupId>
+        <artifactId>opentelemetry-proto</artifactId>
+        <version>${version.otlp}</version>
       </dependency>
       <dependency>
         <!-- Compares the public classes with those of an earlier release. -->

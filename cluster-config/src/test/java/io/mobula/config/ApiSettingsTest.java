@@ -56,6 +56,18 @@ class ApiSettingsTest {
             assertThrows(ConfigInvalidException.class, () -> load(setting), setting);
     }
 
+    @Test
+    void tracesNeedAnHttpUrlButNoServer() {
+        var settings = List.of("traces.otlp-endpoint=http://collector/in", "traces.sample-ratio=0.5", "api.port=off");
+        assertEquals(
+                new MonitoringConfig.Traces(Optional.of(URI.create("http://collector/in")), 0.5, Optional.empty()),
+                ConfigLoader.load(ConfigSources.none().withOverrides(settings), MACHINE)
+                        .monitoring()
+                        .traces());
+        for (String setting : List.of("traces.otlp-endpoint=collector:4318", "traces.sample-ratio=2"))
+            assertThrows(ConfigInvalidException.class, () -> load(setting), setting);
+    }
+
     private static ApiConfig load(String... overrides) {
         return ConfigLoader.load(ConfigSources.none().withOverrides(List.of(overrides)), MACHINE)
                 .api();

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.Tracer;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.exec.PoolStore;
 import io.mobula.run.exec.Pools;
@@ -145,8 +146,10 @@ public final class Decider implements AutoCloseable {
         long own = store.commit(begin).orElseThrow();
         var hosts = new Hosts(setup.mobula(), setup.storage(), program, own);
         var pools = new Pools(new PoolStore(setup.storage(), program, own), timers, setup.hooks());
-        var recovered =
-                new LiveRuns(setup, program, new Services(setup.storage(), hosts, timers, pools, own, setup.hooks()));
+        var recovered = new LiveRuns(
+                setup,
+                program,
+                new Services(setup.storage(), hosts, timers, pools, own, setup.hooks(), Tracer.of(setup.mobula())));
         runs = recovered;
         if (!ended.isDone()) recovered.recover();
         ready.complete(true);

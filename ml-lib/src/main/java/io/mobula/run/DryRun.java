@@ -1,6 +1,7 @@
 package io.mobula.run;
 
 import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.Tracer;
 import io.mobula.run.exec.IdleWatch;
 import io.mobula.run.exec.LiveRun;
 import io.mobula.run.exec.PoolStore;
@@ -55,7 +56,7 @@ public final class DryRun extends IdleWatch {
                 InstantSource.fixed(Instant.ofEpochMilli(summary.identity().startedMillis())), this);
         var hosts = new Hosts(setup.mobula(), setup.storage(), summary.program(), Journal.ABSENT);
         var pools = new Pools(new PoolStore(setup.storage(), summary.program(), Journal.ABSENT), timers, this);
-        var services = new Services(setup.storage(), hosts, timers, pools, Journal.ABSENT, this);
+        var services = new Services(setup.storage(), hosts, timers, pools, Journal.ABSENT, this, Tracer.OFF);
         var run = new LiveRun(services, store, new RunStore.Stored(summary, Journal.ABSENT));
         try {
             run.execute(_ -> owner, (_, _) -> program);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.Tracer;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.exec.RunHooks;
 import io.mobula.run.exec.RunProgram;
@@ -97,6 +98,10 @@ public final class RunClient {
         return attached;
     }
 
+    public Tracer tracer() {
+        return Tracer.of(setup.mobula());
+    }
+
     public long now() {
         return clock.millis();
     }
@@ -162,7 +167,7 @@ public final class RunClient {
                         .setHeader(keyStream, summary.id().getBytes(UTF_8));
             }
             RunStore.setSummary(change, summary);
-            RunStore.addCommands(change, summary, List.of(start, code));
+            RunStore.addCommands(change, summary, List.of(start.within(tracer().current()), code));
             if (store.commit(change).isPresent()) return Optional.of(summary.id());
             deciders.refused(program);
         }

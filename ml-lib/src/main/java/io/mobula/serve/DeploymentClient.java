@@ -10,6 +10,8 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.error.TaskLostException;
 import io.mobula.api.error.TaskTimedOutException;
+import io.mobula.api.spi.TraceContext;
+import io.mobula.api.spi.Tracer;
 import io.mobula.serve.Batches.Repeat;
 import io.mobula.serve.core.BatchGroup;
 import io.mobula.serve.core.DispatchEffects;
@@ -43,6 +45,7 @@ final class DeploymentClient {
     private final String deployment;
     private final AtomicLong refused = new AtomicLong();
     private final Consumer<String> suspect;
+    final Tracer tracer;
     private final ReentrantLock lock = new ReentrantLock();
     private final Dispatcher<PendingRequest> core;
     /** Orders of the dispatcher that have not run yet. Guarded by the lock. */
@@ -62,7 +65,8 @@ final class DeploymentClient {
     private final Future<?> checks;
 
     /** @param suspect called with the id of a replica when a call to it was lost */
-    DeploymentClient(Table.Entry entry, Consumer<String> suspect) {
+    DeploymentClient(Table.Entry entry, Consumer<String> suspect, Tracer tracer) {
+        this.tracer = tracer;
         this.deployment = entry.facts().name();
         this.suspect = suspect;
         this.facts = entry.facts();
@@ -116,8 +120,8 @@ final class DeploymentClient {
     }
 
     /** Accepts an HTTP request. If no replica is ready, it is refused at once, so that a load balancer can send it elsewhere. */
-    PendingRequest submitHttp(Object item, BatchGroup group) {
-        var request = new PendingRequest(item, group);
+    PendingRequest submitHttp(Object item, BatchGroup group, Optional<TraceContext> span) {
+        var request = new PendingRequest(item, group, span);
         withLock(now -> core.arrived(request.ticket(), now));
         Duration limit = facts.limits().timeout();
         failAfter(limit, request, () -> timedOut(limit));
@@ -126,7 +130,7 @@ final class DeploymentClient {
 
     /** Accepts a call of a handle, which also waits for replicas that are starting. If it is refused, its answer is complete when this method returns. */
     PendingRequest submit(Object item, BatchGroup group, Optional<Duration> timeout) {
-        var request = new PendingRequest(item, group);
+        var request = new PendingRequest(item, group, tracer.current());
         withLock(now -> core.arrivedToWait(request.ticket(), now));
         Duration limit = timeout.orElse(facts.limits().timeout());
         failAfter(limit, request, () -> isReady() ? timedOut(limit) : noReplicaAfter(limit));
@@ -275,7 +279,8 @@ final class DeploymentClient {
             items.add(ticket.request().item());
         ObjectRef<?> ref;
         try {
-            ref = ((CallKind) call.group().key()).send(replica, items);
+            var kind = (CallKind) call.group().key();
+            ref = tracer.within(call.tickets().getFirst().request().span(), () -> kind.send(replica, items));
         } catch (ActorQueueFullException full) {
             lost(call, Dispatcher.Loss.NOT_RUN, full);
             return;

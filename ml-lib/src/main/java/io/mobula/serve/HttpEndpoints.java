@@ -92,7 +92,12 @@ final class HttpEndpoints implements HttpHandler {
                             .batched(new CallKind.BatchedHttp(
                                     path, target.deployment().repeat()))
                     : BatchGroup.single(new CallKind.SingleHttp(path));
-            send(target.deployment(), group, new CallKind.HttpBody(request.body().length, request.body()), exchange);
+            send(
+                    target.deployment(),
+                    group,
+                    new CallKind.HttpBody(request.body().length, request.body()),
+                    request,
+                    exchange);
         }
     }
 
@@ -106,9 +111,15 @@ final class HttpEndpoints implements HttpHandler {
         return media.equals("application/json") || media.endsWith("+json");
     }
 
-    static void send(DeploymentClient deployment, BatchGroup group, CallKind.HttpBody body, Exchange exchange) {
-        PendingRequest request = deployment.submitHttp(body, group);
-        var _ = request.answer().whenComplete((answer, error) -> exchange.answer(answer(deployment, answer, error)));
+    static void send(
+            DeploymentClient deployment, BatchGroup group, CallKind.HttpBody body, Request http, Exchange exchange) {
+        Optional<RequestSpan> span = RequestSpan.begin(deployment.tracer, http);
+        PendingRequest request = deployment.submitHttp(body, group, span.map(RequestSpan::context));
+        var _ = request.answer().whenComplete((value, error) -> {
+            Answer answer = answer(deployment, value, error);
+            if (span.isPresent()) span.get().end(deployment.facts().name(), answer.status());
+            exchange.answer(answer);
+        });
         if (!request.answer().isDone())
             exchange.onGone(() ->
                     deployment.cancel(request, new CancellationException("the client has closed the connection")));

@@ -169,6 +169,6 @@ final class Inferences {
                 return;
             }
         }
-        HttpEndpoints.send(deployment, INFER, new CallKind.HttpBody(headerBytes, request.body()), exchange);
+        HttpEndpoints.send(deployment, INFER, new CallKind.HttpBody(headerBytes, request.body()), request, exchange);
     }
 }

@@ -1,25 +1,34 @@
 package io.mobula.serve;
 
+import io.mobula.api.spi.TraceContext;
 import io.mobula.serve.core.BatchGroup;
 import io.mobula.serve.core.Ticket;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A request that has not been answered yet, with the future for its answer. */
 final class PendingRequest {
     private final Object item;
+    private final Optional<TraceContext> span;
     private final CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
     private final Ticket<PendingRequest> ticket;
     /** Why the last call with this request was lost; null if none was. Set before the request is sent again or refused. */
     volatile @Nullable Throwable lost;
 
-    PendingRequest(Object item, BatchGroup group) {
+    PendingRequest(Object item, BatchGroup group, Optional<TraceContext> span) {
+        this.span = span;
         this.item = item;
         this.ticket = new Ticket<>(this, group);
     }
 
     Object item() {
         return item;
+    }
+
+    /** The span that waits for the answer. */
+    Optional<TraceContext> span() {
+        return span;
     }
 
     Ticket<PendingRequest> ticket() {

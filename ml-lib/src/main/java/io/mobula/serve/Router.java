@@ -4,6 +4,7 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.SessionException;
+import io.mobula.api.spi.Tracer;
 import io.mobula.serve.http.RequestTarget;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,7 +167,7 @@ final class Router {
         for (Table.Entry entry : table.deployments()) {
             String name = entry.facts().name();
             DeploymentClient deployment = before.deployments().get(name);
-            if (deployment == null) deployment = new DeploymentClient(entry, this::suspect);
+            if (deployment == null) deployment = new DeploymentClient(entry, this::suspect, Tracer.of(controller));
             else deployment.update(entry);
             deployments.put(name, deployment);
             for (Facts.Path route : entry.facts().routes())

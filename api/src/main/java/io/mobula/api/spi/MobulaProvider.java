@@ -54,6 +54,11 @@ public interface MobulaProvider {
         return NodeSockets.PLAIN;
     }
 
+    /** Implements {@link Tracer#of(Mobula)}, for a session or an actor's handle. */
+    default Tracer tracer(Object ofJob) {
+        return Tracer.OFF;
+    }
+
     /** Lends the CPUs of the task on this thread, if there is one, to other tasks until the returned action is run. */
     default Runnable lendCpus() {
         return () -> {};

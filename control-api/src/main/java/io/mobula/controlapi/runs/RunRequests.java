@@ -1,5 +1,6 @@
 package io.mobula.controlapi.runs;
 
+import io.mobula.api.spi.TraceContext;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Page;
@@ -75,11 +76,15 @@ record RunRequests(RunReader reader) {
 
     Reply start(ApiRequest request) {
         JsonNode body = request.body(JsonNode.class);
-        RegisteredWorkflows.Started started = new RegisteredWorkflows(reader.client())
-                .start(
-                        request.path("name"),
-                        body.has("input") ? body.get("input").toString() : "null",
-                        Optional.ofNullable(body.get("key")).map(JsonNode::asString));
+        RunClient client = reader.client();
+        RegisteredWorkflows.Started started = client.tracer()
+                .within(
+                        TraceContext.ofHeaders(request::header),
+                        () -> new RegisteredWorkflows(client)
+                                .start(
+                                        request.path("name"),
+                                        body.has("input") ? body.get("input").toString() : "null",
+                                        Optional.ofNullable(body.get("key")).map(JsonNode::asString)));
         request.setAuditSubject(started.id());
         RunView run = reader.run(started.id());
         RunLists.RunJson json = new RunLists(reader).json(run, run.note(reader.client()));

@@ -23,6 +23,7 @@ import io.mobula.run.log.Values;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +40,7 @@ public final class LiveRun {
     final int generation;
     final RunHistory history;
     final RunWriter writer;
+    final Optional<RunTrace> trace;
     final SignalInbox signals;
     /** Cancelled when the run ends here in any way. Only this cancels cleanup steps. */
     final Cancellation life = new Cancellation();
@@ -69,7 +71,8 @@ public final class LiveRun {
         this.start = commands.start();
         this.definition = commands.definition();
         this.generation = commands.restarts().size();
-        this.writer = new RunWriter(store, stored, services, this::leave);
+        this.trace = RunTrace.of(services.tracer(), stored.summary(), commands);
+        this.writer = new RunWriter(store, stored, services, trace, this::leave);
         this.history = store.history(id, commands);
         this.signals = new SignalInbox(history);
         history.steps().forEach(this::inherit);
@@ -82,6 +85,7 @@ public final class LiveRun {
     }
 
     private void inherit(StepHistory step) {
+        if (trace.isPresent()) trace.get().inherit(step);
         if (step.isOpen() && step.kind().runsOnHost()) attempts.add(attempt(step));
         if (step.kind() == StepKind.POOL && step.last() instanceof RunEvent.Running) {
             String pool = step.began().step().detail();

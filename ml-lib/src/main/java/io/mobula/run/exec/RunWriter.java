@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +54,9 @@ final class RunWriter {
         final Set<SavedValue.File> files = new LinkedHashSet<>();
         final CompletableFuture<Boolean> written = new CompletableFuture<>();
 
+        /** The events once more, if the run is traced. */
+        final List<RunEvent> traced = new ArrayList<>();
+
         @Nullable
         RunSummary summary;
 
@@ -75,6 +79,7 @@ final class RunWriter {
     private final long token;
     private final RunHooks hooks;
     private final String stream;
+    private final Optional<RunTrace> trace;
     private final Runnable refused;
     private final Deque<Batch> batches = new ArrayDeque<>(2);
     private RunSummary summary;
@@ -89,7 +94,8 @@ final class RunWriter {
     private long eventsUntilCompaction = EVENTS_PER_COMPACTION;
     private long fileBytesUntilCompaction = FILE_BYTES_PER_COMPACTION;
 
-    RunWriter(RunStore store, RunStore.Stored run, Services services, Runnable refused) {
+    RunWriter(RunStore store, RunStore.Stored run, Services services, Optional<RunTrace> trace, Runnable refused) {
+        this.trace = trace;
         this.store = store;
         this.token = services.token();
         this.hooks = services.hooks();
@@ -109,7 +115,7 @@ final class RunWriter {
     synchronized CompletableFuture<Boolean> commitSoon(RunEvent... events) {
         if (closed) return CompletableFuture.completedFuture(false);
         Batch batch = openBatch();
-        for (RunEvent event : events) batch.add(event);
+        for (RunEvent event : events) add(batch, event);
         if (batch.events == events.length)
             CompletableFuture.delayedExecutor(LINGER_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
                     .execute(() -> send(batch));
@@ -118,7 +124,12 @@ final class RunWriter {
 
     /** Writes the event at once. */
     synchronized CompletableFuture<Boolean> commit(RunEvent event) {
-        return change(batch -> batch.add(event));
+        return change(batch -> add(batch, event));
+    }
+
+    private void add(Batch batch, RunEvent event) {
+        batch.add(event);
+        if (trace.isPresent()) batch.traced.add(event);
     }
 
     synchronized void changeSummary(UnaryOperator<RunSummary> how) {
@@ -183,6 +194,7 @@ final class RunWriter {
                 dropAll().forEach(dropped -> dropped.written.complete(false));
                 return;
             }
+            if (trace.isPresent()) report(batch, trace.get());
             batch.written.complete(true);
             eventsUntilCompaction -= batch.events;
             for (SavedValue.File file : batch.files) fileBytesUntilCompaction -= file.sizeBytes();
@@ -190,6 +202,11 @@ final class RunWriter {
                     && batch.ending == null
                     && (eventsUntilCompaction <= 0 || fileBytesUntilCompaction <= 0)) compact();
         }
+    }
+
+    private void report(Batch written, RunTrace to) {
+        to.written(written.traced);
+        if (written.ending != null) to.ended(written.ending, stored.summary().changedMillis());
     }
 
     private synchronized List<Batch> dropAll() {

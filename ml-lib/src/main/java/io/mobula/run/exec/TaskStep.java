@@ -128,8 +128,13 @@ public final class TaskStep {
         if (!scope.join(run.writer.commit(step.began()))) throw new RunStopped();
         String label = run.identity.workflow() + "/" + StepPaths.label(scope.path());
         Demand demand = scope.options.demand();
-        var work =
-                new Work(label, run.hooks().body(scope.path(), code.body()), scope.program, demand, policy.timeout());
+        var work = new Work(
+                label,
+                run.hooks().body(scope.path(), code.body()),
+                scope.program,
+                demand,
+                policy.timeout(),
+                run.trace.map(trace -> trace.forHost(step.began())));
         var request = new Request<>(run.attempt(step), label, demand, scope.options.atMostOnce(), work);
         var progress = new Progress(step);
         return awaitEnd(step, progress, run.submit(request, progress));

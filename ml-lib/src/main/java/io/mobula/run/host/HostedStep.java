@@ -5,6 +5,7 @@ import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.MaskedStream;
 import io.mobula.api.spi.OutputTap;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.Tracer;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.core.Wait;
 import io.mobula.run.log.ArtifactUse;
@@ -58,14 +59,16 @@ final class HostedStep {
     }
 
     /** Runs the body on this thread and saves its result. Rethrows an {@link OutOfMemoryError} for the runtime. */
-    void run(RunStorage storage, Consumer<Ending> ended) {
+    void run(RunStorage storage, Tracer tracer, Consumer<Ending> ended) {
         var values = Values.waitingForNodes(storage, work.program().getClassLoader());
         var tracker = new ArtifactTracker(id, values);
         try {
             var masked = new MaskedStream(output);
             Object value = OutputTap.call(masked, () -> {
                 try (masked) {
-                    return tracker.run(work.body());
+                    return work.trace().isEmpty()
+                            ? tracker.run(work.body())
+                            : work.trace().get().run(tracer, id, work.label(), () -> tracker.run(work.body()));
                 } catch (Exception | Error unchanged) {
                     throw unchanged;
                 } catch (Throwable other) {

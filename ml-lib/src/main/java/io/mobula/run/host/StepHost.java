@@ -8,6 +8,7 @@ import io.mobula.api.TaskBuilder;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SubmitLimit;
+import io.mobula.api.spi.Tracer;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.core.Demand;
 import io.mobula.run.core.Order;
@@ -72,6 +73,7 @@ final class StepHost implements AutoCloseable {
     private final Mobula mobula = Mobula.current();
     private final ActorContext context = ActorContext.current();
     private final RunStorage storage = RunStorage.of(mobula);
+    private final Tracer tracer = Tracer.of(mobula);
     private final StepTable<Work, Result> table = new StepTable<>(new Tasks());
     private final Map<Long, HostedStep> steps = new HashMap<>();
     private final Map<AttemptId, String> progress = new HashMap<>();
@@ -119,7 +121,7 @@ final class StepHost implements AutoCloseable {
             step = steps.get(ticket);
             step.begin(now());
         }
-        step.run(storage, ending -> end(ticket, ending));
+        step.run(storage, tracer, ending -> end(ticket, ending));
     }
 
     private synchronized void end(long ticket, Ending ending) {

@@ -11,4 +11,10 @@ import java.util.Optional;
  * @param program a class of the user's program, whose loader decodes the values
  * @param timeout the limit for one attempt, from the start of its body
  */
-public record Work(String label, StepBody body, Class<?> program, Demand demand, Optional<Duration> timeout) {}
+public record Work(
+        String label,
+        StepBody body,
+        Class<?> program,
+        Demand demand,
+        Optional<Duration> timeout,
+        Optional<StepTrace> trace) {}

@@ -1,5 +1,6 @@
 package io.mobula.run.log;
 
+import io.mobula.api.spi.TraceContext;
 import io.mobula.run.log.RunCommand.Control;
 import io.mobula.run.log.RunCommand.Define;
 import io.mobula.run.log.RunCommand.Restart;
@@ -15,6 +16,7 @@ import io.mobula.run.log.RunEvent.SignalTaken;
 import io.mobula.run.log.RunEvent.Step;
 import io.mobula.run.log.RunEvent.Succeeded;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
@@ -87,6 +89,8 @@ public final class RunCodec {
             case Start start -> {
                 out.number(start.isJson() ? 6 : 1).value(start.input()).number(start.scheduledForMillis());
                 if (start.isJson()) out.text(start.inputType());
+                start.traceParent()
+                        .ifPresent(span -> out.text(span.traceparent()).text(span.state()));
             }
             case Define(String owner, Value definition, Value outline, Value classPath) ->
                 out.number(2).text(owner).value(definition).value(outline).value(classPath);
@@ -103,14 +107,18 @@ public final class RunCodec {
         var in = new RecordReader(record);
         int kind = in.smallNumber();
         return switch (kind) {
-            case 1 -> new Start(in.value(), in.number());
+            case 1 -> new Start(in.value(), in.number(), "", traceParent(in));
             case 2 -> new Define(in.text(), in.value(), in.value(), in.value());
             case 3 -> new Send(in.text(), in.text(), in.value(), in.flag());
             case 4 -> new Restart(in.list(RecordReader::text), in.list(RecordReader::text));
             case 5 -> in.constant(Control.values());
-            case 6 -> new Start(in.value(), in.number(), in.text());
+            case 6 -> new Start(in.value(), in.number(), in.text(), traceParent(in));
             default -> throw RecordReader.unreadable("it is a command of the unknown kind " + kind);
         };
+    }
+
+    private static Optional<TraceContext> traceParent(RecordReader in) {
+        return in.hasMore() ? TraceContext.parse(in.text(), in.text()) : Optional.empty();
     }
 
     public static byte[] bytes(RunSummary summary) {

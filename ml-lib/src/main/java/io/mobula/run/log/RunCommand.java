@@ -1,6 +1,8 @@
 package io.mobula.run.log;
 
+import io.mobula.api.spi.TraceContext;
 import java.util.List;
+import java.util.Optional;
 
 /** A request from a user to a run. It is on disk before it is acknowledged, and the decider reads it from there. */
 public sealed interface RunCommand {
@@ -13,10 +15,20 @@ public sealed interface RunCommand {
      * The first command of every run.
      *
      * @param inputType if not empty, the input is JSON text that the decider converts to this type
+     * @param traceParent the span within which the run was started
      */
-    record Start(Value input, long scheduledForMillis, String inputType) implements RunCommand {
+    record Start(Value input, long scheduledForMillis, String inputType, Optional<TraceContext> traceParent)
+            implements RunCommand {
+        public Start(Value input, long scheduledForMillis, String inputType) {
+            this(input, scheduledForMillis, inputType, Optional.empty());
+        }
+
         public Start(Value input, long scheduledForMillis) {
             this(input, scheduledForMillis, "");
+        }
+
+        public Start within(Optional<TraceContext> span) {
+            return new Start(input, scheduledForMillis, inputType, span);
         }
 
         public boolean isJson() {

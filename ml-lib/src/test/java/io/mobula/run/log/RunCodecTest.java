@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mobula.api.spi.SavedValue;
+import io.mobula.api.spi.TraceContext;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs stay on disk over upgrades, so these bytes and numbers must never change. */
 class RunCodecTest {
+    private static final String TRACEPARENT = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
     private static final Value VALUE =
             new Value(new SavedValue(new byte[] {7}, List.of(new SavedValue.File("f", 300))), true);
     private static final Failure FAILURE =
@@ -61,6 +64,9 @@ class RunCodecTest {
                         "01" + VALUE_BYTES + "04",
                         new RunCommand.Start(VALUE, 4, "t"),
                         "06" + VALUE_BYTES + "04 0174",
+                        new RunCommand.Start(VALUE, 4).within(TraceContext.parse(TRACEPARENT, "a")),
+                        "01" + VALUE_BYTES + "04 37"
+                                + HexFormat.of().formatHex(TRACEPARENT.getBytes(StandardCharsets.UTF_8)) + "0161",
                         new RunCommand.Define("a", VALUE, Value.NOTHING, Value.NOTHING),
                         "02 0161" + VALUE_BYTES + "000000 000000",
                         new RunCommand.Send("a", "b", VALUE, false),

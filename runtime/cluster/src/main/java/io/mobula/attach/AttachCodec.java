@@ -274,6 +274,7 @@ final class AttachCodec {
                 .setInfeasibleGraceMillis(started.infeasibleGrace().toMillis())
                 .setDriverGraceMillis(started.driverGrace().toMillis())
                 .addAllMissing(started.missing())
+                .putAllTraces(started.traces())
                 .build();
     }
 
@@ -285,6 +286,7 @@ final class AttachCodec {
                 JobShare.fromMessage(proto.getWeight(), proto.getQuota()),
                 Duration.ofMillis(proto.getInfeasibleGraceMillis()),
                 Duration.ofMillis(proto.getDriverGraceMillis()),
-                proto.getMissingList());
+                proto.getMissingList(),
+                proto.getTracesMap());
     }
 }

@@ -70,6 +70,11 @@ public interface AttachHost {
     /** The time until a task fails that asks for more than any node has. */
     Duration infeasibleGrace();
 
+    /** The variables of OpenTelemetry that drivers take over; empty if this node sends no traces. */
+    default Map<String, String> traces() {
+        return Map.of();
+    }
+
     /**
      * Registers a process that this node has started for a job, and gives it its identity.
      *

@@ -220,9 +220,12 @@ public final class Attachment implements AutoCloseable {
         return started.jobShare();
     }
 
-    /** The time until a task fails that asks for more than any node has. */
     public Duration infeasibleGrace() {
         return started.infeasibleGrace();
+    }
+
+    public Map<String, String> traces() {
+        return started.traces();
     }
 
     /** The latest view from the control log. */

@@ -184,7 +184,8 @@ final class ServedConnection {
                     jobShare,
                     services.host().infeasibleGrace(),
                     services.timing().grace(),
-                    services.host().missing(ask.code()));
+                    services.host().missing(ask.code()),
+                    services.host().traces());
         } catch (TimeoutException e) {
             var _ = starting.thenAccept(
                     late -> services.control().driverDied(late, Cause.LEFT, "its start took too long"));

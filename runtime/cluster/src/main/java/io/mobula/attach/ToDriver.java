@@ -15,6 +15,7 @@ import io.mobula.watch.WatchAnswer;
 import io.mobula.watch.WatchAsk;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /** A message from a node to a driver, an executor or the command line. */
@@ -28,6 +29,7 @@ sealed interface ToDriver {
      * @param infeasibleGrace the time until a task fails that asks for more than any node has
      * @param driverGrace the time that the driver may be without a home
      * @param missing hashes of the job's files that this node does not have
+     * @param traces the node's variables of OpenTelemetry; empty if it sends no traces
      */
     record Started(
             UUID cluster,
@@ -36,9 +38,11 @@ sealed interface ToDriver {
             JobShare jobShare,
             Duration infeasibleGrace,
             Duration driverGrace,
-            List<String> missing)
+            List<String> missing,
+            Map<String, String> traces)
             implements Answer {
         public Started {
+            traces = Map.copyOf(traces);
             missing = List.copyOf(missing);
         }
     }

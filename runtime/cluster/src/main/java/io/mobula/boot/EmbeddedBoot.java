@@ -11,6 +11,7 @@ import io.mobula.core.message.Selector;
 import io.mobula.runstorage.EmbeddedRunStorage;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.setup.EmbeddedNode;
+import io.mobula.trace.TraceVariables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,7 @@ final class EmbeddedBoot {
             case STRICT -> strict(jobShare);
         };
         JobRuntime.of(session).setRunStorage(runtime -> EmbeddedRunStorage.open(runtime, folder.resolve("runs")));
+        JobRuntime.of(session).sendTraces(TraceVariables.ofThisJvm());
         return session;
     }
 

@@ -10,11 +10,13 @@ import io.mobula.api.spi.MobulaProvider;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.Outlet;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.Tracer;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
 import io.mobula.driver.ConnectTarget;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.JobRuntime;
+import io.mobula.session.SessionBound;
 import io.mobula.session.host.Sessions;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +87,11 @@ public final class RuntimeProvider implements MobulaProvider {
         } catch (IllegalArgumentException notOfThisRuntime) {
             return false; // a program may pass its own wrapper of a session
         }
+    }
+
+    @Override
+    public Tracer tracer(Object ofJob) {
+        return ofJob instanceof SessionBound bound ? bound.runtime().tracer() : Tracer.OFF;
     }
 
     @Override

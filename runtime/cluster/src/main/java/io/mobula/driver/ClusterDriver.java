@@ -45,6 +45,7 @@ import io.mobula.store.ServedData;
 import io.mobula.store.StoreStats;
 import io.mobula.store.TransferLimits;
 import io.mobula.store.Transfers;
+import io.mobula.trace.TraceVariables;
 import io.mobula.watch.PendingRows;
 import io.mobula.watch.WatchAnswer;
 import io.mobula.watch.WatchAsk;
@@ -144,6 +145,8 @@ public final class ClusterDriver implements AutoCloseable {
         var _ = listened.join();
         attachment.subscribe(this::heard);
         attachment.onLost(this::lost);
+        JobRuntime.of(session.mobula())
+                .sendTraces(TraceVariables.ofDriver(TraceVariables.ofThisJvm(), attachment.traces()));
         new QueueReporter(session.process(), attachment::tellQueued).start();
         session.watchCapacity(new CapacityQuestions(
                 attachment::view, attachment::home, attachment::tellWaits, target.access(), addresses::address));

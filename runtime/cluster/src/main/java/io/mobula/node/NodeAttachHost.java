@@ -156,6 +156,11 @@ final class NodeAttachHost implements AttachHost {
     }
 
     @Override
+    public Map<String, String> traces() {
+        return NodeTraces.variables(node.setup());
+    }
+
+    @Override
     public void begun(HomeDriver driver) {
         if (driver.isControlApi()) return;
         node.records().begun(driver);

@@ -18,8 +18,10 @@ import io.mobula.store.ObjectStore;
 import io.mobula.store.StoreStats;
 import io.mobula.store.TransferLimits;
 import io.mobula.store.Transfers;
+import io.mobula.trace.SpanExporter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,6 +77,7 @@ final class TaskHosting implements AutoCloseable {
 
     private final JobLoaders loaders;
     private final NodeSessions sessions;
+    private final Optional<SpanExporter> spans;
 
     /** @param durable the durable values on this node's disk; none in an executor, which uses those of its node */
     TaskHosting(NodeParts node, Optional<NodeValues> durable) {
@@ -98,6 +101,9 @@ final class TaskHosting implements AutoCloseable {
         sessions.onOutOfMemory(role.heapSetting(), role::ranOutOfMemory);
         node.records().observe(sessions, stored);
         ProcessId self = node.control().self();
+        Map<String, String> traces = NodeTraces.variables(node.setup());
+        spans = traces.isEmpty() ? Optional.empty() : SpanExporter.start(traces, self.toString());
+        if (spans.isPresent()) sessions.setSpanExporter(spans.get());
         node.peers().sessions().serve(process());
         sessions.watchCapacity(node.setup().name(), node.peers().capacityQuestions(self));
         process().onDeathsHandled(index -> node.control().confirm(self, index));
@@ -146,6 +152,7 @@ final class TaskHosting implements AutoCloseable {
     public void close() {
         sessions.beforeClose();
         process().close();
+        if (spans.isPresent()) spans.get().close();
         loaders.close();
     }
 }

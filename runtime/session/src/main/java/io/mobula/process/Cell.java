@@ -5,6 +5,7 @@ import io.mobula.core.id.RefKey;
 import io.mobula.core.id.TaskId;
 import io.mobula.core.id.TaskId.ObjectKind;
 import io.mobula.core.message.Outcome;
+import io.mobula.core.message.TaskTrace;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
@@ -111,6 +112,9 @@ public final class Cell {
      */
     private volatile @Nullable Object handle;
 
+    /** Set before the task is submitted; null if it is not traced. */
+    private @Nullable TaskTrace trace;
+
     private Cell(ProcessId owner, long number, String name, TaskId task, ObjectKind kind) {
         this.owner = owner;
         this.number = number;
@@ -158,6 +162,15 @@ public final class Cell {
     /** Sets flags and returns the earlier ones. */
     int addFlags(int bits) {
         return (int) FLAGS.getAndBitwiseOr(this, bits);
+    }
+
+    public void setTrace(TaskTrace ofTask) {
+        trace = ofTask;
+    }
+
+    @Nullable
+    TaskTrace trace() {
+        return trace;
     }
 
     public void setHandle(Object newHandle) {

@@ -1,8 +1,15 @@
 package io.mobula.process;
 
+import io.mobula.core.message.TaskTrace;
 import io.mobula.core.message.Work;
+import org.jspecify.annotations.Nullable;
 
 /** The work of a task that was submitted in this process, with the cell of its result. */
 public interface LocalWork extends Work {
     Cell cell();
+
+    @Override
+    default @Nullable TaskTrace trace() {
+        return cell().trace();
+    }
 }

@@ -97,7 +97,9 @@ public final class ActorRef<A> implements ActorHandle<A>, SessionBound, Serializ
     @Override
     public <R extends @Nullable Object> ObjectRef<R> callAsync(
             ActorCall<? super A, ? extends CompletionStage<? extends R>> call) {
-        return submit(Body.of(new Bodies.Async<A, R>(call)));
+        Body body = Body.of(new Bodies.Async<A, R>(call));
+        MobulaSession from = session.here();
+        return from.launch(body, launch(from, Body.isBody(call) ? Body.of(call) : body, Optional.empty()));
     }
 
     private <R extends @Nullable Object> CellRef<R> submit(Body body) {

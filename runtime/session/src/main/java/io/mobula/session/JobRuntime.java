@@ -4,6 +4,7 @@ import io.mobula.api.Cluster.Traffic;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.Tracer;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.TaskId;
@@ -12,7 +13,10 @@ import io.mobula.core.waiting.CapacityUse;
 import io.mobula.output.TaskOutputs;
 import io.mobula.process.LocalProcess;
 import io.mobula.session.capacity.CapacityView;
+import io.mobula.trace.SpanExporter;
+import io.mobula.trace.TraceVariables;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -40,6 +44,9 @@ public final class JobRuntime {
     private volatile @Nullable TaskOutputs outputs;
 
     private volatile NodeSockets sockets = NodeSockets.PLAIN;
+
+    /** Null while no traces are sent. */
+    private volatile @Nullable JobTracer tracer;
 
     /** Whether the session belongs to a cluster or to an embedded node. */
     public enum Mode {
@@ -113,6 +120,31 @@ public final class JobRuntime {
 
     public NodeSockets sockets() {
         return sockets;
+    }
+
+    /** @param program the loader of the code that runs outside tasks */
+    public void setSpanExporter(SpanExporter exporter, @Nullable ClassLoader program) {
+        tracer = new JobTracer(this, exporter, program);
+    }
+
+    /** Sends the traces of a program's session until it is closed, if the variables ask for them. */
+    public void sendTraces(Map<String, String> variables) {
+        if (!TraceVariables.nameCollector(variables)) return;
+        SpanExporter.start(variables, isEmbedded() ? "embedded" : self().toString())
+                .ifPresent(exporter -> {
+                    setSpanExporter(exporter, Thread.currentThread().getContextClassLoader());
+                    afterEnd.add(exporter::close);
+                });
+    }
+
+    public Tracer tracer() {
+        JobTracer present = tracer;
+        return present == null ? Tracer.OFF : present;
+    }
+
+    @Nullable
+    JobTracer tracerIfOn() {
+        return tracer;
     }
 
     public LocalProcess process() {

@@ -217,7 +217,8 @@ public final class RunningTask implements TaskContext {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(runtime.payloads().loader());
         try {
-            return speaking(body);
+            JobTracer tracer = runtime.tracerIfOn();
+            return tracer == null ? speaking(body) : tracer.run(task, node, () -> speaking(body));
         } finally {
             thread.setContextClassLoader(before);
         }

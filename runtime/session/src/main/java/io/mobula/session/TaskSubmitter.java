@@ -36,6 +36,8 @@ final class TaskSubmitter {
 
     private static void enter(MobulaSession.Scope scope, Body body, Submission launch, TaskId id, Cell cell) {
         JobRuntime runtime = scope.runtime();
+        JobTracer tracer = runtime.tracerIfOn();
+        if (tracer != null) tracer.submitted(body, launch, id, cell);
         Elements elements =
                 launch.sink().isEmpty() ? null : launch.sink().get().elements().apply(cell, id);
         if (scope.openChildren().isPresent() && !scope.openChildren().get().add(cell)) {

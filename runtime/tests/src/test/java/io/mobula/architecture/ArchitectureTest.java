@@ -194,6 +194,7 @@ class ArchitectureTest {
                 new Wall("journal", List.of("core", "call", "store", "durable")),
                 new Wall("control", List.of("call")),
                 new Wall("process", List.of("session", "link", "call", "wire", "store", "code")),
+                new Wall("trace", List.of("core", "session")),
                 new Wall("session", List.of("link", "call")),
                 new Wall("link", List.of("session")),
                 new Wall("cli", List.of("core", "call", "wire", "code")),

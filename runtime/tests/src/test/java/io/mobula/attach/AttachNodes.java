@@ -303,7 +303,8 @@ final class AttachNodes implements AutoCloseable {
                                 JobShare.USUAL,
                                 Duration.ZERO,
                                 timing.grace(),
-                                List.of())));
+                                List.of(),
+                                Map.of())));
                 var state = log.published().since(PublishedState.Progress.NONE, PublishedState.UpdateLimit.MESSAGE);
                 connection.write(AttachCodec.encode(AttachCodec.NO_ID, new ToDriver.Update(state)));
             } catch (IOException e) {

@@ -1,11 +1,13 @@
 package io.mobula.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.MessageLite;
 import io.mobula.api.ObjectId;
 import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.TraceContext;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
@@ -19,6 +21,7 @@ import io.mobula.core.message.Message;
 import io.mobula.core.message.Outcome;
 import io.mobula.core.message.Precedence;
 import io.mobula.core.message.Share;
+import io.mobula.core.message.TaskTrace;
 import io.mobula.core.message.Urgency;
 import io.mobula.wire.value.Encoded;
 import java.nio.ByteBuffer;
@@ -92,6 +95,31 @@ class FramesTest {
                 assertEquals(message.getClass(), read.getFirst().getClass());
             }
         }
+    }
+
+    @Test
+    void aPushCarriesItsTraceAndTheAgeOfItsSubmission() throws UnknownFrame {
+        Message.Push plain = push(1, 1);
+        assertNull(((Message.Push) through(plain).getFirst()).work().trace());
+
+        var work = (ArrivedWork) plain.work();
+        var sent = new TaskTrace(new TraceContext(-1, 2, -3, true, "a=b"), System.nanoTime() - 5_000);
+        var traced = new Message.Push(
+                1,
+                1,
+                plain.id(),
+                plain.job(),
+                1,
+                1,
+                plain.precedence(),
+                plain.lifetime(),
+                List.of(),
+                List.of(),
+                Long.MAX_VALUE,
+                new ArrivedWork(work.code(), work.captures(), work.name(), 0, sent));
+        TaskTrace read = ((Message.Push) through(traced).getFirst()).work().trace();
+        assertEquals(sent.submission(), read.submission());
+        assertTrue(System.nanoTime() - read.submittedNanos() >= 5_000);
     }
 
     @Test

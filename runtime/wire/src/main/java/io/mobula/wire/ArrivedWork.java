@@ -1,15 +1,22 @@
 package io.mobula.wire;
 
 import io.mobula.api.spi.BodyCode;
+import io.mobula.core.message.TaskTrace;
 import io.mobula.wire.value.Encoded;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A task body that was received from another process.
  *
  * @param arrivedNanos arrival time of its batch of frames; 0 if it was not measured
  */
-public record ArrivedWork(BodyCode code, Encoded captures, String name, long arrivedNanos) implements EncodedWork {
+public record ArrivedWork(
+        BodyCode code,
+        Encoded captures,
+        String name,
+        long arrivedNanos,
+        @Nullable TaskTrace trace) implements EncodedWork {
     public ArrivedWork(BodyCode code, Encoded captures, String name) {
-        this(code, captures, name, 0);
+        this(code, captures, name, 0, null);
     }
 }

@@ -2,6 +2,7 @@ package io.mobula.wire;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.TraceContext;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.TaskId;
@@ -13,6 +14,7 @@ import io.mobula.core.message.Message.CarriedBorrow;
 import io.mobula.core.message.Message.ResultAck.Verdict;
 import io.mobula.core.message.Precedence;
 import io.mobula.core.message.Share;
+import io.mobula.core.message.TaskTrace;
 import io.mobula.core.message.Urgency;
 import io.mobula.wire.proto.AcksProto;
 import io.mobula.wire.proto.CarriedBorrowProto;
@@ -25,6 +27,7 @@ import io.mobula.wire.proto.FreeProto;
 import io.mobula.wire.proto.PersistProto;
 import io.mobula.wire.proto.PushProto;
 import io.mobula.wire.proto.ResultProto;
+import io.mobula.wire.proto.TraceProto;
 import io.mobula.wire.value.Encoded;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -251,7 +254,18 @@ public final class FrameReader {
                 dependencies,
                 refs,
                 push.getBudgetNanos() == 0 ? Long.MAX_VALUE : push.getBudgetNanos(),
-                new ArrivedWork(code, new Encoded(push.getCaptures().toByteArray(), refs), name, batchNanos));
+                new ArrivedWork(
+                        code,
+                        new Encoded(push.getCaptures().toByteArray(), refs),
+                        name,
+                        batchNanos,
+                        push.hasTrace() ? trace(push.getTrace()) : null));
+    }
+
+    private static TaskTrace trace(TraceProto trace) {
+        var span = new TraceContext(
+                trace.getTraceHigh(), trace.getTraceLow(), trace.getSpan(), trace.getSampled(), trace.getState());
+        return new TaskTrace(span, System.nanoTime() - trace.getAgeNanos());
     }
 
     private static Precedence precedence(PushProto push) throws UnknownFrame {

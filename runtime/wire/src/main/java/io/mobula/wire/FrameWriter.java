@@ -2,6 +2,7 @@ package io.mobula.wire;
 
 import com.google.protobuf.MessageLite;
 import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.TraceContext;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Dependency;
 import io.mobula.core.message.Lifetime;
@@ -9,6 +10,7 @@ import io.mobula.core.message.Message;
 import io.mobula.core.message.Message.ResultAck.Verdict;
 import io.mobula.core.message.Precedence;
 import io.mobula.core.message.Share;
+import io.mobula.core.message.TaskTrace;
 import io.mobula.core.message.Urgency;
 import io.mobula.wire.proto.AckProto;
 import io.mobula.wire.proto.AcksProto;
@@ -38,6 +40,7 @@ import io.mobula.wire.proto.ResolveProto;
 import io.mobula.wire.proto.ResolvedProto;
 import io.mobula.wire.proto.ResultProto;
 import io.mobula.wire.proto.TakenProto;
+import io.mobula.wire.proto.TraceProto;
 import io.mobula.wire.proto.WindowProto;
 import java.util.HashMap;
 import java.util.Map;
@@ -227,6 +230,8 @@ public final class FrameWriter {
         if (precedence.urgency() != Urgency.NORMAL) proto.setUrgency(precedence.urgency() == Urgency.HIGH ? 1 : 2);
         if (precedence.depth() > 0) proto.setDepth(precedence.depth());
         if (push.lifetime() == Lifetime.DETACHED) proto.setDetached(true);
+        TaskTrace trace = work.trace();
+        if (trace != null) proto.setTrace(trace(trace));
         for (var ref : push.refs()) proto.addRefs(CommonProtos.ref(ref));
         for (Dependency dependency : push.dependencies()) {
             proto.addDependencies(DependencyProto.newBuilder()
@@ -234,6 +239,17 @@ public final class FrameWriter {
                     .setOutcome(OutcomeProtos.proto(dependency.outcome())));
         }
         return proto;
+    }
+
+    private static TraceProto.Builder trace(TaskTrace trace) {
+        TraceContext span = trace.submission();
+        return TraceProto.newBuilder()
+                .setTraceHigh(span.traceHigh())
+                .setTraceLow(span.traceLow())
+                .setSpan(span.span())
+                .setSampled(span.sampled())
+                .setState(span.state())
+                .setAgeNanos(Math.max(0, System.nanoTime() - trace.submittedNanos()));
     }
 
     @SuppressWarnings("ReferenceEquality") // fast path for a loop that submits the same code object

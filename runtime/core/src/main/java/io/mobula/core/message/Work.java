@@ -1,11 +1,18 @@
 package io.mobula.core.message;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The body of a task, which the core does not interpret: code and captures in the runtime, a script in the simulator.
  */
 public interface Work {
     /** The size that counts towards the limits of the owner's queue and of a push. */
     long sizeBytes();
+
+    /** The task's place in a trace; null if it has none. */
+    default @Nullable TaskTrace trace() {
+        return null;
+    }
 
     /** A version of this body that does not keep its arguments alive, to be stored for reruns (TASK-8). */
     default Work lasting() {

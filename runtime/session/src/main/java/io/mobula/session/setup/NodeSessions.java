@@ -34,6 +34,7 @@ import io.mobula.session.host.JobRuntimes;
 import io.mobula.session.host.OverdueBody;
 import io.mobula.session.stored.StoredValues;
 import io.mobula.session.value.EncodedPayloads;
+import io.mobula.trace.SpanExporter;
 import io.mobula.wire.EncodedWork;
 import java.time.Duration;
 import java.util.List;
@@ -76,6 +77,7 @@ public final class NodeSessions implements JobRuntimes {
     private final LocalProcess process;
     private volatile @Nullable TaskOutputs outputs;
     private volatile NodeSockets sockets = NodeSockets.PLAIN;
+    private volatile @Nullable SpanExporter spans;
 
     /**
      * The size limits of the sessions in one process.
@@ -174,6 +176,11 @@ public final class NodeSessions implements JobRuntimes {
         sockets = ofNode;
     }
 
+    /** Sets the receiver of all jobs' spans. Must be called before the first task runs. */
+    public void setSpanExporter(SpanExporter exporter) {
+        spans = exporter;
+    }
+
     /** Warns from now on, in the output of their job, when tasks that were submitted here wait for capacity. */
     public void watchCapacity(String node, NodeQuestions questions) {
         var view = new CapacityView(process, surroundings.view(), CapacityUse.Nodes.MAY_JOIN);
@@ -204,6 +211,8 @@ public final class NodeSessions implements JobRuntimes {
         var runtime = new JobRuntime(process, payloads, surroundings, code.share(job), SessionLifecycle.NEVER);
         runtime.setOutputs(outputs);
         runtime.setSockets(sockets);
+        SpanExporter exporter = spans;
+        if (exporter != null) runtime.setSpanExporter(exporter, loader);
         return runtime;
     }
 

@@ -1,0 +1,27 @@
+package io.mobula.node;
+
+import io.mobula.config.MonitoringConfig;
+import io.mobula.trace.TraceVariables;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Combines a node's settings for traces with the variables of OpenTelemetry in its environment. */
+final class NodeTraces {
+    private NodeTraces() {}
+
+    /** The variables for this process and for the node's drivers. A setting overrides its variable. */
+    static Map<String, String> variables(NodeSetup setup) {
+        MonitoringConfig.Traces settings = setup.config().monitoring().traces();
+        var variables = new TreeMap<>(TraceVariables.ofThisJvm());
+        settings.endpoint().ifPresent(url -> {
+            variables.put(TraceVariables.ENDPOINT, url.toString());
+            variables.put(TraceVariables.PROTOCOL, "http/protobuf");
+        });
+        if (settings.sampleRatio() < 1) {
+            variables.put(TraceVariables.SAMPLER, "parentbased_traceidratio");
+            variables.put(TraceVariables.RATIO, Double.toString(settings.sampleRatio()));
+        }
+        settings.serviceName().ifPresent(name -> variables.put(TraceVariables.SERVICE, name));
+        return TraceVariables.nameCollector(variables) ? variables : Map.of();
+    }
+}
