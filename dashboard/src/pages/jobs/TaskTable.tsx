@@ -38,7 +38,7 @@ export function TaskTable({ scope }: { scope: Scope }) {
       ]}
       above={silentNotice}
       columns={[
-        { header: 'Task', grow: true, cell: (task) => task.name },
+        { header: 'Task', grow: true, cell: nameAndError },
         {
           header: 'State',
           cell: ({ state }) => (
@@ -69,6 +69,18 @@ export function TaskTable({ scope }: { scope: Scope }) {
         </Empty>
       }
     />
+  );
+}
+
+function nameAndError({ name, error }: Schemas['Task']) {
+  if (!error) return name;
+  return (
+    <>
+      {name}
+      <div className="muted truncate" title={error}>
+        {error}
+      </div>
+    </>
   );
 }
 

@@ -1,6 +1,8 @@
 package io.mobula.bench;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.TaskBuilder;
+import io.mobula.report.TaskPosition;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.Workflow;
@@ -19,15 +21,19 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Measures how fast the control API of a cluster answers for many runs, and for a run with many steps. The arguments are
- * the server's URL, the number of runs and the number of steps; a size of 0 skips its part. The server must let viewers
+ * Measures how fast the control API of a cluster answers for many runs, a run with many steps, and many waiting tasks. The arguments are
+ * the server's URL, the numbers of runs and of steps, and optionally that of tasks; a size of 0 skips its part. The server must let viewers
  * in without a token, as it does on a loopback address.
  */
 public final class ApiTimes {
     private static final int STARTERS = 64;
     private static final int REPEATS = 20;
+
+    /** Longer than the server shares an answer of the nodes between requests. */
+    private static final long SHARING_MILLIS = 1_050;
 
     private static final Workflow<Integer, Integer> SMALL = Workflow.durable("small", Integer.class, (_, number) -> {
         if (number % 100 == 0) throw new IllegalStateException("no data for " + number);
@@ -59,6 +65,8 @@ public final class ApiTimes {
             int steps = Integer.parseInt(arguments[2]);
             if (runs > 0) times.manyRuns(workflows, runs);
             if (steps > 0) times.manySteps(workflows, steps);
+            int tasks = arguments.length > 3 ? Integer.parseInt(arguments[3]) : 0;
+            if (tasks > 0) times.manyTasks(mobula, tasks);
         }
     }
 
@@ -107,6 +115,30 @@ public final class ApiTimes {
         unseen.result();
         System.out.printf(
                 Locale.ROOT, "%6.0f ms  the first page of an ended run%n", millis("runs/" + unseen.id() + "/steps"));
+    }
+
+    /** The first tasks keep all CPUs, so that the others wait. */
+    private void manyTasks(Mobula mobula, int count) throws Exception {
+        System.out.printf(Locale.ROOT, "%6.0f ms  the start of the server, if it did not run%n", millis("tasks"));
+        TaskBuilder sleeper = mobula.task().name("sleeper");
+        for (int i = 0; i < count; i++) {
+            var _ = sleeper.submit(() -> Thread.sleep(Duration.ofHours(1)));
+        }
+        System.out.printf(Locale.ROOT, "%6.0f ms  the first page of %,d waiting tasks%n", millis("tasks"), count);
+        // The cursor of a waiting task ends with its number, so a late one can be had without reading all pages.
+        String early = JsonMapper.shared()
+                .readTree(get("tasks?state=QUEUED"))
+                .get("nextCursor")
+                .asString();
+        TaskPosition first = TaskPosition.ofCursor(early).orElseThrow();
+        String late = new TaskPosition(first.section(), first.major(), count * 9L / 10).cursor();
+        Map<String, List<Double>> times =
+                paths("tasks", "tasks?state=QUEUED&cursor=" + late, "tasks?name=none", "task-counts", "cluster");
+        for (int round = 0; round < REPEATS; round++) {
+            Thread.sleep(SHARING_MILLIS);
+            measure(times);
+        }
+        print(times);
     }
 
     private boolean hasTicks(Run<?> run) throws IOException, InterruptedException {

@@ -6,14 +6,17 @@ import io.mobula.cli.job.Explanations;
 import io.mobula.cli.watch.TraceFile;
 import io.mobula.cli.watch.WatchSource.Found;
 import io.mobula.cli.watch.WatchSource.Query;
+import io.mobula.cli.watch.WatchSource.TaskPage;
 import io.mobula.cli.watch.WatchSource.Trace;
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Handler;
 import io.mobula.controlapi.operation.Operations;
 import io.mobula.controlapi.operation.Page;
+import io.mobula.controlapi.operation.Paging;
 import io.mobula.controlapi.operation.Reply;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.TaskCount;
+import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
 import java.time.Instant;
 import java.util.Comparator;
@@ -34,7 +37,8 @@ public final class WorkOperations implements Operations {
             Optional<String> node,
             Optional<String> actor,
             Optional<Long> durationMillis,
-            Optional<Instant> ended) {
+            Optional<Instant> ended,
+            Optional<String> error) {
         static Task of(TaskRow row) {
             return new Task(
                     row.id(),
@@ -45,7 +49,8 @@ public final class WorkOperations implements Operations {
                     present(row.node()),
                     row.actor(),
                     row.millis(),
-                    row.endedEpochMillis().map(Instant::ofEpochMilli));
+                    row.endedEpochMillis().map(Instant::ofEpochMilli),
+                    row.error());
         }
     }
 
@@ -91,9 +96,18 @@ public final class WorkOperations implements Operations {
     }
 
     private Reply tasks(ApiRequest request) {
-        Query query = reads.query(request, GatheredPage.rowsFor(request.paging()));
-        Found<TaskRow> found = reads.shared(target -> reads.watch().tasks(target, query), "tasks", query);
-        return Reply.json(GatheredPage.of(found, request.paging(), Task::of));
+        Query query = reads.query(request, request.paging().limit());
+        TaskPosition after = request.paging()
+                .cursor()
+                .map(cursor -> TaskPosition.ofCursor(cursor).orElseThrow(Paging::foreignCursor))
+                .orElse(TaskPosition.START);
+        TaskPage page = reads.shared(target -> reads.watch().tasks(target, query, after), "tasks", query, after);
+        Found<TaskRow> found = page.found();
+        return Reply.json(new GatheredPage<>(
+                found.rows().stream().map(Task::of).toList(),
+                found.total(),
+                page.next().map(TaskPosition::cursor),
+                found.silent()));
     }
 
     private Reply taskCounts(ApiRequest request) {

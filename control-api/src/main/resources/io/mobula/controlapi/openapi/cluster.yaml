@@ -260,7 +260,7 @@ paths:
       tags: [cluster]
       x-role: viewer
       summary: "List tasks and actor calls: running ones, then waiting ones, then the latest that ended"
-      description: Pages reach the first 10,000 matches; `total` counts all. Each process keeps its latest 16,384 ended tasks.
+      description: A task that changes its state between two pages may be listed twice or not at all. Each process keeps its latest 16,384 ended tasks.
       parameters:
         - { name: state, in: query, schema: { $ref: "#/components/schemas/TaskState" } }
         - $ref: "#/components/parameters/OfJob"
@@ -692,6 +692,7 @@ components:
         actor: { type: string }
         durationMillis: { type: integer, format: int64, description: "The time in this state, or the running time of an ended task." }
         ended: { type: string, format: date-time }
+        error: { type: string, description: "The class and the beginning of the message of a failed task's exception, with secrets masked." }
     TaskPage:
       type: object
       required: [items, total, silent]

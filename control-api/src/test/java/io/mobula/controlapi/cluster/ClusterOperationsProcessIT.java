@@ -16,11 +16,11 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -82,24 +82,24 @@ class ClusterOperationsProcessIT {
             node.await(
                     "/api/v1/tasks?name=spin&state=RUNNING",
                     page -> page.get("total").asInt() == 1);
-            for (int i = 0; i < 5_000; i++) mobula.task().name("queued").submit(() -> 1);
+            for (int i = 0; i < 11_000; i++) mobula.task().name("queued").submit(() -> 1);
             for (int i = 0; i < 3; i++) mobula.task().name("dependent").submit(() -> first.get());
 
             JsonNode groups = node.await(
                     "/api/v1/task-counts",
-                    page -> page.at("/items/0/total").asInt() == 5_000
+                    page -> page.at("/items/0/total").asInt() == 11_000
                             && page.at("/items/1/counts/BLOCKED").asInt() == 3);
-            assertTrue(groups.at("/items/0/counts/QUEUED").asInt() > 4_000, groups.toString());
-            JsonNode page = api.get("/api/v1/tasks?state=QUEUED&limit=2").ok();
-            JsonNode next = api.get("/api/v1/tasks?state=QUEUED&limit=2&cursor="
-                            + page.get("nextCursor").asString())
-                    .ok();
-            assertEquals(
-                    4,
-                    Stream.of(page, next)
-                            .flatMap(each -> texts(each.get("items"), "/id").stream())
-                            .distinct()
-                            .count());
+            assertTrue(groups.at("/items/0/counts/QUEUED").asInt() > 10_000, groups.toString());
+            var listed = new ArrayList<String>();
+            for (String cursor = ""; ; ) {
+                JsonNode page = api.get("/api/v1/tasks?state=QUEUED&limit=1000" + cursor)
+                        .ok();
+                listed.addAll(texts(page.get("items"), "/id"));
+                if (!page.has("nextCursor")) break;
+                cursor = "&cursor=" + page.get("nextCursor").asString();
+            }
+            assertTrue(listed.size() > 10_000, () -> listed.size() + " tasks were listed");
+            assertEquals(listed.size(), new HashSet<>(listed).size());
             assertEquals(
                     0,
                     api.get("/api/v1/tasks?state=QUEUED&node=one")
@@ -108,7 +108,7 @@ class ClusterOperationsProcessIT {
                             .asInt());
             node.await(
                     "/api/v1/cluster",
-                    summary -> summary.get("tasksWaiting").asInt() == 5_003
+                    summary -> summary.get("tasksWaiting").asInt() == 11_003
                             && summary.get("tasksRunning").asInt() == 1);
 
             JsonNode detail = api.get("/api/v1/nodes/one").ok();
@@ -159,6 +159,16 @@ class ClusterOperationsProcessIT {
 
             assertEquals(List.of("ended 3", "ended 2"), texts(page.get("items"), "/name"));
             assertEquals(List.of("FAILED", "FINISHED"), texts(page.get("items"), "/state"));
+            assertEquals(
+                    "java.lang.NumberFormatException: For input string: \"none\"",
+                    page.at("/items/0/error").asString());
+            assertTrue(page.at("/items/1/error").isMissingNode());
+            JsonNode rest = api.get("/api/v1/tasks?name=ended&limit=2&cursor="
+                            + page.get("nextCursor").asString())
+                    .ok();
+            assertEquals(List.of("ended 1", "ended 0"), texts(rest.get("items"), "/name"));
+            assertFalse(rest.has("nextCursor"));
+            assertEquals(400, api.get("/api/v1/tasks?cursor=100").status());
             assertEquals(
                     1,
                     api.get("/api/v1/task-counts?name=ended+3")

@@ -14,6 +14,7 @@ import io.mobula.cli.watch.WatchSource.Found;
 import io.mobula.cli.watch.WatchSource.Query;
 import io.mobula.report.ClusterStatus;
 import io.mobula.report.Job;
+import io.mobula.report.TaskPosition;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -103,7 +104,13 @@ final class ListCommand implements Callable<Integer> {
                 limit);
         var report = new WatchReport(console, ZoneId.systemDefault());
         switch (kind) {
-            case TASKS -> show(services.watch().get().tasks(target, query), report::tasks);
+            case TASKS ->
+                show(
+                        services.watch()
+                                .get()
+                                .tasks(target, query, TaskPosition.START)
+                                .found(),
+                        report::tasks);
             case OBJECTS -> show(services.watch().get().objects(target, query), report::objects);
             case PLACEMENT_GROUPS -> show(services.watch().get().groups(target, query), report::groups);
             case ACTORS -> actors(services.actors().get().actors(target), query, report);

@@ -4,6 +4,7 @@ import io.mobula.attach.proto.NodeEventProto;
 import io.mobula.attach.proto.ObjectRowProto;
 import io.mobula.attach.proto.SpanProto;
 import io.mobula.attach.proto.TaskCountProto;
+import io.mobula.attach.proto.TaskPositionProto;
 import io.mobula.attach.proto.TaskRowProto;
 import io.mobula.attach.proto.WatchAnswerProto;
 import io.mobula.attach.proto.WatchAskProto;
@@ -15,6 +16,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.Span;
 import io.mobula.report.TaskCount;
+import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
 import io.mobula.watch.NodeEvent;
 import io.mobula.watch.Severity;
@@ -77,6 +79,7 @@ final class WatchCodec {
                 .setState(ask.filter().state().map(TaskRow.State::code).orElse(0))
                 .setName(ask.filter().name().orElse(""))
                 .setScope(WatchAskProto.Scope.valueOf(ask.scope().name()))
+                .setAfter(position(ask.after()))
                 .setMost(ask.most())
                 .build();
     }
@@ -87,12 +90,15 @@ final class WatchCodec {
                 proto.getState() == 0 ? Optional.empty() : Optional.of(state(proto.getState())),
                 text(proto.getName()));
         return new WatchAsk.Tasks(
-                filter, WatchAsk.Scope.valueOf(proto.getScope().name()), most(proto.getMost()));
+                filter,
+                WatchAsk.Scope.valueOf(proto.getScope().name()),
+                position(proto.getAfter()),
+                most(proto.getMost()));
     }
 
     static WatchAnswerProto.Tasks tasks(WatchAnswer.Tasks tasks) {
         var proto = WatchAnswerProto.Tasks.newBuilder().addAllSilent(tasks.silent());
-        for (TaskRow row : tasks.rows()) proto.addRows(row(row));
+        for (WatchAnswer.Listed row : tasks.rows()) proto.addRows(row(row));
         for (TaskCount count : tasks.counts())
             proto.addCounts(TaskCountProto.newBuilder()
                     .setJob(count.job())
@@ -231,7 +237,8 @@ final class WatchCodec {
                         .collect(Collectors.toSet()));
     }
 
-    private static TaskRowProto row(TaskRow row) {
+    private static TaskRowProto row(WatchAnswer.Listed listed) {
+        TaskRow row = listed.row();
         var proto = TaskRowProto.newBuilder()
                 .setId(row.id())
                 .setName(row.name())
@@ -239,14 +246,16 @@ final class WatchCodec {
                 .setNode(row.node())
                 .setActor(row.actor().orElse(""))
                 .setAttempt(row.attempt())
+                .setError(row.error().orElse(""))
+                .setPosition(position(listed.position()))
                 .setState(row.state().code());
         row.millis().ifPresent(proto::setMillis);
         row.endedEpochMillis().ifPresent(proto::setEndedEpochMillis);
         return proto.build();
     }
 
-    private static TaskRow row(TaskRowProto proto) {
-        return new TaskRow(
+    private static WatchAnswer.Listed row(TaskRowProto proto) {
+        var row = new TaskRow(
                 proto.getId(),
                 proto.getName(),
                 proto.getJob(),
@@ -255,7 +264,20 @@ final class WatchCodec {
                 proto.getAttempt(),
                 state(proto.getState()),
                 proto.hasMillis() ? Optional.of(proto.getMillis()) : Optional.empty(),
-                proto.hasEndedEpochMillis() ? Optional.of(proto.getEndedEpochMillis()) : Optional.empty());
+                proto.hasEndedEpochMillis() ? Optional.of(proto.getEndedEpochMillis()) : Optional.empty(),
+                text(proto.getError()));
+        return new WatchAnswer.Listed(row, position(proto.getPosition()));
+    }
+
+    private static TaskPositionProto.Builder position(TaskPosition position) {
+        return TaskPositionProto.newBuilder()
+                .setSection(position.section())
+                .setMajor(position.major())
+                .setMinor(position.minor());
+    }
+
+    private static TaskPosition position(TaskPositionProto proto) {
+        return new TaskPosition(proto.getSection(), proto.getMajor(), proto.getMinor());
     }
 
     private static ObjectRowProto row(ObjectRow row) {

@@ -15,6 +15,7 @@ import io.mobula.report.ClusterStatus;
 import io.mobula.report.ClusterUse;
 import io.mobula.report.EndedTasks;
 import io.mobula.report.NodeUse;
+import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
 import io.mobula.watch.WatchAnswer;
 import io.mobula.watch.WatchAsk;
@@ -38,7 +39,8 @@ import java.util.concurrent.CompletableFuture;
  */
 record ClusterSurvey(
         UUID cluster, ClusterView view, Map<ProcessId, Answer> answers, Optional<DirectoryListing> listing) {
-    private static final WatchAsk OPEN_TASKS = new WatchAsk.Tasks(WatchAsk.Filter.NONE, WatchAsk.Scope.OPEN, 0);
+    private static final WatchAsk OPEN_TASKS =
+            new WatchAsk.Tasks(WatchAsk.Filter.NONE, WatchAsk.Scope.OPEN, TaskPosition.START, 0);
 
     record Answer(NodeStatus status, WatchAnswer.Usage usage, WatchAnswer.Tasks openTasks) {}
 

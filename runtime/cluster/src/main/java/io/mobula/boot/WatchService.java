@@ -17,6 +17,7 @@ import io.mobula.report.ClusterUse;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.ProfileFrame;
 import io.mobula.report.TaskCount;
+import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
 import io.mobula.report.ThreadStack;
 import io.mobula.watch.WatchAnswer;
@@ -54,21 +55,26 @@ public final class WatchService implements WatchSource {
     }
 
     @Override
-    public Found<TaskRow> tasks(Target target, Query query) {
-        WatchAnswer.Tasks tasks = tasks(target, query, query.limit());
-        return new Found<>(tasks.rows(), tasks.total(), tasks.silent());
+    public TaskPage tasks(Target target, Query query, TaskPosition after) {
+        WatchAnswer.Tasks tasks = tasks(target, query, after, query.limit() + 1);
+        List<WatchAnswer.Listed> page =
+                tasks.rows().subList(0, Math.min(query.limit(), tasks.rows().size()));
+        return new TaskPage(
+                new Found<>(page.stream().map(WatchAnswer.Listed::row).toList(), tasks.total(), tasks.silent()),
+                page.size() < tasks.rows().size() ? Optional.of(page.getLast().position()) : Optional.empty());
     }
 
     @Override
     public Found<TaskCount> taskCounts(Target target, Query query) {
-        WatchAnswer.Tasks tasks = tasks(target, query, 0);
+        WatchAnswer.Tasks tasks = tasks(target, query, TaskPosition.START, 0);
         return new Found<>(tasks.counts(), tasks.counts().size(), tasks.silent());
     }
 
-    private static WatchAnswer.Tasks tasks(Target target, Query query, int most) {
+    private static WatchAnswer.Tasks tasks(Target target, Query query, TaskPosition after, int most) {
         var ask = new WatchAsk.Tasks(
                 new WatchAsk.Filter(query.job(), query.state().map(WatchService::state), query.name()),
                 query.node().isPresent() ? WatchAsk.Scope.HOSTED : WatchAsk.Scope.ALL,
+                after,
                 most);
         EachNode.Answers<WatchAnswer.Tasks> answers = nodes(target, query.node())
                 .each((_, client) -> client.ask(ask, Duration.ZERO, WatchAnswer.Tasks.class));

@@ -3,6 +3,7 @@ package io.mobula.watch;
 import io.mobula.core.owner.PendingCensus;
 import io.mobula.process.LocalProcess;
 import io.mobula.report.TaskCount;
+import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,16 +23,26 @@ public final class PendingRows {
     }
 
     public static WatchAnswer.Tasks of(WatchAsk.Tasks ask, LocalProcess process) {
-        var census = new PendingCensus(
+        TaskPosition own = TaskOrder.pending(process.self());
+        TaskPosition after = ask.after();
+        boolean isWithin = after.section() == own.section() && after.major() == own.major();
+        var census = new PendingCensus(new PendingCensus.Question(
                 group -> ask.filter().matches(group.job().toString(), group.name(), state(group.phase())),
-                Math.min(ask.most(), WatchAsk.MOST));
+                ask.filter().name().isPresent(),
+                isWithin ? after.minor() : 0,
+                isWithin || own.isAfter(after) ? Math.min(ask.most(), WatchAsk.MOST) : 0));
         if (areWanted(ask)) process.reports().countPending(census);
         var counts = new ArrayList<TaskCount>();
         census.counts()
                 .forEach((group, count) ->
                         counts.add(new TaskCount(group.job().toString(), group.name(), state(group.phase()), count)));
         return new WatchAnswer.Tasks(
-                census.seen().stream().map(PendingRows::row).toList(), counts, List.of());
+                census.seen().stream()
+                        .map(task -> new WatchAnswer.Listed(
+                                row(task), new TaskPosition(own.section(), own.major(), task.number())))
+                        .toList(),
+                counts,
+                List.of());
     }
 
     private static TaskRow row(PendingCensus.Seen task) {
@@ -44,6 +55,7 @@ public final class PendingRows {
                 Optional.empty(),
                 task.attempt(),
                 state(group.phase()),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }

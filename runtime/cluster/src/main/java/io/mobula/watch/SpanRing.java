@@ -11,6 +11,7 @@ import io.mobula.report.EndedTasks;
 import io.mobula.report.Span;
 import io.mobula.report.Span.Ending;
 import io.mobula.report.Span.Kind;
+import io.mobula.report.TaskPosition;
 import io.mobula.wire.EncodedWork;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -67,7 +68,10 @@ public final class SpanRing implements BodyWatch {
 
     private static final int THREAD_NAME = 56;
     private static final int NAME = 88;
-    private static final int BYTES = 256;
+    private static final int NAME_BYTES = 168;
+
+    /** The error of a failed task follows the zero that ends its name, and takes the rest of the entry. */
+    private static final int BYTES = 384;
 
     // The offsets of the counters that follow the spans. Finished tasks, which are the most, need no counter.
     private static final int FAILED_COUNT = 0;
@@ -76,6 +80,8 @@ public final class SpanRing implements BodyWatch {
     private static final int COUNTER_BYTES = 24;
 
     private static final int NOBODY = -1;
+    private static final String CUT_MARK = "…";
+    private static final int CUT_MARK_BYTES = 3;
     /** The stamp of an entry while a thread writes it. */
     private static final long WRITING = -1;
 
@@ -149,8 +155,17 @@ public final class SpanRing implements BodyWatch {
         String name = push.work() instanceof EncodedWork work ? work.name() : "";
         Ending ending = ending(outcome);
         if (ending != Ending.FINISHED) count(ending == Ending.FAILED ? FAILED_COUNT : CANCELLED_COUNT, 1);
+        String error = ending == Ending.FAILED ? error(((Outcome.Failed) outcome).failure()) : "";
         int what = push.attempt() << WHAT_BITS | kind.code() << ENDING_BITS | ending.code();
-        add(startNanos, endNanos - startNanos, id.high(), id.low(), job.isNode() ? NOBODY : job.number(), what, name);
+        add(
+                startNanos,
+                endNanos - startNanos,
+                id.high(),
+                id.low(),
+                job.isNode() ? NOBODY : job.number(),
+                what,
+                name,
+                error);
     }
 
     private static Ending ending(Outcome outcome) {
@@ -160,15 +175,22 @@ public final class SpanRing implements BodyWatch {
                 : Ending.FAILED;
     }
 
+    private static String error(Failure failure) {
+        return failure instanceof Failure.Application thrown
+                        && !thrown.summary().isEmpty()
+                ? thrown.summary()
+                : failure.type();
+    }
+
     /** Adds the fetch of an object from another process. */
     public void fetched(String object, long bytes, long startNanos, long endNanos, Ending ending) {
         count(FETCH_COUNT, 1);
         int what = Kind.FETCH.code() << ENDING_BITS | ending.code();
-        add(startNanos, endNanos - startNanos, bytes, 0, NOBODY, what, object);
+        add(startNanos, endNanos - startNanos, bytes, 0, NOBODY, what, object, "");
     }
 
     @SuppressWarnings("TooManyParameters") // the fields go straight into memory: a record would need an allocation
-    private void add(long start, long took, long idHigh, long idLow, int job, int what, String name) {
+    private void add(long start, long took, long idHigh, long idLow, int job, int what, String name, String error) {
         Thread thread = Thread.currentThread();
         long number = next.getAndIncrement();
         if (!beginWrite(number)) return;
@@ -181,7 +203,8 @@ public final class SpanRing implements BodyWatch {
         memory.set(INT, at + JOB, job);
         memory.set(INT, at + WHAT, what);
         write(thread.getName(), at + THREAD_NAME, NAME - THREAD_NAME);
-        write(name, at + NAME, BYTES - NAME);
+        write(name, at + NAME, NAME_BYTES);
+        if (ending(what) == Ending.FAILED) writeError(error, at);
         STAMPS.setRelease(memory, at + STAMP, number + 1);
     }
 
@@ -203,6 +226,27 @@ public final class SpanRing implements BodyWatch {
         while (length < utf8.length && (utf8[length] & 0xC0) == 0x80) length--; // not within a character
         MemorySegment.copy(utf8, 0, memory, ValueLayout.JAVA_BYTE, at, length);
         memory.set(ValueLayout.JAVA_BYTE, at + length, (byte) 0);
+    }
+
+    private void writeError(String error, long entry) {
+        long at = errorAt(entry);
+        int room = (int) (entry + BYTES - at);
+        if (error.getBytes(StandardCharsets.UTF_8).length < room) {
+            write(error, at, room);
+            return;
+        }
+        write(error, at, room - CUT_MARK_BYTES);
+        memory.setString(endOfText(at), CUT_MARK);
+    }
+
+    private long errorAt(long entry) {
+        return endOfText(entry + NAME) + 1;
+    }
+
+    private long endOfText(long start) {
+        long at = start;
+        while (memory.get(ValueLayout.JAVA_BYTE, at) != 0) at++;
+        return at;
     }
 
     /** Adds the spans that an ended process has left in its folder, if there are any. */
@@ -274,6 +318,9 @@ public final class SpanRing implements BodyWatch {
         return spans.subList(Math.max(0, spans.size() - most), spans.size());
     }
 
+    /** @param error present if the task has failed */
+    record Ended(Span span, Optional<String> error, TaskPosition position) {}
+
     /** Decides about a task or an actor call that has ended. */
     interface TaskFilter {
         /** @param job as in {@link Span#job} */
@@ -281,16 +328,18 @@ public final class SpanRing implements BodyWatch {
     }
 
     /**
-     * Shows each task and actor call to the filter, and returns the latest that it has accepted, the latest first.
+     * Shows each task and actor call to the filter, and returns the first accepted ones after the position, the latest first.
      *
      * <p>Cost: only the returned spans are read whole. The others are read through a buffer, which is much faster than
      * a memory segment until the code is compiled.
      */
-    List<Span> latestTasks(TaskFilter filter, int most) {
-        record Accepted(long number, long endNanos) {}
-        var latest = new PriorityQueue<>(Comparator.comparingLong(Accepted::endNanos));
+    List<Ended> latestTasks(TaskFilter filter, TaskPosition after, int most) {
+        record Accepted(long number, TaskPosition position) {}
+        var latest =
+                new PriorityQueue<>(Comparator.comparing(Accepted::position).reversed());
         ByteBuffer entries = memory.asByteBuffer().order(ByteOrder.nativeOrder());
-        byte[] name = new byte[BYTES - NAME];
+        byte[] name = new byte[NAME_BYTES];
+        byte[] texts = new byte[BYTES - NAME];
         long end = next.get();
         for (long number = end - 1; number >= Math.max(0, end - size); number--) {
             int at = (int) at(number);
@@ -299,17 +348,31 @@ public final class SpanRing implements BodyWatch {
             int what = entries.getInt(at + WHAT);
             int job = entries.getInt(at + JOB);
             long endNanos = entries.getLong(at + START) + entries.getLong(at + NANOS);
+            long idLow = entries.getLong(at + ID_LOW);
             entries.get(at + NAME, name);
             VarHandle.acquireFence();
             if (entries.getLong(at + STAMP) != number + 1 || kind(what) == Kind.FETCH) continue;
             if (!filter.accepts(job, text(name), ending(what)) || most == 0) continue;
-            if (latest.size() == most && latest.element().endNanos >= endNanos) continue;
-            latest.add(new Accepted(number, endNanos));
+            TaskPosition position = TaskOrder.ended(endNanos, idLow);
+            if (!position.isAfter(after) || (latest.size() == most && position.isAfter(latest.element().position)))
+                continue;
+            latest.add(new Accepted(number, position));
             if (latest.size() > most) latest.remove();
         }
-        var spans = new ArrayList<Span>();
-        while (!latest.isEmpty()) read(latest.remove().number, new HashMap<>()).ifPresent(spans::add);
-        return spans.reversed();
+        var tasks = new ArrayList<Ended>();
+        while (!latest.isEmpty()) {
+            Accepted next = latest.remove();
+            entries.get((int) at(next.number) + NAME, texts); // before the span, whose reading checks the stamp
+            read(next.number, new HashMap<>())
+                    .ifPresent(span -> tasks.add(new Ended(span, error(span, texts), next.position)));
+        }
+        return tasks.reversed();
+    }
+
+    /** @param texts the entry from its name on */
+    private static Optional<String> error(Span span, byte[] texts) {
+        if (span.ending() != Ending.FAILED) return Optional.empty();
+        return Optional.of(new String(texts, StandardCharsets.UTF_8).split("\0", 3)[1]);
     }
 
     private static String text(byte[] endedByZero) {

@@ -8,13 +8,16 @@ import io.mobula.process.LocalProcess;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.Span;
 import io.mobula.report.Span.Ending;
+import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
 import io.mobula.report.TaskRow.State;
 import io.mobula.store.ObjectStore;
+import io.mobula.watch.WatchAnswer.Listed;
 import io.mobula.wire.ArrivedWork;
 import io.mobula.wire.EncodedWork;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +37,16 @@ final class TaskRows {
         }
     }
 
+    /** @param sinceNanos the time at which the task began to run or arrived; 0 if unknown */
+    private record Hosted(HostedTask task, State state, long sinceNanos, TaskPosition position) {
+        static Hosted of(HostedTask task, State state) {
+            long since = 0;
+            if (state.runs() && task.run instanceof BodyRun run) since = run.startNanos();
+            else if (task.push.work() instanceof ArrivedWork arrived) since = arrived.arrivedNanos();
+            return new Hosted(task, state, since, TaskOrder.hosted(task, state, since));
+        }
+    }
+
     private TaskRows() {}
 
     /** The time of this machine's clock in microseconds since 1970. */
@@ -47,20 +60,26 @@ final class TaskRows {
         Now now = Now.read();
         int most = Math.min(ask.most(), WatchAsk.MOST);
         var tally = new TaskTally();
-        var rows = new ArrayList<TaskRow>();
+        var hosted = new ArrayList<Hosted>();
         for (HostedTask task : process.overdue().list())
-            if (count(filter, task, State.STUCK, tally) && rows.size() < most)
-                rows.add(hosted(node, task, State.STUCK, now));
-        HostCensus census = process.reports().census((task, phase) -> count(filter, task, state(phase), tally), most);
-        for (HostCensus.Seen seen : census.seen())
-            if (rows.size() < most) rows.add(hosted(node, seen.task(), state(seen.phase()), now));
+            if (count(filter, task, State.STUCK, tally)) hosted.add(Hosted.of(task, State.STUCK));
+        HostCensus census = process.reports()
+                .census((task, phase) -> count(filter, task, state(phase), tally), most == 0 ? 0 : Integer.MAX_VALUE);
+        for (HostCensus.Seen seen : census.seen()) hosted.add(Hosted.of(seen.task(), state(seen.phase())));
+        var rows = new ArrayList<Listed>();
+        hosted.stream()
+                .filter(each -> each.position.isAfter(ask.after()))
+                .sorted(Comparator.comparing(Hosted::position))
+                .limit(most)
+                .forEach(each -> rows.add(new Listed(hosted(node, each, now), each.position)));
         boolean wantsEnded =
                 ask.scope() != WatchAsk.Scope.OPEN && filter.state().stream().allMatch(State::hasEnded);
         if (wantsEnded) {
             var jobs = new HashMap<Integer, String>();
             SpanRing.TaskFilter counted = (job, name, ending) ->
                     count(filter, jobs.computeIfAbsent(job, TaskRows::job), name, state(ending), tally);
-            for (Span span : spans.latestTasks(counted, most - rows.size())) rows.add(ended(node, span, now));
+            for (SpanRing.Ended task : spans.latestTasks(counted, ask.after(), most - rows.size()))
+                rows.add(new Listed(ended(node, task, now), task.position()));
         }
         return new WatchAnswer.Tasks(rows, tally.counts(), List.of());
     }
@@ -76,7 +95,8 @@ final class TaskRows {
         return true;
     }
 
-    private static TaskRow hosted(String node, HostedTask task, State state, Now now) {
+    private static TaskRow hosted(String node, Hosted hosted, Now now) {
+        HostedTask task = hosted.task;
         return new TaskRow(
                 task.push.id().toString(),
                 name(task),
@@ -84,19 +104,14 @@ final class TaskRows {
                 node,
                 Optional.ofNullable(task.actor).map(actor -> actor.spec.id().toString()),
                 task.push.attempt(),
-                state,
-                since(task, state, now),
+                hosted.state,
+                hosted.sinceNanos == 0 ? Optional.empty() : Optional.of(millis(now.nanos() - hosted.sinceNanos)),
+                Optional.empty(),
                 Optional.empty());
     }
 
-    private static Optional<Long> since(HostedTask task, State state, Now now) {
-        long begun = 0;
-        if (state.runs() && task.run instanceof BodyRun run) begun = run.startNanos();
-        else if (task.push.work() instanceof ArrivedWork arrived) begun = arrived.arrivedNanos();
-        return begun == 0 ? Optional.empty() : Optional.of(millis(now.nanos() - begun));
-    }
-
-    private static TaskRow ended(String node, Span span, Now now) {
+    private static TaskRow ended(String node, SpanRing.Ended task, Now now) {
+        Span span = task.span();
         long endMicros = now.zeroMicros() + (span.startNanos() + span.nanos()) / NANOS_PER_MICRO;
         return new TaskRow(
                 span.id(),
@@ -107,7 +122,8 @@ final class TaskRows {
                 span.attempt(),
                 state(span.ending()),
                 Optional.of(millis(span.nanos())),
-                Optional.of(endMicros / MICROS_PER_MILLI));
+                Optional.of(endMicros / MICROS_PER_MILLI),
+                task.error());
     }
 
     private static long millis(long nanos) {

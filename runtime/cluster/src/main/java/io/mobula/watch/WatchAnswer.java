@@ -8,8 +8,10 @@ import io.mobula.report.ProcessUse;
 import io.mobula.report.ProfileFrame;
 import io.mobula.report.Span;
 import io.mobula.report.TaskCount;
+import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
 import io.mobula.report.ThreadStack;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +24,7 @@ public sealed interface WatchAnswer {
      * @param counts the numbers of all matching tasks
      * @param silent the drivers that did not report their waiting tasks
      */
-    record Tasks(List<TaskRow> rows, List<TaskCount> counts, List<String> silent) implements WatchAnswer {
+    record Tasks(List<Listed> rows, List<TaskCount> counts, List<String> silent) implements WatchAnswer {
         public Tasks {
             rows = List.copyOf(rows);
             counts = List.copyOf(counts);
@@ -33,12 +35,12 @@ public sealed interface WatchAnswer {
             return new Tasks(List.of(), List.of(), List.of(driver));
         }
 
-        /** Joins answers, and keeps the first {@code most} rows in the order of {@link TaskRow#RUNNING_FIRST}. */
+        /** Joins answers, and keeps the first {@code most} rows by their positions. */
         public static Tasks joined(List<Tasks> parts, int most) {
             return new Tasks(
                     parts.stream()
                             .flatMap(part -> part.rows.stream())
-                            .sorted(TaskRow.RUNNING_FIRST)
+                            .sorted(Comparator.comparing(Listed::position))
                             .limit(most)
                             .toList(),
                     parts.stream().flatMap(part -> part.counts.stream()).toList(),
@@ -49,6 +51,8 @@ public sealed interface WatchAnswer {
             return counts.stream().mapToLong(TaskCount::count).sum();
         }
     }
+
+    record Listed(TaskRow row, TaskPosition position) {}
 
     record Objects(List<ObjectRow> rows, long total) implements WatchAnswer {
         public Objects {

@@ -1,5 +1,6 @@
 package io.mobula.watch;
 
+import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,8 +13,12 @@ public sealed interface WatchAsk {
     /** The same limit for spans, which are smaller. */
     int MOST_SPANS = 65_536;
 
-    /** Running, waiting and recently ended tasks. Answered by {@link WatchAnswer.Tasks}. */
-    record Tasks(Filter filter, Scope scope, int most) implements WatchAsk {}
+    /**
+     * Running, waiting and recently ended tasks. Answered by {@link WatchAnswer.Tasks}.
+     *
+     * @param after earlier tasks are counted, but not listed
+     */
+    record Tasks(Filter filter, Scope scope, TaskPosition after, int most) implements WatchAsk {}
 
     enum Scope {
         ALL,

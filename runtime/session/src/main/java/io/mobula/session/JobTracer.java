@@ -16,7 +16,6 @@ import io.mobula.trace.SpanExporter;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -126,13 +125,7 @@ final class JobTracer implements Tracer {
     /** The owner does not decode exceptions, because that may run the user's code. The attempt has the message. */
     private static Optional<TraceSpan.Problem> problem(Outcome outcome) {
         if (!(outcome instanceof Outcome.Failed(Failure failure))) return Optional.empty();
-        String type =
-                failure instanceof Failure.Application thrown && !thrown.types().isEmpty()
-                        ? thrown.types().getFirst()
-                        : failure.getClass()
-                                .getSimpleName()
-                                .replaceAll("(?<=.)(?=[A-Z])", "_")
-                                .toLowerCase(Locale.ROOT);
+        String type = failure.type();
         return Optional.of(new TraceSpan.Problem(type, type, ""));
     }
 

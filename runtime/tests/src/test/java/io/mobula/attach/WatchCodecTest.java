@@ -18,6 +18,7 @@ import io.mobula.report.ProcessUse;
 import io.mobula.report.ProfileFrame;
 import io.mobula.report.Span;
 import io.mobula.report.TaskCount;
+import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
 import io.mobula.report.ThreadStack;
 import io.mobula.watch.NodeEvent;
@@ -36,11 +37,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WatchCodecTest {
     static List<WatchAsk> asks() {
         return List.of(
-                new WatchAsk.Tasks(WatchAsk.Filter.NONE, WatchAsk.Scope.ALL, 100),
+                new WatchAsk.Tasks(WatchAsk.Filter.NONE, WatchAsk.Scope.ALL, TaskPosition.START, 100),
                 new WatchAsk.Tasks(
                         new WatchAsk.Filter(
                                 Optional.of("driver-7"), Optional.of(TaskRow.State.CANCELLED), Optional.of("fit")),
                         WatchAsk.Scope.HOSTED,
+                        new TaskPosition(5, -2, 3),
                         1),
                 new WatchAsk.Objects(5),
                 new WatchAsk.Events(3, 1_000, 10),
@@ -68,26 +70,32 @@ class WatchCodecTest {
         return List.of(
                 new WatchAnswer.Tasks(
                         List.of(
-                                new TaskRow(
-                                        "ab",
-                                        "fit",
-                                        "driver-7",
-                                        "left",
-                                        Optional.of("actor-1"),
-                                        2,
-                                        TaskRow.State.WAITING,
-                                        Optional.empty(),
-                                        Optional.empty()),
-                                new TaskRow(
-                                        "cd",
-                                        "fit",
-                                        "driver-7",
-                                        "right",
-                                        Optional.empty(),
-                                        1,
-                                        TaskRow.State.FAILED,
-                                        Optional.of(0L),
-                                        Optional.of(5L))),
+                                new WatchAnswer.Listed(
+                                        new TaskRow(
+                                                "ab",
+                                                "fit",
+                                                "driver-7",
+                                                "left",
+                                                Optional.of("actor-1"),
+                                                2,
+                                                TaskRow.State.WAITING,
+                                                Optional.empty(),
+                                                Optional.empty(),
+                                                Optional.empty()),
+                                        new TaskPosition(2, 1, 1)),
+                                new WatchAnswer.Listed(
+                                        new TaskRow(
+                                                "cd",
+                                                "fit",
+                                                "driver-7",
+                                                "right",
+                                                Optional.empty(),
+                                                1,
+                                                TaskRow.State.FAILED,
+                                                Optional.of(0L),
+                                                Optional.of(5L),
+                                                Optional.of("a.B: c")),
+                                        new TaskPosition(5, -1, -1))),
                         List.of(new TaskCount("driver-7", "fit", TaskRow.State.QUEUED, 1_000_000)),
                         List.of("driver-8")),
                 new WatchAnswer.Objects(List.of(new ObjectRow("ab", 1L << 40, "COPY", "left", "node-1.1", 2)), 1),

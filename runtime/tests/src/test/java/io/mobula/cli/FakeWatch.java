@@ -7,6 +7,7 @@ import io.mobula.report.ObjectRow;
 import io.mobula.report.ProfileFrame;
 import io.mobula.report.Span;
 import io.mobula.report.TaskCount;
+import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
 import io.mobula.report.ThreadStack;
 import java.time.Duration;
@@ -26,11 +27,12 @@ final class FakeWatch implements WatchSource {
             1,
             TaskRow.State.RUNNING,
             Optional.of(12_300L),
+            Optional.empty(),
             Optional.empty());
 
     @Override
-    public Found<TaskRow> tasks(Target target, Query query) {
-        return new Found<>(List.of(RUNNING), 901, List.of("right"));
+    public TaskPage tasks(Target target, Query query, TaskPosition after) {
+        return new TaskPage(new Found<>(List.of(RUNNING), 901, List.of("right")), Optional.empty());
     }
 
     @Override

@@ -2,16 +2,25 @@ package io.mobula.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.api.spi.BodyCode;
+import io.mobula.core.host.HostedTasks;
+import io.mobula.core.message.Failure;
+import io.mobula.core.message.Outcome;
 import io.mobula.report.EndedTasks;
 import io.mobula.report.Span;
 import io.mobula.report.Span.Ending;
 import io.mobula.report.Span.Kind;
+import io.mobula.report.TaskPosition;
+import io.mobula.wire.ArrivedWork;
+import io.mobula.wire.value.Encoded;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +88,46 @@ class SpanRingTest {
     void aProcessThatRanNothingLeavesNothing(@TempDir Path folder) throws IOException {
         ring.addLeft(folder);
         assertEquals(0, ring.added());
+    }
+
+    private void end(long number, Outcome outcome) {
+        var work = new ArrivedWork(
+                new BodyCode("a/A", "run", "()V", 6), new Encoded(new byte[0], List.of()), "t" + number);
+        ring.ran(HostedTasks.of(number, work), outcome, 0, number / 2);
+    }
+
+    private static Outcome threw(String summary) {
+        return new Outcome.Failed(new Failure.Application(() -> 0, List.of("a.B"), summary));
+    }
+
+    @Test
+    void aFailedTaskKeepsTheBeginningOfItsError() {
+        end(2, threw("a.B: " + "ä".repeat(200)));
+        end(4, threw(""));
+        end(6, new Outcome.Failed(new Failure.JobEnded()));
+        end(8, new Outcome.Failed(new Failure.Cancelled()));
+        assertEquals(
+                List.of("-", "job_ended", "a.B", "a.B: " + "ä".repeat(142) + "…"),
+                ring.latestTasks((_, _, _) -> true, TaskPosition.START, 10).stream()
+                        .map(task -> task.error().orElse("-"))
+                        .toList());
+    }
+
+    @Test
+    void pagesHaveEachTaskOnceAlthoughTasksEndAtTheSameTimeAndBetweenThem() {
+        for (int i = 1; i <= 20; i++) end(i, threw(""));
+        var names = new ArrayList<String>();
+        TaskPosition after = TaskPosition.START;
+        for (int page = 0; page < 7; page++) {
+            for (SpanRing.Ended task : ring.latestTasks((_, _, _) -> true, after, 3)) {
+                names.add(task.span().name());
+                after = TaskPosition.ofCursor(task.position().cursor()).orElseThrow();
+            }
+            end(100 + page, threw(""));
+        }
+        assertEquals(20, names.size());
+        assertEquals(
+                IntStream.rangeClosed(1, 20).mapToObj(i -> "t" + i).collect(Collectors.toSet()), Set.copyOf(names));
     }
 
     @Test

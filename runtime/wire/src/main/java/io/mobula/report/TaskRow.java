@@ -1,6 +1,5 @@
 package io.mobula.report;
 
-import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -10,6 +9,7 @@ import java.util.Optional;
  * @param actor the actor's id; present only for a call that has not ended
  * @param millis the time since it started to run or wait, or its duration if it has ended; empty if unknown
  * @param endedEpochMillis empty if it has not ended
+ * @param error the class and the beginning of the message of a failed task's exception
  */
 public record TaskRow(
         String id,
@@ -20,22 +20,8 @@ public record TaskRow(
         int attempt,
         State state,
         Optional<Long> millis,
-        Optional<Long> endedEpochMillis) {
-    /** Running tasks, then waiting ones, the oldest first; then ended ones, the latest first. */
-    public static final Comparator<TaskRow> RUNNING_FIRST = Comparator.comparingInt(TaskRow::rank)
-            .thenComparing(task -> task.endedEpochMillis.orElse(0L), Comparator.reverseOrder())
-            .thenComparing(task -> task.millis.orElse(0L), Comparator.reverseOrder());
-
-    private int rank() {
-        return switch (state) {
-            case RUNNING, STUCK -> 0;
-            case WAITING -> 1;
-            case FETCHING -> 2;
-            case QUEUED, BLOCKED, DELAYED -> 3;
-            case FINISHED, FAILED, CANCELLED -> 4;
-        };
-    }
-
+        Optional<Long> endedEpochMillis,
+        Optional<String> error) {
     public enum State {
         RUNNING(1),
         /** Waits for a slot. */

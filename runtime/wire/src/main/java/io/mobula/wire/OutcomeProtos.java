@@ -86,7 +86,7 @@ final class OutcomeProtos {
     private static FailureProto failure(Failure failure) {
         var proto = FailureProto.newBuilder();
         switch (failure) {
-            case Failure.Application(Value error, var types) ->
+            case Failure.Application(Value error, var types, var _) ->
                 proto.setApplication(
                         ApplicationProto.newBuilder().setError(value(error)).addAllTypes(types));
             case Failure.Cancelled() -> proto.setCancelled(true);

@@ -46,6 +46,10 @@ public record WatchReport(Console console, ZoneId zone) {
                     task.millis().map(WatchReport::time).orElse("-"),
                     task.endedEpochMillis().map(this::at).orElse("-"));
         print(table, found, ListKind.TASKS);
+        if (found.rows().stream().allMatch(task -> task.error().isEmpty())) return;
+        for (TaskRow task : found.rows())
+            task.error().ifPresent(error -> console.line("  " + brief(task.id()) + " failed: " + error));
+        console.line("");
     }
 
     public void objects(Found<ObjectRow> found) {

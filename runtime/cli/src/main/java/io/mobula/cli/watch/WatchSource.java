@@ -8,6 +8,7 @@ import io.mobula.report.ObjectRow;
 import io.mobula.report.ProfileFrame;
 import io.mobula.report.Span;
 import io.mobula.report.TaskCount;
+import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
 import io.mobula.report.ThreadStack;
 import java.time.Duration;
@@ -62,7 +63,10 @@ public interface WatchSource {
     }
 
     /** Asks every node and driver for its tasks. Running tasks come first, then waiting ones, then ended ones, the latest first. */
-    Found<TaskRow> tasks(Target target, Query query);
+    TaskPage tasks(Target target, Query query, TaskPosition after);
+
+    /** @param next the position after which the next page begins; empty on the last page */
+    record TaskPage(Found<TaskRow> found, Optional<TaskPosition> next) {}
 
     /** Counts the tasks that {@link #tasks} finds. Several rows may have the same job, name and state. */
     Found<TaskCount> taskCounts(Target target, Query query);

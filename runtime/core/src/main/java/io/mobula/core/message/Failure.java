@@ -5,18 +5,30 @@ import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import java.util.List;
+import java.util.Locale;
 
 /** The reason why a task or an object has no value. Code outside the core turns it into an exception. */
 public sealed interface Failure {
+    /** The class of the body's exception, or the kind of any other failure, such as {@code owner_died}. */
+    default String type() {
+        if (this instanceof Application thrown && !thrown.types.isEmpty()) return thrown.types.getFirst();
+        return getClass().getSimpleName().replaceAll("(?<=.)(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
+    }
+
     /**
      * The body threw an exception.
      *
      * @param error the encoded exception
      * @param types class names of the exception and its superclasses, nearest first, for retry rules
+     * @param summary the exception's class and message for lists of tasks. It does not travel, so only the host has it
      */
-    record Application(Value error, List<String> types) implements Failure {
+    record Application(Value error, List<String> types, String summary) implements Failure {
         public Application {
             types = List.copyOf(types);
+        }
+
+        public Application(Value error, List<String> types) {
+            this(error, types, "");
         }
     }
 

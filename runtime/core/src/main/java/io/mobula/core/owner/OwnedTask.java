@@ -88,6 +88,9 @@ public class OwnedTask {
     @Nullable
     ProcessId host;
 
+    /** Set while the task is in its shard. */
+    TaskCounters.@Nullable Counter counter;
+
     /** Created when it is needed first; most tasks have none. */
     private @Nullable RecoveryState recovery;
 
@@ -435,6 +438,7 @@ public class OwnedTask {
     }
 
     void become(State next) {
+        if (counter != null) counter.moved(state, next);
         state = MOVES.step(state, next, this);
     }
 }

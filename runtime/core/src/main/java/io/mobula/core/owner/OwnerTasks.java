@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnerTasks {
     private final NumberTable<OwnedTask> tasks = new NumberTable<>();
+    private final TaskCounters counters = new TaskCounters();
     /** Dead processes. Nothing is sent to them, because an assignment may arrive later than the news of the death (REF-6). */
     private final DeadProcesses dead = new DeadProcesses();
 
@@ -92,7 +93,7 @@ public final class OwnerTasks {
             }
             case TaskEvent.UnendedAsked(Consumer<Long> answer) -> answer.accept(unended());
             case TaskEvent.PendingAsked(PendingCensus census, var answer) -> {
-                census.add(tasks.inOrder());
+                census.add(counters, tasks);
                 answer.accept(census);
             }
             case TaskEvent.Closed() -> {
@@ -104,6 +105,7 @@ public final class OwnerTasks {
 
     private void submitted(OwnedTask task) {
         if (tasks.put(task.number, task) != null) throw new InvariantViolation("TASK-1", task + " was submitted twice");
+        counters.add(task);
         boolean late = closed || (!dead.isEmpty() && dead.contains(task.job) && task.endsWith(task.job));
         if (late) { // submitted by a thread or a body that has not noticed the end yet
             end(task, new Outcome.Failed(new Failure.JobEnded()));
@@ -419,6 +421,7 @@ public final class OwnerTasks {
         if (task.state == State.QUEUED && !task.isCall()) out.unqueue(task);
         task.become(State.ENDED);
         tasks.remove(task.number);
+        counters.remove(task);
     }
 
     /** Checks TASK-1: a task has a host exactly while that host has to answer, and waits only if a dependency is missing. */

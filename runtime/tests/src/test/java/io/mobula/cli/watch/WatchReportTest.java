@@ -31,7 +31,8 @@ class WatchReportTest {
 
     private static TaskRow task(
             String id, String name, TaskRow.State state, Optional<Long> millis, Optional<Long> ended) {
-        return new TaskRow(id, name, "driver-12", "node-1", Optional.empty(), 1, state, millis, ended);
+        Optional<String> error = Optional.of("java.io.IOException: no disk").filter(_ -> state == TaskRow.State.FAILED);
+        return new TaskRow(id, name, "driver-12", "node-1", Optional.empty(), 1, state, millis, ended, error);
     }
 
     private void shows(String expected) {
@@ -71,6 +72,8 @@ class WatchReportTest {
                   ccddaabb  fit                  driver-12  node-1  FAILED     1   7ms  00:01:05
 
                   … 900 more: add --limit 903, or filter with --job, --node, --state, --name
+
+                  ccddaabb failed: java.io.IOException: no disk
 
                 """);
     }

@@ -15,8 +15,6 @@ import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Outcome;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Tests how an owner pushes, retries, cancels and completes tasks (TASK-1, TASK-3, TASK-5, TASK-6, TASK-7). */
@@ -167,39 +165,6 @@ class OwnerTasksTest extends OwnerTasksFixture {
         tasks.handle(new TaskEvent.UnendedAsked(counts::add));
         assertEquals(List.of(1L), counts);
         orders.clear();
-    }
-
-    private PendingCensus census(Predicate<PendingCensus.Group> wanted, int most) {
-        var census = new PendingCensus(wanted, most);
-        tasks.handle(new TaskEvent.PendingAsked(census, _ -> {}));
-        orders.clear();
-        return census;
-    }
-
-    @Test
-    void aCensusCountsTheTasksThatNoHostHasAndListsTheFirst() {
-        pushed(0, RetryRule.NONE);
-        OwnedTask first = submitted(0, RetryRule.NONE);
-        submitted(0, RetryRule.NONE, null, null);
-        submitted(0, RetryRule.NONE);
-        var queued = new PendingCensus.Group(SELF, "t", PendingCensus.Phase.QUEUED);
-        var blocked = new PendingCensus.Group(SELF, "t", PendingCensus.Phase.BLOCKED);
-
-        PendingCensus all = census(_ -> true, 1);
-
-        assertEquals(Map.of(queued, 2L, blocked, 1L), all.counts());
-        assertEquals(List.of(new PendingCensus.Seen(first.id, queued, 1)), all.seen());
-        assertEquals(Map.of(blocked, 1L), census(blocked::equals, 0).counts());
-    }
-
-    @Test
-    void aCensusCountsTooManyNamesTogether() {
-        for (int i = 0; i < PendingCensus.MOST_GROUPS + 5; i++) tasks.handle(new TaskEvent.Submitted(named("t" + i)));
-
-        Map<PendingCensus.Group, Long> counts = census(_ -> true, 0).counts();
-
-        assertEquals(PendingCensus.MOST_GROUPS + 1, counts.size());
-        assertEquals(5, counts.get(new PendingCensus.Group(SELF, PendingCensus.OTHERS, PendingCensus.Phase.QUEUED)));
     }
 
     @Test
