@@ -4,6 +4,8 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.Restorable;
 import io.mobula.api.spi.SubmitLimit;
+import io.mobula.serve.core.DeploymentState;
+import io.mobula.serve.core.Load;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.ServeMonitor;
 import java.util.List;
@@ -87,6 +89,25 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
      */
     long deploy(Facts facts, ActorHandle<Starter> starter, String serve) throws Exception {
         return inLoop(() -> manager.deploy(facts, starter, serve));
+    }
+
+    Optional<DeploymentState> state(String name) throws Exception {
+        return inLoop(() -> manager.state(name));
+    }
+
+    /** Gives the candidate with this version number another share of the requests. */
+    void promote(String name, long version, int percent) throws Exception {
+        inLoop(Executors.callable(() -> manager.promote(name, version, percent)));
+    }
+
+    /** Starts the return from the version with this number to the one before it. */
+    void rollBack(String name, long version) throws Exception {
+        inLoop(Executors.callable(() -> manager.rollBack(name, version)));
+    }
+
+    /** Takes a router's report about a deployment that scales. */
+    void loaded(String name, Load load) throws Exception {
+        inLoop(Executors.callable(() -> manager.loaded(name, load)));
     }
 
     /** Starts the removal of a deployment. Returns false if no deployment has this name. */

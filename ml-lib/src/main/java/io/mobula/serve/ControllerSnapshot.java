@@ -2,7 +2,9 @@ package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.serve.core.DeploymentState;
+import io.mobula.serve.monitor.RolloutDetails;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The stored state of the {@link Controller}, from which it continues after a restart.
@@ -12,6 +14,7 @@ import java.util.List;
  * @param table the version of the last published {@link Table}
  * @param replicas the replicas whose handle is known
  * @param listeners the HTTP listeners, in the order in which they were first opened
+ * @param decisions by deployment
  */
 record ControllerSnapshot(
         List<DeploymentState> deployments,
@@ -20,7 +23,8 @@ record ControllerSnapshot(
         long table,
         List<Version> versions,
         List<Live> replicas,
-        List<Listener> listeners) {
+        List<Listener> listeners,
+        Map<String, List<RolloutDetails.Decision>> decisions) {
     /**
      * A version of a deployment.
      *
@@ -46,6 +50,18 @@ record ControllerSnapshot(
             List<Version> versions,
             List<Live> replicas) {
         this(deployments, nextReplica, nextVersion, table, versions, replicas, List.of());
+    }
+
+    /** Reads snapshots of earlier releases, which have no decisions. */
+    ControllerSnapshot(
+            List<DeploymentState> deployments,
+            long nextReplica,
+            long nextVersion,
+            long table,
+            List<Version> versions,
+            List<Live> replicas,
+            List<Listener> listeners) {
+        this(deployments, nextReplica, nextVersion, table, versions, replicas, listeners, Map.of());
     }
 
     ControllerSnapshot {

@@ -1,7 +1,14 @@
 package io.mobula.serve;
 
+import static io.mobula.serve.Arguments.atLeast;
+import static io.mobula.serve.Arguments.percent;
+import static io.mobula.serve.Arguments.positive;
+import static io.mobula.serve.Arguments.positiveNanos;
+
 import io.mobula.api.ActorFactory;
 import io.mobula.api.resource.Resources;
+import io.mobula.serve.core.ErrorLimit;
+import io.mobula.serve.core.Split;
 import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.infer.ModelSignature;
@@ -58,19 +65,55 @@ public final class Deployment<A> {
         return new Deployment<>(serving, name, type, options.with(change), routes);
     }
 
-    private static int atLeast(int least, String what, int given) {
-        if (given >= least) return given;
-        throw new IllegalArgumentException(what + " is " + given + ": it must be at least " + least);
-    }
-
-    private static Duration positive(String what, Duration given) {
-        if (given.isPositive()) return given;
-        throw new IllegalArgumentException(what + " is " + given + ": it must be positive");
-    }
-
-    /** Sets the number of replicas. Default 1. */
+    /** Sets a fixed number of replicas. Default 1. Replaces {@link #autoscale}. */
     public Deployment<A> replicas(int count) {
-        return with(o -> o.replicas = atLeast(1, "replicas", count));
+        return with(o -> {
+            o.replicas = atLeast(1, "replicas", count);
+            o.scaling = Optional.empty();
+        });
+    }
+
+    /** Lets the number of replicas follow the load. A deploy starts with as many as serve now, and with at least one. Replaces {@link #replicas}. */
+    public Deployment<A> autoscale(Autoscaling how) {
+        return with(o -> {
+            o.replicas = Math.max(1, how.rule().min());
+            o.scaling = Optional.of(how.rule());
+        });
+    }
+
+    /**
+     * Runs this version beside the one that serves, and lets it answer a random share of the requests. It gets the same share of its replicas, and at least one. {@link Serve#promote} and {@link Serve#rollback} end this state.
+     *
+     * <p>Until then, the routes and limits of the version that serves apply. If none serves, this option has no effect. Replaces {@link #shadow}.
+     *
+     * @param percent from 1 to 99
+     */
+    public Deployment<A> canary(int percent) {
+        return with(o -> o.split = Optional.of(new Split(Split.Kind.CANARY, percent(99, "canary", percent), false)));
+    }
+
+    /**
+     * Runs this version beside the one that serves, like {@link #canary}, but sends it copies of requests and drops its answers. Copies for which it has no room are left out. Replaces {@code canary}.
+     *
+     * <p>A copied request runs twice, so its side effects happen twice.
+     *
+     * @param percent from 1 to 100
+     */
+    public Deployment<A> shadow(int percent) {
+        return with(o -> o.split = Optional.of(new Split(Split.Kind.SHADOW, percent(100, "shadow", percent), false)));
+    }
+
+    /**
+     * Returns to the earlier version if too many requests of this one fail: at least five, and too many to be chance. A request fails if the route throws an exception other than {@code BadRequest}. The death of a replica counts as one failure. Default: never.
+     *
+     * @param share by how much the share of failed requests may exceed that of the earlier version; 0.05 means five percentage points
+     * @param watch how long the rule still holds after this version has replaced the earlier one
+     */
+    public Deployment<A> rollbackOnErrors(double share, Duration watch) {
+        if (!(share >= 0 && share < 1))
+            throw new IllegalArgumentException("The share of rollbackOnErrors is " + share
+                    + ": it must be at least 0 and less than 1, such as 0.05");
+        return with(o -> o.errorLimit = Optional.of(new ErrorLimit(share, positiveNanos("watch", watch))));
     }
 
     /** Sets the resources that each replica reserves on its node until it ends. Default none. */
@@ -102,16 +145,27 @@ public final class Deployment<A> {
     }
 
     /**
-     * Sets the size of batches, for routes of {@link #postBatched} and for {@link Handle#callBatched}.
+     * Sets the largest number of requests in a batch, for routes of {@link #postBatched} and for {@link Handle#callBatched}. Default 32.
      *
-     * @param max the largest number of requests in a batch. Default 32
-     * @param wait how long the first request of a batch waits for others. Default 5 ms
+     * <p>Batches grow with the load: a request goes to an idle replica at once, and requests that arrive while all replicas are busy share the next batch.
+     */
+    public Deployment<A> batch(int max) {
+        return with(o -> {
+            o.batchMax = atLeast(1, "max", max);
+            o.batchWait = Optional.empty();
+        });
+    }
+
+    /**
+     * Sets the size of batches like {@link #batch(int)}, but with a fixed wait. Use it if full batches matter more than latency.
+     *
+     * @param wait how long the first request of a batch waits for others, even if a replica is idle
      */
     public Deployment<A> batch(int max, Duration wait) {
         if (wait.isNegative()) throw new IllegalArgumentException("wait is " + wait + ": it must not be negative");
         return with(o -> {
             o.batchMax = atLeast(1, "max", max);
-            o.batchWait = wait;
+            o.batchWait = Optional.of(wait);
         });
     }
 
@@ -220,7 +274,7 @@ public final class Deployment<A> {
                 }
             }
         }
-        var facts = new Facts(name, type.getName(), options.limits(), paths, model, options.tokenHash);
+        var facts = new Facts(name, type.getName(), options.limits(), paths, model, options.tokenHash, options.rules());
         var blueprints = new Blueprints(name, Blueprint.of(factory), specs, options.each, options.maxOngoing);
         return serving.deploy(facts, blueprints);
     }

@@ -5,23 +5,24 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.ActorQueueFullException;
 import io.mobula.api.error.ActorUnavailableException;
-import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.error.TaskLostException;
-import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.api.spi.TraceContext;
 import io.mobula.api.spi.Tracer;
 import io.mobula.serve.Batches.Repeat;
 import io.mobula.serve.core.BatchGroup;
 import io.mobula.serve.core.DispatchEffects;
 import io.mobula.serve.core.Dispatcher;
+import io.mobula.serve.core.Load;
 import io.mobula.serve.core.ReplicaCall;
+import io.mobula.serve.core.ScalingRule;
+import io.mobula.serve.core.Split;
 import io.mobula.serve.core.Ticket;
 import io.netty.util.Timeout;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -42,9 +42,20 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread safety: all methods from any thread. A lock guards the dispatcher. Its orders are collected while the lock is held, and run on the same thread after the lock is released.
  */
 final class DeploymentClient {
-    private final String deployment;
+    /** Passes facts about a deployment to the controller. They may be lost. */
+    interface Notices {
+        /** A call to this replica was lost. */
+        void suspect(String replica);
+
+        void loaded(String deployment, Load load);
+    }
+
+    /** Takes copies of a share of the requests to a version whose answers nobody needs. */
+    private record Shadow(DeploymentClient client, int percent) {}
+
     private final AtomicLong refused = new AtomicLong();
-    private final Consumer<String> suspect;
+    private final Notices notices;
+    private final LoadReports load;
     final Tracer tracer;
     private final ReentrantLock lock = new ReentrantLock();
     private final Dispatcher<PendingRequest> core;
@@ -54,6 +65,8 @@ final class DeploymentClient {
     private long wakeNanos = Long.MAX_VALUE;
 
     private volatile Facts facts;
+    private volatile boolean hasReplicas;
+    private volatile @Nullable Shadow shadow;
     private volatile Map<String, ActorHandle<Replica>> handles = Map.of();
     private final ConcurrentHashMap<ReplicaCall<PendingRequest>, ObjectRef<?>> running = new ConcurrentHashMap<>();
 
@@ -64,21 +77,30 @@ final class DeploymentClient {
 
     private final Future<?> checks;
 
-    /** @param suspect called with the id of a replica when a call to it was lost */
-    DeploymentClient(Table.Entry entry, Consumer<String> suspect, Tracer tracer) {
+    DeploymentClient(Table.Entry entry, Notices notices, Tracer tracer) {
         this.tracer = tracer;
-        this.deployment = entry.facts().name();
-        this.suspect = suspect;
+        String name = entry.facts().name();
+        this.notices = notices;
+        this.load = new LoadReports(measured -> notices.loaded(name, measured));
         this.facts = entry.facts();
         this.core = new Dispatcher<>(limits(entry.facts()), new Draws(), new Orders());
         update(entry);
-        this.checks = Timers.BATCHES.scheduleAtFixedRate(
-                () -> withLock(core::checkForSilence), CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        this.checks =
+                Timers.BATCHES.scheduleAtFixedRate(this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void check() {
+        withLock(core::checkForSilence);
+        load.reportIfDue();
     }
 
     private static Dispatcher.Limits limits(Facts facts) {
         Facts.Limits limits = facts.limits();
         return new Dispatcher.Limits(limits.maxOngoing(), limits.maxQueued(), limits.retries());
+    }
+
+    private RequestErrors errors() {
+        return new RequestErrors(facts.name(), facts.limits().maxQueued());
     }
 
     /** The HTTP requests that got 503 or 504 since the controller was last told. */
@@ -95,46 +117,83 @@ final class DeploymentClient {
         return Repeat.of(facts.limits());
     }
 
+    /** Whether requests are taken: a replica is ready, or the next request starts one. */
     boolean isReady() {
-        return !handles.isEmpty();
+        return hasReplicas || facts.scalesToZero();
     }
 
+    /** Must not run at the same time as itself. */
     void update(Table.Entry entry) {
         facts = entry.facts();
-        var next = new LinkedHashMap<String, ActorHandle<Replica>>();
+        Optional<Table.Candidate> canary = entry.candidate(Split.Kind.CANARY);
+        var next = new HashMap<String, ActorHandle<Replica>>();
         for (Table.Ready replica : entry.ready()) next.put(replica.id(), replica.handle());
+        canary.ifPresent(there -> there.ready().forEach(replica -> next.put(replica.id(), replica.handle())));
         handles = next;
-        withLock(now -> core.replicas(List.copyOf(next.keySet()), limits(entry.facts()), now));
+        hasReplicas = !entry.ready().isEmpty();
+        Dispatcher.Canary share = canary.map(there -> new Dispatcher.Canary(ids(there.ready()), there.percent()))
+                .orElse(Dispatcher.Canary.NONE);
+        withLock(now -> core.replicas(ids(entry.ready()), share, limits(entry.facts()), now));
+        updateShadow(entry.candidate(Split.Kind.SHADOW));
+    }
+
+    private static List<String> ids(List<Table.Ready> replicas) {
+        return replicas.stream().map(Table.Ready::id).toList();
+    }
+
+    private void updateShadow(Optional<Table.Candidate> candidate) {
+        Shadow before = shadow;
+        if (candidate.isEmpty()) {
+            shadow = null;
+            if (before != null) before.client.close();
+            return;
+        }
+        var entry = new Table.Entry(facts.forShadow(), candidate.get().ready());
+        if (before != null) before.client.update(entry);
+        shadow = new Shadow(
+                before == null ? new DeploymentClient(entry, notices, tracer) : before.client,
+                candidate.get().percent());
     }
 
     /** Stops sending, because the deployment was removed. */
     void close() {
         checks.cancel(false);
         handles = Map.of();
+        hasReplicas = false;
         withLock(_ -> core.close());
+        updateShadow(Optional.empty());
     }
 
     BatchGroup batched(CallKind kind) {
         Facts.Limits limits = facts.limits();
-        return new BatchGroup(kind, limits.batchMax(), limits.batchWait().toNanos());
+        return new BatchGroup(kind, limits.batchMax(), limits.batchWait().toNanos(), limits.batchPaced());
     }
 
-    /** Accepts an HTTP request. If no replica is ready, it is refused at once, so that a load balancer can send it elsewhere. */
+    /** Accepts an HTTP request. If the deployment is not ready, it is refused at once, so that a load balancer can send it elsewhere. */
     PendingRequest submitHttp(Object item, BatchGroup group, Optional<TraceContext> span) {
         var request = new PendingRequest(item, group, span);
-        withLock(now -> core.arrived(request.ticket(), now));
-        Duration limit = facts.limits().timeout();
-        failAfter(limit, request, () -> timedOut(limit));
+        if (facts.scalesToZero()) withLock(now -> core.arrivedToWait(request.ticket(), now));
+        else withLock(now -> core.arrived(request.ticket(), now));
+accepted(request, group, facts.limits().timeout());
         return request;
     }
 
-    /** Accepts a call of a handle, which also waits for replicas that are starting. If it is refused, its answer is complete when this method returns. */
+    /** Accepts a request that also waits for replicas that are starting. If it is refused, its answer is complete when this method returns. */
     PendingRequest submit(Object item, BatchGroup group, Optional<Duration> timeout) {
         var request = new PendingRequest(item, group, tracer.current());
         withLock(now -> core.arrivedToWait(request.ticket(), now));
-        Duration limit = timeout.orElse(facts.limits().timeout());
-        failAfter(limit, request, () -> isReady() ? timedOut(limit) : noReplicaAfter(limit));
+        accepted(request, group, timeout.orElse(facts.limits().timeout()));
         return request;
+    }
+
+    private void accepted(PendingRequest request, BatchGroup group, Duration limit) {
+        failAfter(limit, request, () -> hasReplicas ? errors().timedOut(limit) : errors().noReplicaAfter(limit));
+        Optional<ScalingRule> scaling = facts.rules().scaling();
+        if (scaling.isPresent()) load.measure(request.answer(), scaling.get(), hasReplicas);
+        Shadow copies = shadow;
+        if (copies != null && ThreadLocalRandom.current().nextInt(100) < copies.percent) {
+            var _ = copies.client.submitHttp(request.item(), group, request.span());
+        }
     }
 
     private void failAfter(Duration limit, PendingRequest request, Supplier<MobulaException> failure) {
@@ -142,23 +201,6 @@ final class DeploymentClient {
         Timeout end =
                 Timers.REQUESTS.newTimeout(_ -> cancel(request, failure.get()), limit.toNanos(), TimeUnit.NANOSECONDS);
         var _ = request.answer().whenComplete((_, _) -> end.cancel());
-    }
-
-    private MobulaException timedOut(Duration limit) {
-        return new TaskTimedOutException(
-                ErrorCode.TASK_TIMED_OUT,
-                "A request of deployment " + deployment + " timed out: no answer came within " + limit.toMillis()
-                        + " ms. Raise the deployment's timeout, or add replicas.",
-                null);
-    }
-
-    private MobulaException noReplicaAfter(Duration limit) {
-        return new ActorUnavailableException(
-                ErrorCode.ACTOR_UNAVAILABLE,
-                "A request of deployment " + deployment + " failed after " + limit.toMillis()
-                        + " ms: none of its replicas is ready. `mobula serve status` shows what they wait for.",
-                Map.of("deployment", deployment),
-                null);
     }
 
     /** Cancels a request whose answer is no longer needed, and completes its answer with the reason. */
@@ -196,7 +238,8 @@ final class DeploymentClient {
 
         @Override
         public void refuse(Ticket<PendingRequest> ticket, Refusal reason) {
-            orders.add(() -> ticket.request().answer().completeExceptionally(refusal(ticket.request(), reason)));
+            orders.add(
+                    () -> ticket.request().answer().completeExceptionally(errors().refusal(ticket.request(), reason)));
         }
 
         @Override
@@ -257,14 +300,7 @@ final class DeploymentClient {
         if (facts.limits().retries() == 0) return;
         for (ReplicaCall<PendingRequest> call : running.keySet()) {
             if (!call.replica().equals(replica) || running.remove(call) == null) continue;
-            lost(
-                    call,
-                    Dispatcher.Loss.MAY_HAVE_RUN,
-                    new ActorUnavailableException(
-                            ErrorCode.ACTOR_UNAVAILABLE,
-                            "Replica " + replica + " of deployment " + deployment + " has stopped answering",
-                            Map.of("deployment", deployment),
-                            null));
+            lost(call, Dispatcher.Loss.MAY_HAVE_RUN, errors().silent(replica));
         }
     }
 
@@ -340,7 +376,7 @@ final class DeploymentClient {
     private void lost(ReplicaCall<PendingRequest> call, Dispatcher.Loss loss, Throwable why) {
         for (Ticket<PendingRequest> ticket : call.tickets()) ticket.request().lost = why;
         withLock(now -> core.lost(call, loss, now));
-        suspect.accept(call.replica());
+        notices.suspect(call.replica());
     }
 
     private void answered(ReplicaCall<PendingRequest> call) {
@@ -362,41 +398,6 @@ final class DeploymentClient {
     private static void fail(ReplicaCall<PendingRequest> call, Throwable error) {
         for (Ticket<PendingRequest> ticket : call.tickets())
             ticket.request().answer().completeExceptionally(error);
-    }
-
-    private Throwable refusal(PendingRequest request, DispatchEffects.Refusal reason) {
-        Map<String, String> context = Map.of("deployment", deployment);
-        return switch (reason) {
-            case QUEUE_FULL ->
-                new ActorQueueFullException(
-                        ErrorCode.ACTOR_QUEUE_FULL,
-                        "A request of deployment " + deployment + " was refused: "
-                                + facts.limits().maxQueued()
-                                + " requests are already waiting. Try again later, raise maxQueued, or add replicas.",
-                        context,
-                        null);
-            case NO_REPLICA ->
-                new ActorUnavailableException(
-                        ErrorCode.ACTOR_UNAVAILABLE,
-                        "A request of deployment " + deployment
-                                + " was refused: none of its replicas is ready. Try again later; `mobula serve status`"
-                                + " shows what they wait for.",
-                        context,
-                        null);
-            case LOST -> lost(request, context);
-        };
-    }
-
-    private Throwable lost(PendingRequest request, Map<String, String> context) {
-        Throwable last = request.lost;
-        if (last instanceof MobulaException worded && !(last instanceof TaskFailedException)) return worded;
-        return new ActorUnavailableException(
-                ErrorCode.ACTOR_UNAVAILABLE,
-                "A request of deployment " + deployment
-                        + " failed: every replica that it was sent to was lost, and no retries are left. Raise retries"
-                        + " if the request may run more than once.",
-                context,
-                last);
     }
 
     /** Random numbers from the generator of the current thread. A generator of one thread must not be used by others, and any thread may hold the lock. */

@@ -4,15 +4,17 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
-import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.Fleet;
 import io.mobula.serve.core.FleetEffect;
 import io.mobula.serve.core.FleetEvent;
 import io.mobula.serve.core.FleetEvent.End;
 import io.mobula.serve.core.FleetState;
+import io.mobula.serve.core.Load;
 import io.mobula.serve.core.ReplicaState;
+import io.mobula.serve.core.Split;
 import io.mobula.serve.core.Step;
+import io.mobula.serve.core.TrafficWatch;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.RequestCounts;
 import java.util.ArrayList;
@@ -21,9 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,18 +41,12 @@ final class DeploymentManager {
     /** The longest time for which a restored controller holds back its table. */
     private static final long HOLD_NANOS = 3_000_000_000L;
 
-    /**
-     * One deployed version, with the actor that starts its replicas.
-     *
-     * @param ordinal the version number that users see; each deployment counts from 1
-     * @param serve the id of the {@link Serving} that deployed this version; empty after a restart of the controller
-     */
-    record Version(Facts facts, long ordinal, ActorHandle<Starter> starter, String serve) {}
-
     private final Mobula mobula;
     private final ScheduledExecutorService loop;
     private final LongPolls polls;
-    private final Map<Long, Version> versions = new LinkedHashMap<>();
+    private final Versions versions = new Versions();
+    private final Decisions decisions = new Decisions(versions);
+    private final TrafficWatch traffic = new TrafficWatch();
     private final Map<String, ReplicaMonitor> replicas = new LinkedHashMap<>();
     /** The exception of a version's factory, by version. Removed when the deploy has ended. */
     private final Map<Long, Throwable> causes = new LinkedHashMap<>();
@@ -60,7 +56,7 @@ final class DeploymentManager {
 
     private final Histories histories = new Histories();
     private FleetState fleet = FleetState.EMPTY;
-    private long nextVersion = 1;
+
     private long table = 1;
     private @Nullable ActorHandle<Controller> self;
 
@@ -79,52 +75,69 @@ final class DeploymentManager {
      * Deploys a new version and returns its number. A program that lost the answer repeats the call with the same starter, and gets the number that this starter already has.
      */
     long deploy(Facts facts, ActorHandle<Starter> starter, String serve) {
-        for (Map.Entry<Long, Version> known : versions.entrySet())
-            if (known.getValue().starter().id().equals(starter.id())) return known.getKey();
-        refuseConflicts(facts, serve);
-        long version = nextVersion++;
-        long ordinal = 1
-                + fleet.deployment(facts.name())
-                        .map(there -> versions.get(there.wanted().version()))
-                        .map(Version::ordinal)
-                        .orElse(0L);
-        versions.put(version, new Version(facts, ordinal, starter, serve));
-        var plan = new DeploymentState.Plan(version, facts.limits().replicas());
+        Optional<Long> known = versions.numberOf(starter);
+        if (known.isPresent()) return known.get();
+        versions.refuseConflicts(fleet, facts, serve);
+        for (String other : versions.withPreviousRoute(fleet, facts)) take(new FleetEvent.PreviousDropped(other));
+        long version = versions.add(fleet, facts, starter, serve);
+        long ordinal = versions.ordinal(version);
+        Facts.Rules rules = facts.rules();
+        var plan = new DeploymentState.Plan(version, facts.limits().replicas(), rules.scaling(), rules.errorLimit());
         histories
                 .of(facts.name())
                 .deployed(new DeploymentDetails.Version(
                         ordinal, facts.type(), plan.replicas(), System.currentTimeMillis(), ""));
         LOG.info("Deploying {} of class {} as version {}", facts.name(), facts.type(), ordinal);
-        take(new FleetEvent.DeployAsked(
-                facts.name(), plan, facts.limits().deployTimeout().toNanos()));
-        polls.gone(facts.name()); // callers that waited for the removal of the earlier deployment of this name may
-        // continue
+        take(new FleetEvent.DeployAsked(facts.name(), plan, deployNanos(version), rules.split()));
+        polls.gone(facts.name()); // ends the wait for the removal of an earlier deployment of this name
         return version;
     }
 
-    private void refuseConflicts(Facts facts, String serve) {
-        for (DeploymentState other : fleet.deployments().values()) {
-            Version there = versions.get(other.wanted().version());
-            if (there == null || other.removing()) continue;
-            if (other.name().equals(facts.name())) {
-                if (there.facts().type().equals(facts.type()) || there.serve().equals(serve)) continue;
-                throw new ServeException(
-                        Code.DEPLOYMENT_NAME_TAKEN,
-                        "Deployment " + facts.name() + " cannot be deployed with class " + facts.type()
-                                + ": a deployment of class " + there.facts().type()
-                                + " has this name. Remove it first, or choose another name.",
-                        null);
-            }
-            for (Facts.Path route : facts.routes()) {
-                if (there.facts().routes().stream().noneMatch(r -> r.path().equals(route.path()))) continue;
-                throw new ServeException(
-                        Code.ROUTE_TAKEN,
-                        "Deployment " + facts.name() + " cannot be deployed: its route " + route.path()
-                                + " belongs to deployment " + other.name()
-                                + ". Choose another path, or remove that deployment.",
-                        null);
-            }
+    private long deployNanos(long version) {
+        return versions.facts(version).orElseThrow().limits().deployTimeout().toNanos();
+    }
+
+    Optional<DeploymentState> state(String name) {
+        return fleet.deployment(name);
+    }
+
+    /** Has no effect unless this version is a candidate, so the call may be repeated. */
+    void promote(String name, long version, int percent) {
+        state(name)
+                .filter(there -> there.wanted().version() == version
+                        && there.split().filter(Split::started).isPresent())
+                .ifPresent(there ->
+                        decide(there, new FleetEvent.PromotionAsked(name, version, percent, deployNanos(version))));
+    }
+
+    /** Has no effect unless this version is the wanted one, so the call may be repeated. */
+    void rollBack(String name, long version) {
+        state(name)
+                .filter(there -> there.wanted().version() == version
+                        && there.rollbackTarget().isPresent())
+                .ifPresent(there -> decide(there, new FleetEvent.RollbackAsked(name, version, "asked by a user")));
+    }
+
+    void loaded(String name, Load load) {
+        state(name).ifPresent(deployment -> {
+            traffic.loaded(deployment, load, System.nanoTime());
+            watchTraffic(deployment);
+        });
+    }
+
+    private void watchTraffic(DeploymentState deployment) {
+        traffic.decide(deployment, System.nanoTime()).ifPresent(event -> decide(deployment, event));
+    }
+
+    private void decide(DeploymentState before, FleetEvent event) {
+        decisions.note(before, event);
+        if (event instanceof FleetEvent.RollbackAsked rollback) {
+            histories
+                    .of(before.name())
+                    .failed(versions.ordinal(rollback.version()), "rolled back: " + rollback.reason());
+            if (!before.updating()) before.previous().ifPresent(plan -> traffic.forget(plan.version()));
         }
+        take(event);
     }
 
     boolean remove(String name) {
@@ -135,9 +148,12 @@ final class DeploymentManager {
     }
 
     CompletionStage<DeployProgress> settled(long version) {
-        boolean goesOn =
-                fleet.deployments().values().stream().anyMatch(d -> d.wanted().version() == version && d.updating());
-        return polls.settled(version, goesOn);
+        Optional<DeploymentState> wanting = fleet.deployments().values().stream()
+                .filter(d -> d.wanted().version() == version && !d.removing())
+                .findFirst();
+        if (wanting.isPresent() && !wanting.get().pending())
+            return CompletableFuture.completedStage(new DeployProgress.Serves(table));
+        return polls.settled(version, wanting.isPresent());
     }
 
     /** Completes with true when the deployment is gone, or at once if no removal is in progress, because then the caller would wait forever. */
@@ -177,12 +193,13 @@ final class DeploymentManager {
 
     Optional<DeploymentDetails> details(String name) {
         return fleet.deployment(name).map(deployment -> {
-            Optional<Facts> facts = servedFacts(deployment);
+            Optional<Facts> facts = versions.servedFacts(deployment);
             return new DeploymentDetails(
                     facts.map(Facts::postPaths).orElse(List.of()),
                     facts.flatMap(Facts::tokenHash).isPresent(),
                     histories.of(name).traffic(),
-                    histories.of(name).versions());
+                    histories.of(name).versions(),
+                    decisions.details(deployment));
         });
     }
 
@@ -210,6 +227,7 @@ final class DeploymentManager {
     void tick() {
         try {
             for (ReplicaMonitor monitor : List.copyOf(replicas.values())) monitor.tick(System.nanoTime());
+            for (DeploymentState deployment : fleet.deployments().values()) watchTraffic(deployment);
             take(new FleetEvent.Ticked());
             histories.tick(fleet, replicas, System.nanoTime());
         } catch (RuntimeException e) {
@@ -250,19 +268,20 @@ final class DeploymentManager {
             }
             case FleetEffect.Settle settle -> settle(settle);
             case FleetEffect.RetireVersion retire -> {
-                Version retired = versions.remove(retire.version());
+                versions.retire(retire.version());
                 causes.remove(retire.version());
-                if (retired != null) retired.starter().kill();
+                traffic.forget(retire.version());
             }
             case FleetEffect.Forget(String name) -> {
                 histories.forget(name);
+                decisions.forget(name);
                 polls.gone(name);
             }
         }
     }
 
     private void start(FleetEffect.StartReplica start) {
-        Version version = versions.get(start.version());
+        Versions.Version version = versions.find(start.version()).orElse(null);
         if (version == null) return;
         String id = start.replica();
         var _ = version.starter()
@@ -271,7 +290,7 @@ final class DeploymentManager {
                 .whenCompleteAsync(
                         (handle, error) -> {
                             if (error != null) ended(id, error);
-                            else if (isThere(id)) made(id, handle);
+                            else if (fleet.replica(id).isPresent()) made(id, handle);
                             else handle.kill(); // the replica was given up before it was created
                         },
                         loop);
@@ -297,17 +316,6 @@ final class DeploymentManager {
         }
     }
 
-    private boolean isThere(String replica) {
-        return state(replica).isPresent();
-    }
-
-    private Optional<ReplicaState> state(String replica) {
-        return fleet.deployments().values().stream()
-                .flatMap(d -> d.replicas().stream())
-                .filter(r -> r.id().equals(replica))
-                .findFirst();
-    }
-
     private void watch(String id, ActorHandle<Replica> handle) {
         var monitor = new ReplicaMonitor(id, handle, loop, this::handle);
         replicas.put(id, monitor);
@@ -322,18 +330,23 @@ final class DeploymentManager {
                 take(processEnding ? new FleetEvent.ProcessEnding(id) : new FleetEvent.ProcessStaying(id));
             }
             case ReplicaMonitor.Finding.Drained(String id) -> take(new FleetEvent.ReplicaDrained(id));
-            case ReplicaMonitor.Finding.Counted(String id, RequestCounts before, RequestCounts now) -> {
-                for (DeploymentState deployment : fleet.deployments().values())
-                    if (deployment.replicas().stream()
-                            .anyMatch(replica -> replica.id().equals(id)))
-                        histories.of(deployment.name()).add(before, now);
+            case ReplicaMonitor.Finding.Ran(String id, long requests, long errors) ->
+                fleet.replica(id).ifPresent(replica -> traffic.ran(replica.version(), requests, errors));
+            case ReplicaMonitor.Finding.Counted(String id, RequestCounts before, RequestCounts now) ->
+                fleet.holding(id)
+                        .ifPresent(deployment -> histories.of(deployment.name()).add(before, now));
+            case ReplicaMonitor.Finding.Lost(String id, Throwable error) -> {
+                // A version that crashes its process reports no failed requests. A replica that has never
+                // reported may have ended with the cluster, which says nothing about its version.
+                if (replicas.containsKey(id) && replicas.get(id).report().isPresent())
+                    fleet.replica(id).ifPresent(replica -> traffic.ran(replica.version(), 1, 1));
+                ended(id, error);
             }
-            case ReplicaMonitor.Finding.Lost(String id, Throwable error) -> ended(id, error);
         }
     }
 
     private void ended(String id, Throwable error) {
-        Optional<ReplicaState> state = state(id);
+        Optional<ReplicaState> state = fleet.replica(id);
         kill(id);
         if (state.isEmpty()) return;
         Throwable thrown = Errors.unwrapped(error);
@@ -352,65 +365,58 @@ final class DeploymentManager {
                 new DeployProgress.Failed(reason, detail, reason == FleetEffect.Reason.FACTORY_FAILED ? cause : null);
         };
         LOG.info("Deployment {} version {}: {}", settle.deployment(), settle.version(), settle.settlement());
-        Version known = versions.get(settle.version());
-        if (known != null && outcome instanceof DeployProgress.Failed failed)
-            histories.of(settle.deployment()).failed(known.ordinal(), failed.detail());
+        if (outcome instanceof DeployProgress.Failed failed && failed.reason() != FleetEffect.Reason.ROLLED_BACK)
+            histories.of(settle.deployment()).failed(versions.ordinal(settle.version()), failed.detail());
         polls.settled(settle.version(), outcome);
-    }
-
-    /** During an update, replicas of another version also answer requests, so its token must protect them. */
-    private Optional<Facts> servedFacts(DeploymentState deployment) {
-        Optional<String> ofReplicas = deployment.ready().stream()
-                .flatMap(replica -> Stream.ofNullable(versions.get(replica.version())))
-                .flatMap(version -> version.facts().tokenHash().stream())
-                .findFirst();
-        return deployment
-                .served()
-                .map(plan -> versions.get(plan.version()))
-                .map(served -> served.facts().orToken(ofReplicas));
     }
 
     private Table table() {
         var entries = new ArrayList<Table.Entry>();
         for (DeploymentState deployment : fleet.deployments().values()) {
-            Optional<Facts> facts = servedFacts(deployment);
+            Optional<Facts> facts = versions.servedFacts(deployment);
             if (facts.isEmpty() || deployment.removing()) continue;
-            var ready = new ArrayList<Table.Ready>();
-            for (ReplicaState replica : deployment.ready()) {
-                ReplicaMonitor monitor = replicas.get(replica.id());
-                if (monitor != null) ready.add(new Table.Ready(replica.id(), monitor.handle()));
-            }
-            entries.add(new Table.Entry(facts.get(), ready));
+            Optional<Table.Candidate> candidate = deployment
+                    .split()
+                    .map(split -> new Table.Candidate(
+                            split.kind(), deployment.candidatePercent(), withHandles(deployment.candidates())));
+            entries.add(new Table.Entry(facts.get(), withHandles(deployment.serving()), candidate));
         }
         return new Table(table, entries);
+    }
+
+    private List<Table.Ready> withHandles(List<ReplicaState> ready) {
+        return ready.stream()
+                .map(ReplicaState::id)
+                .filter(replicas::containsKey)
+                .map(id -> new Table.Ready(id, replicas.get(id).handle()))
+                .toList();
     }
 
     // ---- snapshot and restart
 
     ControllerSnapshot snapshot() {
-        var known = new ArrayList<ControllerSnapshot.Version>();
-        versions.forEach(
-                (number, v) -> known.add(new ControllerSnapshot.Version(number, v.facts(), v.ordinal(), v.starter())));
+
         var live = new ArrayList<ControllerSnapshot.Live>();
         replicas.forEach((id, monitor) -> live.add(new ControllerSnapshot.Live(id, monitor.handle())));
         return new ControllerSnapshot(
                 List.copyOf(fleet.deployments().values()),
                 fleet.nextReplica(),
-                nextVersion,
+                versions.nextNumber(),
                 table,
-                known,
+                versions.snapshot(),
                 live,
-                listeners());
+                listeners(),
+                decisions.snapshot());
     }
 
     void restore(ControllerSnapshot state) {
         fleet = Fleet.restored(state.deployments(), state.nextReplica(), System.nanoTime());
-        nextVersion = state.nextVersion();
+        versions.restore(state);
+        decisions.restore(state.decisions());
         table = state.table();
         holdsTableUntilNanos = OptionalLong.of(System.nanoTime() + HOLD_NANOS);
         state.listeners().forEach(this::listens);
-        for (ControllerSnapshot.Version v : state.versions())
-            versions.put(v.number(), new Version(v.facts(), v.ordinal(), v.starter(), ""));
+
         for (ControllerSnapshot.Live live : state.replicas()) watch(live.id(), live.handle());
         for (DeploymentState deployment : fleet.deployments().values()) {
             for (ReplicaState replica : deployment.replicas()) {

@@ -1,5 +1,8 @@
 package io.mobula.serve;
 
+import io.mobula.serve.core.ErrorLimit;
+import io.mobula.serve.core.ScalingRule;
+import io.mobula.serve.core.Split;
 import io.mobula.serve.infer.ModelSignature;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +24,8 @@ record Facts(
         Limits limits,
         List<Path> routes,
         Optional<ModelSignature> model,
-        Optional<String> tokenHash) {
+        Optional<String> tokenHash,
+        Rules rules) {
     /**
      * The path of a JSON route.
      *
@@ -40,6 +44,7 @@ record Facts(
      * @param batchWait how long the first request of a batch waits for others
      * @param timeout the longest time from a request's arrival to its answer
      * @param deployTimeout the longest time until all replicas of a deploy are ready
+     * @param batchPaced whether batches adapt to the load; then {@code batchWait} has no meaning
      */
     record Limits(
             int replicas,
@@ -49,7 +54,30 @@ record Facts(
             int batchMax,
             Duration batchWait,
             Duration timeout,
-            Duration deployTimeout) {}
+            Duration deployTimeout,
+            boolean batchPaced) {
+        /** Reads snapshots of earlier releases, whose batches have a fixed wait. */
+        Limits(
+                int replicas,
+                int maxOngoing,
+                int maxQueued,
+                int retries,
+                int batchMax,
+                Duration batchWait,
+                Duration timeout,
+                Duration deployTimeout) {
+            this(replicas, maxOngoing, maxQueued, retries, batchMax, batchWait, timeout, deployTimeout, false);
+        }
+    }
+
+    /**
+     * The options that the controller acts on.
+     *
+     * @param split the split with which the version was deployed
+     */
+    record Rules(Optional<ScalingRule> scaling, Optional<Split> split, Optional<ErrorLimit> errorLimit) {
+        static final Rules NONE = new Rules(Optional.empty(), Optional.empty(), Optional.empty());
+    }
 
     Facts {
         routes = List.copyOf(routes);
@@ -60,9 +88,40 @@ record Facts(
         this(name, type, limits, routes, model, Optional.empty());
     }
 
+    /** Reads snapshots of earlier releases, which have no rules. */
+    Facts(
+            String name,
+            String type,
+            Limits limits,
+            List<Path> routes,
+            Optional<ModelSignature> model,
+            Optional<String> tokenHash) {
+        this(name, type, limits, routes, model, tokenHash, Rules.NONE);
+    }
+
+    /** Whether the deployment may have no replica, so that requests must wait for one. */
+    boolean scalesToZero() {
+        return rules.scaling.filter(rule -> rule.min() == 0).isPresent();
+    }
+
+    /** Returns a copy for the requests to a shadow. They are not repeated, and at most one batch of them waits. */
+    Facts forShadow() {
+        var few = new Limits(
+                limits.replicas,
+                limits.maxOngoing,
+                limits.batchMax,
+                0,
+                limits.batchMax,
+                limits.batchWait,
+                limits.timeout,
+                limits.deployTimeout,
+                limits.batchPaced);
+        return new Facts(name, type, few, routes, model, tokenHash, Rules.NONE);
+    }
+
     /** Returns a copy with this token, unless it has one. */
     Facts orToken(Optional<String> otherHash) {
-        return new Facts(name, type, limits, routes, model, tokenHash.or(() -> otherHash));
+        return new Facts(name, type, limits, routes, model, tokenHash.or(() -> otherHash), rules);
     }
 
     /** All paths that take requests with {@code POST}. */

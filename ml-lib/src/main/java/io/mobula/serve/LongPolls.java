@@ -54,9 +54,8 @@ final class LongPolls {
     }
 
     CompletionStage<DeployProgress> settled(long version, boolean goesOn) {
-        DeployProgress known = outcomes.get(version);
-        if (known != null) return CompletableFuture.completedStage(known);
-        if (!goesOn) return CompletableFuture.completedStage(new DeployProgress.Unknown());
+        if (!goesOn)
+            return CompletableFuture.completedStage(outcomes.getOrDefault(version, new DeployProgress.Unknown()));
         return waiting(deploys.computeIfAbsent(version, _ -> new ArrayList<>()), DeployProgress.Pending::new);
     }
 

@@ -1,6 +1,9 @@
 package io.mobula.serve;
 
 import io.mobula.api.resource.Resources;
+import io.mobula.serve.core.ErrorLimit;
+import io.mobula.serve.core.ScalingRule;
+import io.mobula.serve.core.Split;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -13,10 +16,15 @@ final class Options {
     int maxQueued = 256;
     int retries = 3;
     int batchMax = 32;
-    Duration batchWait = Duration.ofMillis(5);
+    /** Empty if batches adapt to the load. */
+    Optional<Duration> batchWait = Optional.empty();
+
     Duration timeout = Duration.ofSeconds(60);
     Duration deployTimeout = Duration.ofMinutes(2);
     Optional<String> tokenHash = Optional.empty();
+    Optional<ScalingRule> scaling = Optional.empty();
+    Optional<Split> split = Optional.empty();
+    Optional<ErrorLimit> errorLimit = Optional.empty();
 
     Options with(Consumer<Options> change) {
         var copy = new Options();
@@ -30,11 +38,27 @@ final class Options {
         copy.timeout = timeout;
         copy.deployTimeout = deployTimeout;
         copy.tokenHash = tokenHash;
+        copy.scaling = scaling;
+        copy.split = split;
+        copy.errorLimit = errorLimit;
         change.accept(copy);
         return copy;
     }
 
     Facts.Limits limits() {
-        return new Facts.Limits(replicas, maxOngoing, maxQueued, retries, batchMax, batchWait, timeout, deployTimeout);
+        return new Facts.Limits(
+                replicas,
+                maxOngoing,
+                maxQueued,
+                retries,
+                batchMax,
+                batchWait.orElse(Duration.ZERO),
+                timeout,
+                deployTimeout,
+                batchWait.isEmpty());
+    }
+
+    Facts.Rules rules() {
+        return new Facts.Rules(scaling, split, errorLimit);
     }
 }

@@ -27,7 +27,10 @@ final class ReplicaMonitor {
 
         record Drained(String replica) implements Finding {}
 
-        /** The replica has run requests since it was last asked. */
+        /** The replica has run this many requests since its last report. */
+        record Ran(String replica, long requests, long errors) implements Finding {}
+
+        /** The replica has sent the durations of its requests. */
         record Counted(String replica, RequestCounts before, RequestCounts now) implements Finding {}
 
         /** The replica has died, or has failed its health check too often. */
@@ -91,6 +94,7 @@ final class ReplicaMonitor {
     private void answered(Replica.@Nullable Report answer, @Nullable Throwable error, boolean processEnding) {
         asking = false;
         if (over) return;
+        if (answer != null) reportTraffic(answer.traffic());
         if (answer != null && answer.unhealthy().isEmpty()) {
             report = answer;
             misses = 0;
@@ -103,6 +107,12 @@ final class ReplicaMonitor {
                 : Errors.unwrapped(error);
         if (answer != null) report = answer;
         if (why instanceof ActorDiedException || ++misses > MISSES_ALLOWED) findings.accept(new Finding.Lost(id, why));
+    }
+
+    private void reportTraffic(ServeStatus.Traffic now) {
+        ServeStatus.Traffic before = report == null ? ServeStatus.Traffic.NONE : report.traffic();
+        if (now.requests() > before.requests())
+            findings.accept(new Finding.Ran(id, now.requests() - before.requests(), now.errors() - before.errors()));
     }
 
     /** Asks a replica that has started for its counts. The first answer is only the base for later ones. */

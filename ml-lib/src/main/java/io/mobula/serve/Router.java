@@ -1,10 +1,12 @@
 package io.mobula.serve;
 
+import io.mobula.api.ActorAction;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.SessionException;
 import io.mobula.api.spi.Tracer;
+import io.mobula.serve.core.Load;
 import io.mobula.serve.http.RequestTarget;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,11 +29,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread safety: all methods from any thread.
  */
-final class Router {
+final class Router implements DeploymentClient.Notices {
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
     /** The longest time that a question for a newer table may take. */
     private static final Duration WATCH_LIMIT = Duration.ofSeconds(30);
 
+    private static final Duration NOTICE_LIMIT = Duration.ofSeconds(5);
     private static final long AGAIN_MILLIS = 200;
 
     /** The routers that handles of this process use, by the controller's actor id. A closed router is replaced at the next use. */
@@ -167,7 +170,7 @@ final class Router {
         for (Table.Entry entry : table.deployments()) {
             String name = entry.facts().name();
             DeploymentClient deployment = before.deployments().get(name);
-            if (deployment == null) deployment = new DeploymentClient(entry, this::suspect, Tracer.of(controller));
+            if (deployment == null) deployment = new DeploymentClient(entry, this, Tracer.of(controller));
             else deployment.update(entry);
             deployments.put(name, deployment);
             for (Facts.Path route : entry.facts().routes())
@@ -188,27 +191,32 @@ final class Router {
         for (Awaited a : over) a.reached().complete(!closed);
     }
 
-    private void suspect(String replica) {
-        try {
-            var _ = following(controller.run(c -> c.suspect(replica))).exceptionally(this::logNotTold);
-        } catch (RuntimeException gone) {
-            LOG.debug("Could not tell the controller that a call to replica {} was lost: {}", replica, gone.toString());
-        }
+    @Override
+    public void suspect(String replica) {
+        tell(c -> c.suspect(replica));
     }
 
-    /** The count is only shown, so it may be lost. */
+    @Override
+    public void loaded(String deployment, Load load) {
+        tell(c -> c.loaded(deployment, load));
+    }
+
     private void reportRefused(String name, DeploymentClient deployment) {
         long requests = deployment.refused().getAndSet(0);
-        if (requests == 0) return;
+        if (requests > 0) tell(c -> c.refused(name, requests));
+    }
+
+    /** Sends the controller a notice that may be lost. The time limit keeps notices from piling up while it is away. */
+    private void tell(ActorAction<Controller> notice) {
         try {
-            var _ = following(controller.run(c -> c.refused(name, requests)));
+            var _ = following(controller.withTimeout(NOTICE_LIMIT).run(notice)).exceptionally(Router::logNotTold);
         } catch (RuntimeException gone) {
-            LOG.debug("Could not tell the controller of refused requests: {}", gone.toString());
+            logNotTold(gone);
         }
     }
 
-    private @Nullable Void logNotTold(Throwable gone) {
-        LOG.debug("Could not tell the controller that a call to a replica was lost: {}", gone.toString());
+    private static @Nullable Void logNotTold(Throwable gone) {
+        LOG.debug("A notice did not reach the controller of serving: {}", gone.toString());
         return null;
     }
 

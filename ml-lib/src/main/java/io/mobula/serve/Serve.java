@@ -21,7 +21,7 @@ import java.util.Optional;
  *
  * <p>Delivery: if a replica is lost, its open requests go to other replicas. {@link Handle} describes the rules, which also hold for HTTP.
  *
- * <p>Thread safety: all methods from any thread. {@code http}, {@code deploy}, {@code remove} and {@code close} block until they have finished.
+ * <p>Thread safety: all methods from any thread. {@code http}, {@code deploy}, {@code promote}, {@code rollback}, {@code remove} and {@code close} block until they have finished.
  */
 public interface Serve extends AutoCloseable {
     /** The namespace of the actors that run deployments and listeners. */
@@ -78,6 +78,29 @@ public interface Serve extends AutoCloseable {
      * <p>Failure: {@link ServeException} if no deployment has this name; {@code IllegalArgumentException} if it was deployed with another class.
      */
     <A> Handle<A> handle(String name, Class<A> type);
+
+    /**
+     * Lets the {@linkplain Deployment#canary canary} or {@linkplain Deployment#shadow shadow} of a deployment replace the version that serves, as in an update. Returns when it has.
+     *
+     * <p>Failure: {@link ServeException} if the deployment has neither, or for the same reasons as {@link Deployment#deploy}.
+     */
+    default void promote(String name) {
+        promote(name, 100);
+    }
+
+    /**
+     * Lets the canary or shadow of a deployment answer this share of the requests. If it needs more replicas for that, its share grows as they become ready.
+     *
+     * @param percent from 1 to 100; 100 is the same as {@link #promote(String)}
+     */
+    void promote(String name, int percent);
+
+    /**
+     * Returns a deployment to the version before the one that was deployed last. This ends a canary, a shadow or an unfinished update. Otherwise the previous version replaces the present one, as in an update, with its own options and token. Only one previous version is kept.
+     *
+     * <p>Failure: {@link ServeException} if there is no earlier version, or if it no longer starts.
+     */
+    void rollback(String name);
 
     /** Removes a deployment: its replicas finish their requests and end. Returns when the last replica has ended, or at once if no deployment has this name. */
     void remove(String name);

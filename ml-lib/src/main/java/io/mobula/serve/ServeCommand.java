@@ -2,14 +2,21 @@ package io.mobula.serve;
 
 import io.mobula.api.Cluster;
 import io.mobula.api.spi.CommandProvider;
+import io.mobula.serve.monitor.DeploymentDetails;
+import io.mobula.serve.monitor.RolloutDetails;
+import io.mobula.serve.monitor.ServeMonitor;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The command {@code mobula serve}, which shows and removes the deployments of a cluster. */
+/** The command {@code mobula serve}, which shows and changes the deployments of a cluster. */
 public final class ServeCommand implements CommandProvider {
     @Override
     public String name() {
@@ -18,14 +25,16 @@ public final class ServeCommand implements CommandProvider {
 
     @Override
     public String summary() {
-        return "Show or remove what a cluster serves.";
+        return "Show or change what a cluster serves.";
     }
 
     @Override
     public List<String> usage() {
         return List.of(
-                "status [--json]   show the URLs of the listeners, the deployments, their replicas and their traffic",
-                "remove NAME       remove a deployment after its open requests; the last one ends the listeners, too",
+                "status [--json]              show the listeners, the deployments, their replicas and their traffic",
+                "promote NAME [--percent N]   let a canary or shadow replace the version that serves, or answer N percent",
+                "rollback NAME                end a canary or shadow, or else return to the previous version",
+                "remove NAME                  remove a deployment after its open requests; the last one ends the listeners, too",
                 "",
                 "Example: mobula serve remove mood");
     }
@@ -34,8 +43,29 @@ public final class ServeCommand implements CommandProvider {
     public int run(List<String> arguments, Terminal terminal) {
         if (arguments.equals(List.of("status"))) return status(terminal);
         if (arguments.size() == 2 && Set.copyOf(arguments).equals(Set.of("status", "--json"))) return json(terminal);
-        if (arguments.size() == 2 && arguments.getFirst().equals("remove")) return remove(arguments.get(1), terminal);
-        throw new IllegalArgumentException("Use: mobula serve status [--json], or mobula serve remove NAME");
+        String verb = arguments.size() < 2 ? "" : arguments.getFirst();
+        if (verb.equals("promote") && arguments.size() == 4 && arguments.get(2).equals("--percent"))
+            return share(arguments.get(1), arguments.get(3), terminal);
+        return switch (arguments.size() == 2 ? verb : "") {
+            case "promote" -> change(arguments.get(1), Serve::promote, "Promoted", terminal);
+            case "rollback" -> change(arguments.get(1), Serve::rollback, "Rolled back", terminal);
+            case "remove" -> change(arguments.get(1), Serve::remove, "Removed", terminal);
+            default ->
+                throw new IllegalArgumentException(
+                        "Use: mobula serve status [--json], promote NAME [--percent N], rollback NAME or remove NAME");
+        };
+    }
+
+    private static int share(String name, String percent, Terminal terminal) {
+        if (!percent.matches("100|[1-9][0-9]?"))
+            throw new IllegalArgumentException("--percent is " + percent + ": it must be a whole number from 1 to 100");
+        return change(name, (serve, _) -> serve.promote(name, Integer.parseInt(percent)), "Promoted", terminal);
+    }
+
+    private static Optional<RolloutDetails> rollout(String name, Terminal terminal) {
+        return new ServeMonitor(terminal.mobula().withNamespace(Serve.NAMESPACE))
+                .details(name)
+                .map(DeploymentDetails::rollout);
     }
 
     private static int status(Terminal terminal) {
@@ -43,7 +73,9 @@ public final class ServeCommand implements CommandProvider {
         List<Cluster.Node> nodes = terminal.mobula().cluster().nodes();
         for (URI uri : Listener.uris(terminal.mobula()))
             terminal.out().println("Listener " + uri + remark(uri.getHost(), nodes));
-        terminal.out().print(status.map(ServeStatus::print).orElse("Nothing is served on this cluster.\n"));
+        Function<String, List<String>> remarks =
+                name -> rollout(name, terminal).map(RolloutText::lines).orElse(List.of());
+        terminal.out().print(status.map(there -> there.print(remarks)).orElse("Nothing is served on this cluster.\n"));
         terminal.out().flush();
         return 0;
     }
@@ -55,19 +87,26 @@ public final class ServeCommand implements CommandProvider {
     }
 
     /** The output of {@code status --json}. */
-    private record Report(List<URI> listeners, List<ServeStatus.DeploymentStatus> deployments) {}
+    private record Report(
+            List<URI> listeners,
+            List<ServeStatus.DeploymentStatus> deployments,
+            Map<String, RolloutDetails> rollouts) {}
 
     private static int json(Terminal terminal) {
-        var report = new Report(
-                Listener.uris(terminal.mobula()),
-                Serve.status(terminal.mobula()).map(ServeStatus::deployments).orElse(List.of()));
+        List<ServeStatus.DeploymentStatus> deployments =
+                Serve.status(terminal.mobula()).map(ServeStatus::deployments).orElse(List.of());
+        var rollouts = new TreeMap<String, RolloutDetails>();
+        for (ServeStatus.DeploymentStatus deployment : deployments)
+            rollout(deployment.name(), terminal).ifPresent(details -> rollouts.put(deployment.name(), details));
+        var report = new Report(Listener.uris(terminal.mobula()), deployments, rollouts);
         terminal.out()
                 .println(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(report));
         terminal.out().flush();
         return 0;
     }
 
-    private static int remove(String name, Terminal terminal) {
+    /** @param done the verb of the message after the change */
+    private static int change(String name, BiConsumer<Serve, String> change, String done, Terminal terminal) {
         List<String> names = Serve.status(terminal.mobula()).stream()
                 .flatMap(status -> status.deployments().stream())
                 .map(ServeStatus.DeploymentStatus::name)
@@ -82,9 +121,9 @@ public final class ServeCommand implements CommandProvider {
             return 1;
         }
         try (Serve serve = Serve.on(terminal.mobula())) {
-            serve.remove(name);
+            change.accept(serve, name);
         }
-        terminal.out().println("Removed " + name + ".");
+        terminal.out().println(done + " " + name + ".");
         terminal.out().flush();
         return 0;
     }

@@ -21,7 +21,13 @@ public final class ServeException extends RuntimeException {
         /** No deployment has this name. */
         DEPLOYMENT_UNKNOWN,
         /** The HTTP listener could not start; the cause has the reason. */
-        INGRESS_FAILED
+        INGRESS_FAILED,
+        /** The new version was rolled back before its update had ended, by {@link Serve#rollback} or because its requests failed. */
+        DEPLOYMENT_ROLLED_BACK,
+        /** The deployment has no version to promote, or none to return to. */
+        VERSION_MISSING,
+        /** A canary or shadow lacks a route of the version that serves. Add the route, or deploy it as a plain update. */
+        ROUTE_MISSING
     }
 
     private final Code code;

@@ -1,6 +1,7 @@
 package io.mobula.serve;
 
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The state of all deployments of a cluster, from the latest reports of their replicas. Rates and percentiles cover the last ten seconds.
@@ -12,7 +13,7 @@ public record ServeStatus(List<DeploymentStatus> deployments) {
     public enum State {
         /** All replicas are ready. */
         RUNNING,
-        /** A first deploy or an update is in progress. */
+        /** A first deploy or an update is in progress, or a canary or shadow waits for its promotion. */
         UPDATING,
         /** Fewer replicas are ready than the deployment should have. */
         DEGRADED,
@@ -90,6 +91,11 @@ public record ServeStatus(List<DeploymentStatus> deployments) {
 
     /** Formats the status as a table for a terminal. The text ends with a line break. */
     public String print() {
+        return print(_ -> List.of());
+    }
+
+    /** @param remarks further lines about the deployment with this name */
+    String print(Function<String, List<String>> remarks) {
         if (deployments.isEmpty()) return "Nothing is deployed.\n";
         var out = new StringBuilder();
         for (DeploymentStatus d : deployments) {
@@ -116,6 +122,7 @@ public record ServeStatus(List<DeploymentStatus> deployments) {
                                 r.ongoing(),
                                 line(r.traffic())));
             }
+            for (String remark : remarks.apply(d.name())) out.append("  %s%n".formatted(remark));
         }
         return out.toString();
     }

@@ -189,11 +189,17 @@ final class Serving implements Serve {
         }
         if (late) {
             remove(Set.of(facts.name()));
-            throw failure(
+            throw VersionChanges.failure(
                     facts.name(),
+                    "deployed",
                     new DeployProgress.Failed(Reason.REMOVED, "this Serve object was closed during the deploy", null));
         }
-        reach(settled(facts.name(), version));
+        try {
+            reach(new VersionChanges(controller).await(facts.name(), version, "deployed"));
+        } catch (ServeException failed) {
+            giveUp(facts.name(), version);
+            throw failed;
+        }
         return new RoutedHandle<>(facts.name(), controller, mobula, Optional.empty());
     }
 
@@ -232,57 +238,12 @@ final class Serving implements Serve {
         }
     }
 
-    /** Waits for the end of a deploy. Returns the version of a routing table that contains the deployment. */
-    private long settled(String name, long version) {
-        while (true) {
-            switch (RetriedCalls.get(() -> controller.callAsync(c -> c.settled(version)))) {
-                case DeployProgress.Serves(long table) -> {
-                    return table;
-                }
-                case DeployProgress.Failed failed -> {
-                    giveUp(name, version);
-                    throw failure(name, failed);
-                }
-                case DeployProgress.Unknown() ->
-                    throw new ServeException(
-                            Code.DEPLOYMENT_SUPERSEDED,
-                            "The deploy of " + name + " was lost when the controller's node failed. Deploy it again.",
-                            null);
-                case DeployProgress.Pending() -> {}
-            }
-        }
-    }
-
     /** Forgets a failed deploy, so that {@link #close()} does not remove an earlier version that still serves under this name. */
     private void giveUp(String name, long version) {
         awaitGone(name);
         synchronized (lock) {
             deployed.remove(version);
         }
-    }
-
-    private static ServeException failure(String name, DeployProgress.Failed failed) {
-        String what = "Deployment " + name + " was not deployed: ";
-        return switch (failed.reason()) {
-            case Reason.FACTORY_FAILED ->
-                new ServeException(
-                        Code.DEPLOYMENT_FAILED,
-                        what + "its factory threw " + failed.detail()
-                                + (failed.cause() instanceof OutOfMemoryError
-                                        ? ". Each replica has its own copy of the model, and replicas on one node share the heap"
-                                        : "")
-                                + ". If an earlier version exists, it keeps serving.",
-                        failed.cause());
-            case Reason.NOT_READY_IN_TIME ->
-                new ServeException(
-                        Code.DEPLOYMENT_NOT_READY,
-                        what + failed.detail()
-                                + " in time. See with `mobula serve status` what they wait for, or raise"
-                                + " deployTimeout.",
-                        failed.cause());
-            case Reason.SUPERSEDED, Reason.REMOVED ->
-                new ServeException(Code.DEPLOYMENT_SUPERSEDED, what + failed.detail() + ".", failed.cause());
-        };
     }
 
     /** Waits until all listeners of this object and the handles of this process use at least this version of the routing table. */
@@ -326,6 +287,16 @@ final class Serving implements Serve {
                     "Deployment " + name + " is of class " + there.type() + ", not of " + type.getName());
         }
         return new RoutedHandle<>(name, controller, mobula, Optional.empty());
+    }
+
+    @Override
+    public void promote(String name, int percent) {
+        reach(new VersionChanges(controller).promote(name, Arguments.percent(100, "The share", percent)));
+    }
+
+    @Override
+    public void rollback(String name) {
+        reach(new VersionChanges(controller).rollBack(name));
     }
 
     @Override

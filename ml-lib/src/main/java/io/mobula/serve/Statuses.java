@@ -13,15 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Converts the controller's state to the {@link ServeStatus} that users see. */
-record Statuses(Map<Long, DeploymentManager.Version> versions, Map<String, Replica.Report> reports) {
+record Statuses(Versions versions, Map<String, Replica.Report> reports) {
     ServeStatus of(FleetState fleet) {
         return new ServeStatus(
                 fleet.deployments().values().stream().map(this::of).toList());
     }
 
     private DeploymentStatus of(DeploymentState deployment) {
-        Optional<Facts> facts =
-                Optional.ofNullable(versions.get(deployment.wanted().version())).map(DeploymentManager.Version::facts);
+        Optional<Facts> facts = versions.facts(deployment.wanted().version());
         var replicas = new ArrayList<ReplicaStatus>();
         Traffic traffic = Traffic.NONE;
         for (ReplicaState replica : deployment.replicas()) {
@@ -30,7 +29,7 @@ record Statuses(Map<Long, DeploymentManager.Version> versions, Map<String, Repli
             traffic = traffic.plus(own);
             replicas.add(new ReplicaStatus(
                     replica.id(),
-                    ordinal(replica.version()),
+                    versions.ordinal(replica.version()),
                     shownPhase(replica).name(),
                     report.map(Replica.Report::node).orElse(""),
                     report.map(Replica.Report::ongoing).orElse(0),
@@ -41,18 +40,13 @@ record Statuses(Map<Long, DeploymentManager.Version> versions, Map<String, Repli
                 facts.map(Facts::type).orElse(""),
                 state(deployment),
                 deployment.servedVersion().isPresent()
-                        ? ordinal(deployment.servedVersion().getAsLong())
+                        ? versions.ordinal(deployment.servedVersion().getAsLong())
                         : 0,
-                ordinal(deployment.wanted().version()),
-                deployment.wanted().replicas(),
+                versions.ordinal(deployment.wanted().version()),
+                deployment.targetReplicas(),
                 facts.map(Statuses::routes).orElse(List.of()),
                 traffic,
                 replicas);
-    }
-
-    private long ordinal(long version) {
-        DeploymentManager.Version known = versions.get(version);
-        return known == null ? 0 : known.ordinal();
     }
 
     /** A replica from a snapshot may have died since. It counts as starting until it has answered this controller. */

@@ -1,6 +1,7 @@
 package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
+import io.mobula.serve.core.Split;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,13 +15,25 @@ record Table(long version, List<Entry> deployments) {
      * A deployment that can get requests.
      *
      * @param facts the description of the version that serves. During an update, some of the replicas already run the next version
-     * @param ready the replicas that take requests
+     * @param ready the replicas that take requests, without those of the candidate
      */
-    record Entry(Facts facts, List<Ready> ready) {
+    record Entry(Facts facts, List<Ready> ready, Optional<Candidate> candidate) {
         Entry {
             ready = List.copyOf(ready);
         }
+
+        /** An entry without a candidate. Also reads snapshots of earlier releases. */
+        Entry(Facts facts, List<Ready> ready) {
+            this(facts, ready, Optional.empty());
+        }
+
+        Optional<Candidate> candidate(Split.Kind kind) {
+            return candidate.filter(there -> there.kind == kind);
+        }
     }
+
+    /** A new version that runs beside the one that serves, and the share of the requests that it gets. */
+    record Candidate(Split.Kind kind, int percent, List<Ready> ready) {}
 
     /** A replica that takes requests. */
     record Ready(String id, ActorHandle<Replica> handle) {}

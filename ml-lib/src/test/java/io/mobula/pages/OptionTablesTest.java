@@ -2,6 +2,7 @@ package io.mobula.pages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.serve.Autoscaling;
 import io.mobula.serve.Deployment;
 import io.mobula.serve.http.HttpLimits;
 import io.mobula.train.Trainer;
@@ -34,6 +35,7 @@ class OptionTablesTest {
                 new Table("train.md", "## Options of `Trainer`", Trainer.class),
                 new Table("train.md", "## Options of `Checkpoints`", Checkpoints.class),
                 new Table("serve.md", "## Options of a deployment", Deployment.class),
+                new Table("serve.md", "## Autoscaling", Autoscaling.class),
                 new Table("serve.md", "## Limits of the listener", HttpLimits.class));
     }
 

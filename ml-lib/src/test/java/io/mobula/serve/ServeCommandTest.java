@@ -108,6 +108,20 @@ class ServeCommandTest {
     }
 
     @Test
+    void promotesAndRollsBack() {
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded());
+                Serve serve = Serve.on(mobula)) {
+            for (int i = 0; i < 2; i++)
+                serve.deployment("echo", Echo.class).canary(5).deploy(Echo::new);
+            for (String line : List.of("promote echo --percent 20", "status", "rollback echo", "status --json"))
+                assertEquals(0, command().run(List.of(line.split(" ", -1)), new Plain(mobula)));
+            for (String part : List.of(
+                    "Version 2 is a canary and answers 20 %", "Rolled back echo.", "\"Rolled back from version 2 to 1"))
+                assertTrue(out.toString().contains(part), out.toString());
+        }
+    }
+
+    @Test
     void misuseIsToldAsSuch() {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
             assertThrows(IllegalArgumentException.class, () -> command().run(List.of("wat"), new Plain(mobula)));

@@ -12,6 +12,7 @@ import io.mobula.controlapi.operation.Handler;
 import io.mobula.controlapi.operation.Operations;
 import io.mobula.controlapi.operation.Reply;
 import io.mobula.serve.Serve;
+import io.mobula.serve.ServeException;
 import io.mobula.serve.ServeStatus;
 import io.mobula.serve.ServeStatus.DeploymentStatus;
 import io.mobula.serve.monitor.DeploymentDetails;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the operations on deployments. */
@@ -41,10 +43,18 @@ public final class ServingOperations implements Operations {
     @Override
     public Map<String, Handler> handlers() {
         return Map.of(
-                "getServing", unavailableIfSilent(this::all),
-                "getDeployment", unavailableIfSilent(this::one),
-                "removeDeployment", unavailableIfSilent(this::remove),
-                "tryRoute", unavailableIfSilent(this::tryRoute));
+                "getServing",
+                unavailableIfSilent(this::all),
+                "getDeployment",
+                unavailableIfSilent(this::one),
+                "removeDeployment",
+                unavailableIfSilent(request -> change(request, Serve::remove)),
+                "promoteDeployment",
+                unavailableIfSilent(this::promote),
+                "rollBackDeployment",
+                unavailableIfSilent(request -> change(request, Serve::rollback)),
+                "tryRoute",
+                unavailableIfSilent(this::tryRoute));
     }
 
     private static Handler unavailableIfSilent(Handler handler) {
@@ -71,10 +81,17 @@ public final class ServingOperations implements Operations {
         return Reply.json(ServingViews.details(status(name), details(name), listeners(), shown));
     }
 
-    private Reply remove(ApiRequest request) {
+    private Reply promote(ApiRequest request) {
+        int percent = Integer.parseInt(request.query("percent").orElseThrow());
+        return change(request, (serve, name) -> serve.promote(name, percent));
+    }
+
+    private Reply change(ApiRequest request, BiConsumer<Serve, String> change) {
         String name = status(request.path("name")).name();
         try (Serve serve = Serve.on(backend.session())) {
-            serve.remove(name);
+            change.accept(serve, name);
+        } catch (ServeException refused) {
+            throw ApiException.conflict(String.valueOf(refused.getMessage()));
         }
         return Reply.noContent();
     }

@@ -3,6 +3,7 @@ package io.mobula.controlapi.serving;
 import io.mobula.serve.ServeStatus;
 import io.mobula.serve.ServeStatus.DeploymentStatus;
 import io.mobula.serve.monitor.DeploymentDetails;
+import io.mobula.serve.monitor.RolloutDetails;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,7 +31,14 @@ final class ServingViews {
             boolean needsToken,
             List<ServeStatus.ReplicaStatus> replicas,
             List<Version> versions,
-            List<Interval> history) {}
+            List<Interval> history,
+            Optional<RolloutDetails.Scaling> autoscaling,
+            Optional<RolloutDetails.Candidate> candidate,
+            Optional<Long> rollbackVersion,
+            Optional<Double> errorLimit,
+            List<Decision> decisions) {}
+
+    record Decision(Instant at, String text) {}
 
     record Version(long version, String type, int replicas, Instant deployedAt, Optional<String> problem) {}
 
@@ -74,6 +82,13 @@ final class ServingViews {
                 traffic.stream()
                         .filter(interval -> traffic.getLast().endMillis() - interval.endMillis() < shown.toMillis())
                         .map(ServingViews::interval)
+                        .toList(),
+                more.rollout().autoscaling(),
+                more.rollout().candidate(),
+                more.rollout().rollbackVersion(),
+                more.rollout().errorLimit(),
+                more.rollout().decisions().reversed().stream()
+                        .map(decision -> new Decision(Instant.ofEpochMilli(decision.atMillis()), decision.text()))
                         .toList());
     }
 

@@ -42,6 +42,29 @@ paths:
       parameters: [{ $ref: "#/components/parameters/DeploymentName" }]
       responses:
         "204": { description: Its last replica has ended. }
+  /api/v1/deployments/{name}/promote:
+    post:
+      operationId: promoteDeployment
+      tags: [serving]
+      summary: Let the canary or shadow answer more requests
+      x-role: admin
+      parameters:
+        - $ref: "#/components/parameters/DeploymentName"
+        - name: percent
+          in: query
+          description: Its share of the requests. With 100 it replaces the version that serves.
+          schema: { type: integer, minimum: 1, maximum: 100, default: 100 }
+      responses:
+        "204": { description: The change has ended. }
+  /api/v1/deployments/{name}/rollback:
+    post:
+      operationId: rollBackDeployment
+      tags: [serving]
+      summary: End a canary or shadow, or else return to the previous version
+      x-role: admin
+      parameters: [{ $ref: "#/components/parameters/DeploymentName" }]
+      responses:
+        "204": { description: The earlier version serves. }
   /api/v1/deployments/{name}/try:
     post:
       operationId: tryRoute
@@ -99,7 +122,7 @@ components:
         p99Millis: { type: number }
     DeploymentDetails:
       type: object
-      required: [deployment, listeners, paths, needsToken, replicas, versions, history]
+      required: [deployment, listeners, paths, needsToken, replicas, versions, history, decisions]
       properties:
         deployment: { $ref: "#/components/schemas/Deployment" }
         listeners: { type: array, items: { type: string } }
@@ -114,6 +137,39 @@ components:
           type: array
           description: Intervals of about 5 s, the oldest first.
           items: { $ref: "#/components/schemas/TrafficInterval" }
+        autoscaling: { $ref: "#/components/schemas/DeploymentAutoscaling" }
+        candidate: { $ref: "#/components/schemas/DeploymentCandidate" }
+        rollbackVersion: { type: integer, format: int64, description: The version to which a rollback returns. }
+        errorLimit:
+          type: number
+          description: The rise of the share of failed requests that now leads to a rollback.
+        decisions:
+          type: array
+          description: The last 10 changes of the number of replicas, promotions and rollbacks, the newest first.
+          items: { $ref: "#/components/schemas/DeploymentDecision" }
+    DeploymentAutoscaling:
+      type: object
+      description: Has one of the two targets.
+      required: [minReplicas, maxReplicas]
+      properties:
+        minReplicas: { type: integer }
+        maxReplicas: { type: integer }
+        targetOngoing: { type: number }
+        targetLatencyMillis: { type: number }
+    DeploymentCandidate:
+      type: object
+      description: A new version that runs beside the one that serves.
+      required: [version, kind, percent]
+      properties:
+        version: { type: integer, format: int64 }
+        kind: { type: string, enum: [CANARY, SHADOW] }
+        percent: { type: integer }
+    DeploymentDecision:
+      type: object
+      required: [at, text]
+      properties:
+        at: { type: string, format: date-time }
+        text: { type: string }
     DeploymentReplica:
       type: object
       required: [id, version, state, node, ongoing, traffic]

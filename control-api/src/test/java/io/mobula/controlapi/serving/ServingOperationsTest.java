@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.controlapi.ApiFixture;
 import io.mobula.controlapi.operation.Role;
+import io.mobula.serve.Autoscaling;
 import io.mobula.serve.Deployment;
 import io.mobula.serve.Serve;
 import io.mobula.serve.ServeException;
@@ -149,5 +150,31 @@ class ServingOperationsTest {
                 .valueStream()
                 .mapToLong(interval -> interval.get(counter).asLong())
                 .sum();
+    }
+
+    @Test
+    void anAdminPromotesACanaryAndRollsItBack() {
+        Deployment<Repeater> scaled = repeater("tried").autoscale(Autoscaling.between(1, 3));
+        scaled.deploy(Repeater::new);
+        assertEquals(409, api.post(DEPLOYMENTS + "tried/rollback").status());
+        scaled.canary(10).rollbackOnErrors(0.05, Duration.ofHours(1)).deploy(Repeater::new);
+        assertEquals(
+                403, api.as(Role.RUNNER).post(DEPLOYMENTS + "tried/promote").status());
+        assertEquals(204, api.post(DEPLOYMENTS + "tried/promote?percent=40").status());
+        JsonNode split = api.get(DEPLOYMENTS + "tried").ok();
+        assertEquals(
+                "{\"version\":2,\"kind\":\"CANARY\",\"percent\":40}",
+                split.get("candidate").toString());
+        assertEquals(3, split.at("/autoscaling/maxReplicas").asInt());
+        assertEquals(0.05, split.get("errorLimit").asDouble());
+
+        assertEquals(204, api.post(DEPLOYMENTS + "tried/promote").status());
+        assertEquals(204, api.post(DEPLOYMENTS + "tried/rollback").status());
+        JsonNode back = api.get(DEPLOYMENTS + "tried").ok();
+        assertEquals(1, back.at("/deployment/version").asInt());
+        assertEquals(
+                "Rolled back from version 2 to 1: asked by a user",
+                back.at("/decisions/0/text").asString());
+        serve.remove("tried");
     }
 }

@@ -4,17 +4,19 @@ import io.mobula.serve.core.DispatchEffects.Refusal;
 import io.mobula.serve.core.Ticket.Place;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Decides when and to which replica the requests of one deployment go. It limits the queue, builds batches, chooses replicas, and sends requests again after a replica was lost.
  *
- * <p>Of two replicas chosen at random, the one with fewer open calls gets the next call. Only the calls of this process count. Source: Mitzenmacher, "The Power of Two Choices in Randomized Load Balancing".
+ * <p>Only the calls of this process count. A canary gets a random share of the requests. If it loses one, or has no usable replica, the other replicas answer.
  *
  * <p>Cost: O(1) for each request while replicas are free and only one group has waiting requests; otherwise O(number of waiting groups).
  *
@@ -41,6 +43,13 @@ public final class Dispatcher<T> {
         }
     }
 
+    /** The ready replicas of a new version, and the share of the requests that they answer. */
+    public record Canary(List<String> replicas, int percent) {
+        public static final Canary NONE = new Canary(List.of(), 0);
+    }
+
+    private record QueueKey(BatchGroup group, TargetPool pool) {}
+
     /** Whether the requests of a lost call may have run. */
     public enum Loss {
         /** The replica refused the call, or had ended before the call arrived. */
@@ -52,10 +61,18 @@ public final class Dispatcher<T> {
     private final DispatchEffects<T> effects;
     private final RandomGenerator random;
     private Limits limits;
+    private final TargetPool serving;
+    private final TargetPool canary;
+    private int canaryPercent;
+
+    /** The replicas of both pools. */
     private List<Target> targets = List.of();
+
     private final SilentReplicas silentReplicas = new SilentReplicas();
-    /** The waiting requests of each group, oldest first. Groups without waiting requests are removed. */
-    private final Map<BatchGroup, ArrayDeque<Ticket<T>>> waiting = new LinkedHashMap<>();
+    private final Map<QueueKey, RequestQueue<T>> queues = new HashMap<>();
+
+    /** The queues that are not empty. */
+    private final Set<RequestQueue<T>> waiting = new LinkedHashSet<>();
 
     private int waitingCount;
     private int ongoing;
@@ -65,6 +82,8 @@ public final class Dispatcher<T> {
         this.limits = limits;
         this.random = random;
         this.effects = effects;
+        this.serving = new TargetPool(random);
+        this.canary = new TargetPool(random);
     }
 
     /** The number of requests that wait for a replica or for their batch. */
@@ -78,12 +97,25 @@ public final class Dispatcher<T> {
     }
 
     /** Sets the replicas that are ready, and the limits of their version. Open calls to other replicas continue. */
-    public void replicas(List<String> ready, Limits now, long nowNanos) {
+    public void replicas(List<String> ready, Canary share, Limits now, long nowNanos) {
         limits = now;
-        var next = new ArrayList<Target>(ready.size());
-        for (String id : ready) next.add(known(id));
-        targets = next;
+        serving.set(ready.stream().map(this::known).toList());
+        canary.set(share.replicas().stream().map(this::known).toList());
+        canaryPercent = share.percent();
+        targets = Stream.concat(serving.targets().stream(), canary.targets().stream())
+                .toList();
+        if (canary.targets().isEmpty()) moveCanaryRequests();
         send(nowNanos);
+    }
+
+    private void moveCanaryRequests() {
+        for (RequestQueue<T> queue : List.copyOf(waiting)) {
+            if (!queue.pool.equals(canary)) continue;
+            for (Ticket<T> ticket : List.copyOf(queue.tickets).reversed()) {
+                leave(ticket);
+                enter(queue(ticket.group, serving), ticket).addFirst(ticket);
+            }
+        }
     }
 
     private Target known(String id) {
@@ -95,8 +127,13 @@ public final class Dispatcher<T> {
     public void close() {
         closed = true;
         targets = List.of();
+        serving.set(List.of());
+        canary.set(List.of());
         var left = new ArrayList<Ticket<T>>(waitingCount);
-        waiting.values().forEach(left::addAll);
+        for (RequestQueue<T> queue : waiting) {
+            left.addAll(queue.tickets);
+            queue.tickets.clear();
+        }
         waiting.clear();
         waitingCount = 0;
         for (Ticket<T> ticket : left) refuse(ticket, Refusal.NO_REPLICA);
@@ -109,27 +146,33 @@ public final class Dispatcher<T> {
 
     /** Takes a new request, and refuses it if no replica is ready. */
     public void arrived(Ticket<T> ticket, long nowNanos) {
-        if (targets.isEmpty()) refuse(ticket, Refusal.NO_REPLICA);
-        else arrivedToWait(ticket, nowNanos);
+        TargetPool pool = choosePool(nowNanos);
+        if (pool.targets().isEmpty()) refuse(ticket, Refusal.NO_REPLICA);
+        else accept(ticket, pool, nowNanos);
     }
 
     /** Takes a new request that waits in the queue if no replica is ready. */
     public void arrivedToWait(Ticket<T> ticket, long nowNanos) {
-        if (closed || (targets.isEmpty() && limits.maxQueued() == 0)) {
-            refuse(ticket, Refusal.NO_REPLICA);
-            return;
-        }
+        TargetPool pool = choosePool(nowNanos);
+        if (closed || (pool.targets().isEmpty() && limits.maxQueued() == 0)) refuse(ticket, Refusal.NO_REPLICA);
+        else accept(ticket, pool, nowNanos);
+    }
+
+    private TargetPool choosePool(long nowNanos) {
+        return canaryPercent > 0 && random.nextInt(100) < canaryPercent && canary.isUsable(nowNanos) ? canary : serving;
+    }
+
+    private void accept(Ticket<T> ticket, TargetPool pool, long nowNanos) {
+        RequestQueue<T> queue = queue(ticket.group, pool);
         if (ticket.group.max() == 1 && waitingCount == 0) {
-            Target target = pick(nowNanos);
+            Target target = pool.pick(ticket.group, limits.maxOngoing(), nowNanos);
             if (target != null) {
-                call(target, ticket.group, List.of(ticket), nowNanos);
+                call(target, queue, List.of(ticket), nowNanos);
                 return;
             }
         }
         ticket.sinceNanos = nowNanos;
-        queue(ticket.group).addLast(ticket);
-        ticket.place = Place.WAITING;
-        waitingCount++;
+        enter(queue, ticket).addLast(ticket);
         send(nowNanos);
         if (waitingCount > limits.maxQueued() && ticket.place == Place.WAITING) {
             leave(ticket);
@@ -141,6 +184,7 @@ public final class Dispatcher<T> {
     public void answered(ReplicaCall<T> call, long nowNanos) {
         call.target.heard(nowNanos);
         if (!close(call)) return;
+        call.queue.pace.answered(call.tickets().size(), call.queue.tickets.size(), nowNanos - call.sentNanos, nowNanos);
         for (Ticket<T> ticket : call.tickets()) {
             ticket.place = Place.GONE;
             ticket.call = null;
@@ -151,6 +195,7 @@ public final class Dispatcher<T> {
     /** Ends a call that the replica will never answer. Its requests are sent again or refused. */
     public void lost(ReplicaCall<T> call, Loss loss, long nowNanos) {
         if (!close(call)) return;
+        call.queue.pace.lost();
         call.target.avoidUntilNanos = nowNanos + AVOID_NANOS;
         for (Ticket<T> ticket : call.tickets().reversed()) {
             ticket.call = null;
@@ -169,10 +214,8 @@ public final class Dispatcher<T> {
             refuse(ticket, Refusal.NO_REPLICA);
             return;
         }
-        ticket.place = Place.WAITING;
-        ticket.sinceNanos = nowNanos - ticket.group.waitNanos(); // it has already waited for its batch once
-        queue(ticket.group).addFirst(ticket);
-        waitingCount++;
+        ticket.sinceNanos = nowNanos;
+        enter(queue(ticket.group, serving), ticket).addFirst(ticket);
     }
 
     /** Removes a request whose answer is no longer needed. */
@@ -222,99 +265,68 @@ public final class Dispatcher<T> {
         return true;
     }
 
-    private ArrayDeque<Ticket<T>> queue(BatchGroup group) {
-        return waiting.computeIfAbsent(group, _ -> new ArrayDeque<>());
+    private RequestQueue<T> queue(BatchGroup group, TargetPool pool) {
+        return queues.computeIfAbsent(new QueueKey(group, pool), key -> new RequestQueue<>(key.group, key.pool));
+    }
+
+    /** Counts a request as waiting, and returns the list to which the caller must add it. */
+    private ArrayDeque<Ticket<T>> enter(RequestQueue<T> queue, Ticket<T> ticket) {
+        ticket.place = Place.WAITING;
+        ticket.queue = queue;
+        waiting.add(queue);
+        waitingCount++;
+        return queue.tickets;
     }
 
     private void leave(Ticket<T> ticket) {
-        ArrayDeque<Ticket<T>> queue = queue(ticket.group);
-        queue.remove(ticket);
-        if (queue.isEmpty()) waiting.remove(ticket.group);
+        RequestQueue<T> queue = Objects.requireNonNull(ticket.queue);
+        queue.tickets.remove(ticket);
+        if (queue.tickets.isEmpty()) waiting.remove(queue);
         ticket.place = Place.GONE;
         waitingCount--;
     }
 
-    /** Sends due requests as long as a replica is free. The groups take turns. */
+    /** Sends due requests as long as a replica is free. The queues take turns. */
     private void send(long nowNanos) {
         if (waitingCount == 0) return;
         boolean sent = true;
         while (sent) {
             sent = false;
-            for (BatchGroup group : List.copyOf(waiting.keySet())) {
-                if (!isDue(group, nowNanos)) continue;
-                Target target = pick(nowNanos);
-                if (target == null) {
-                    wakeForAvoided(nowNanos);
-                    return;
-                }
-                call(target, group, take(group), nowNanos);
-                sent = true;
-            }
+            for (RequestQueue<T> queue : List.copyOf(waiting)) sent |= sendNext(queue, nowNanos);
         }
-        wakeForNextBatch();
+        orderWake(nowNanos);
     }
 
-    private boolean isDue(BatchGroup group, long nowNanos) {
-        ArrayDeque<Ticket<T>> queue = waiting.get(group);
-        return queue != null
-                && (queue.size() >= group.max() || nowNanos - queue.getFirst().sinceNanos >= group.waitNanos());
-    }
-
-    private List<Ticket<T>> take(BatchGroup group) {
-        ArrayDeque<Ticket<T>> queue = queue(group);
-        var batch = new ArrayList<Ticket<T>>(Math.min(queue.size(), group.max()));
-        while (batch.size() < group.max() && !queue.isEmpty()) batch.add(queue.removeFirst());
-        if (queue.isEmpty()) waiting.remove(group);
+    private boolean sendNext(RequestQueue<T> queue, long nowNanos) {
+        if (nowNanos - queue.dueNanos() < 0) return false;
+        Target target = queue.pool.pick(queue.group, limits.maxOngoing(), nowNanos);
+        if (target == null) return false;
+        List<Ticket<T>> batch = queue.take();
         waitingCount -= batch.size();
-        return batch;
+        if (queue.tickets.isEmpty()) waiting.remove(queue);
+        call(target, queue, batch, nowNanos);
+        return true;
     }
 
-    private void call(Target target, BatchGroup group, List<Ticket<T>> batch, long nowNanos) {
-        var call = new ReplicaCall<>(target, group, batch);
+    private void call(Target target, RequestQueue<T> queue, List<Ticket<T>> batch, long nowNanos) {
+        var call = new ReplicaCall<>(target, queue, batch, nowNanos);
         for (Ticket<T> ticket : batch) {
             ticket.place = Place.CALLED;
             ticket.call = call;
             ticket.calls++;
         }
         target.called(nowNanos);
+        queue.pace.sent();
         ongoing++;
         effects.send(call);
     }
 
-    private @Nullable Target pick(long nowNanos) {
-        int count = targets.size();
-        if (count == 0) return null;
-        if (count > 2) {
-            Target one = targets.get(random.nextInt(count));
-            Target other = targets.get(random.nextInt(count));
-            Target better = one.ongoing <= other.ongoing ? one : other;
-            if (better.takes(limits.maxOngoing(), nowNanos)) return better;
-        }
-        Target least = null; // one or two replicas, or the better of the two chosen ones cannot take a call
-        int from = count == 1 ? 0 : random.nextInt(count);
-        for (int i = 0; i < count; i++) {
-            Target target = targets.get((from + i) % count);
-            if (!target.takes(limits.maxOngoing(), nowNanos)) continue;
-            if (least == null || target.ongoing < least.ongoing) least = target;
-        }
-        return least;
-    }
-
-    private void wakeForNextBatch() {
+    /** Orders a wake-up for the next batch that is due, or for the first avoided replica that may get calls again. Full replicas need none, because their next answer triggers sending. */
+    private void orderWake(long nowNanos) {
         long next = Long.MAX_VALUE;
-        for (Map.Entry<BatchGroup, ArrayDeque<Ticket<T>>> group : waiting.entrySet()) {
-            next = Math.min(
-                    next,
-                    group.getValue().getFirst().sinceNanos + group.getKey().waitNanos());
-        }
-        if (next != Long.MAX_VALUE) effects.wakeAt(next);
-    }
-
-    /** Orders a wake-up for the time when the first avoided replica may get calls again. Full replicas need none, because their next answer triggers sending. */
-    private void wakeForAvoided(long nowNanos) {
-        long next = Long.MAX_VALUE;
-        for (Target target : targets) {
-            if (target.avoidUntilNanos > nowNanos) next = Math.min(next, target.avoidUntilNanos);
+        for (RequestQueue<T> queue : waiting) {
+            long dueNanos = queue.dueNanos();
+            next = Math.min(next, nowNanos - dueNanos < 0 ? dueNanos : queue.pool.avoidedUntilNanos(nowNanos));
         }
         if (next != Long.MAX_VALUE) effects.wakeAt(next);
     }
@@ -322,11 +334,11 @@ public final class Dispatcher<T> {
     /** Throws {@link IllegalStateException} if an invariant of the package is broken. */
     public void validate() {
         int queued = 0;
-        for (Map.Entry<BatchGroup, ArrayDeque<Ticket<T>>> group : waiting.entrySet()) {
-            check(!group.getValue().isEmpty(), "a group without waiting requests is still listed");
-            for (Iterator<Ticket<T>> each = group.getValue().iterator(); each.hasNext(); queued++) {
-                check(each.next().place == Place.WAITING, "a queue contains a request that is not waiting");
-            }
+        for (RequestQueue<T> queue : waiting) {
+            check(!queue.tickets.isEmpty(), "a queue without waiting requests is still listed");
+            for (Ticket<T> ticket : queue.tickets)
+                check(ticket.place == Place.WAITING, "a queue contains a request that is not waiting");
+            queued += queue.tickets.size();
         }
         check(
                 queued == waitingCount,

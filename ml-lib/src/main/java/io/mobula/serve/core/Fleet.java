@@ -14,9 +14,12 @@ import java.util.TreeMap;
  * version serves again.
  *
  * <p>A replica whose process is about to end takes requests until its replacement is ready.
+ *
+ * <p>A version with a {@link Split} gets replicas of its own beside those that serve. Its promotion continues as an update, and so does the rollback of a version that already serves.
  */
 public final class Fleet {
-    private static final long RESTORED_DEPLOY_NANOS = 120_000_000_000L;
+    /** The time for an update that no program has limited: a rollback, or an update that a restarted controller continues. */
+    static final long UPDATE_NANOS = 120_000_000_000L;
 
     private Fleet() {}
 
@@ -26,7 +29,10 @@ public final class Fleet {
         var deployments = new TreeMap<>(state.deployments());
         long nextReplica = state.nextReplica();
         for (String name : concerned(state, event)) {
-            var work = new Rollout(name, Optional.ofNullable(deployments.get(name)), nextReplica, nowNanos, effects);
+            DeploymentState before = deployments.get(name);
+            if (before == null && event instanceof FleetEvent.DeployAsked first) before = Rollout.beforeFirst(first);
+            if (before == null) continue;
+            var work = new Rollout(before, nextReplica, nowNanos, effects);
             work.apply(event);
             Optional<DeploymentState> after = work.reconciled();
             nextReplica = work.nextReplica();
@@ -45,11 +51,22 @@ public final class Fleet {
         for (DeploymentState d : deployments) {
             List<ReplicaState> replicas =
                     d.replicas().stream().map(r -> r.since(nowNanos)).toList();
-            long deadline = nowNanos + RESTORED_DEPLOY_NANOS;
+            long watchNanos =
+                    d.wanted().errorLimit().map(ErrorLimit::watchNanos).orElse(0L);
+            long deadline = nowNanos + (d.updating() ? UPDATE_NANOS : watchNanos);
             byName.put(
                     d.name(),
                     new DeploymentState(
-                            d.name(), d.wanted(), d.served(), deadline, d.removing(), Backoff.NONE, replicas));
+                            d.name(),
+                            d.wanted(),
+                            d.served(),
+                            deadline,
+                            d.removing(),
+                            Backoff.NONE,
+                            replicas,
+                            d.split(),
+                            d.previous(),
+                            d.watched()));
         }
         return new FleetState(byName, nextReplica);
     }
@@ -57,6 +74,10 @@ public final class Fleet {
     private static List<String> concerned(FleetState state, FleetEvent event) {
         return switch (event) {
             case FleetEvent.DeployAsked deploy -> List.of(deploy.deployment());
+            case FleetEvent.PromotionAsked promotion -> List.of(promotion.deployment());
+            case FleetEvent.RollbackAsked rollback -> List.of(rollback.deployment());
+            case FleetEvent.ScaleAsked scale -> List.of(scale.deployment());
+            case FleetEvent.PreviousDropped dropped -> List.of(dropped.deployment());
             case FleetEvent.RemoveAsked remove -> List.of(remove.deployment());
             case FleetEvent.ReplicaStarted started -> holding(state, started.replica());
             case FleetEvent.ReplicaEnded ended -> holding(state, ended.replica());
@@ -76,6 +97,7 @@ public final class Fleet {
         var ready = new ArrayList<String>();
         for (DeploymentState deployment : state.deployments().values()) {
             ready.add(deployment.name() + " " + deployment.served().map(DeploymentState.Plan::version));
+            ready.add(deployment.split().map(Split::kind) + " " + deployment.candidatePercent());
             for (ReplicaState replica : deployment.ready()) ready.add(replica.id());
         }
         return ready;

@@ -14,7 +14,7 @@ public sealed interface FleetEffect {
     /** Send routers a new table, because the ready replicas or the serving versions have changed. */
     record Publish() implements FleetEffect {}
 
-    /** Report the result of a deploy to the program that waits for it. */
+    /** Report the result of a deploy, a promotion or a rollback to the program that waits for it. */
     record Settle(String deployment, long version, Settlement settlement) implements FleetEffect {}
 
     /** Discard everything that belongs to this version: it has no replicas and will get none. */
@@ -38,6 +38,7 @@ public sealed interface FleetEffect {
         NOT_READY_IN_TIME,
         /** Another deploy of the same name started before this one had ended. */
         SUPERSEDED,
-        REMOVED
+        REMOVED,
+        ROLLED_BACK
     }
 }

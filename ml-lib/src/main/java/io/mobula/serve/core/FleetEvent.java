@@ -1,11 +1,28 @@
 package io.mobula.serve.core;
 
 import io.mobula.serve.core.DeploymentState.Plan;
+import java.util.Optional;
 
 /** A fact that the controller reports to {@link Fleet}. Events about deployments and replicas that no longer exist have no effect. */
 public sealed interface FleetEvent {
-    /** A program deploys a new version. A deploy of the same name that is still in progress fails. */
-    record DeployAsked(String deployment, Plan plan, long timeoutNanos) implements FleetEvent {}
+    /**
+     * A program deploys a new version. A deploy of the same name that is still in progress fails.
+     *
+     * @param split lets the new version run beside the one that serves; has no effect if none serves
+     */
+    record DeployAsked(String deployment, Plan plan, long timeoutNanos, Optional<Split> split) implements FleetEvent {}
+
+    /** The candidate with this version should answer this share of the requests. With 100 percent it replaces the version that serves. */
+    record PromotionAsked(String deployment, long version, int percent, long timeoutNanos) implements FleetEvent {}
+
+    /** The deployment should return to the version before this one. Has no effect if another version is wanted by now. */
+    record RollbackAsked(String deployment, long version, String reason) implements FleetEvent {}
+
+    /** The load needs this number of replicas. */
+    record ScaleAsked(String deployment, int replicas, String reason) implements FleetEvent {}
+
+    /** The previous version can no longer serve, because another deployment has taken one of its routes. */
+    record PreviousDropped(String deployment) implements FleetEvent {}
 
     /** A program removes a deployment. */
     record RemoveAsked(String deployment) implements FleetEvent {}

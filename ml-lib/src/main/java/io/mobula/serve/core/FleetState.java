@@ -23,9 +23,16 @@ public record FleetState(SortedMap<String, DeploymentState> deployments, long ne
     }
 
     /** The deployment that this replica belongs to. */
-    Optional<DeploymentState> holding(String replica) {
+    public Optional<DeploymentState> holding(String replica) {
         return deployments.values().stream()
                 .filter(d -> d.replicas().stream().anyMatch(r -> r.id().equals(replica)))
+                .findFirst();
+    }
+
+    public Optional<ReplicaState> replica(String id) {
+        return deployments.values().stream()
+                .flatMap(d -> d.replicas().stream())
+                .filter(r -> r.id().equals(id))
                 .findFirst();
     }
 }

@@ -5,16 +5,18 @@ import java.util.List;
 /** An open call to a replica, with its requests. The owner of the {@link Dispatcher} sends it, and reports its end to the dispatcher. */
 public final class ReplicaCall<T> {
     final Target target;
-    private final BatchGroup group;
+    final RequestQueue<T> queue;
+    final long sentNanos;
     private final List<Ticket<T>> tickets;
     /** The number of requests that were not cancelled. */
     int wanted;
 
     boolean open = true;
 
-    ReplicaCall(Target target, BatchGroup group, List<Ticket<T>> tickets) {
+    ReplicaCall(Target target, RequestQueue<T> queue, List<Ticket<T>> tickets, long sentNanos) {
         this.target = target;
-        this.group = group;
+        this.queue = queue;
+        this.sentNanos = sentNanos;
         this.tickets = List.copyOf(tickets);
         this.wanted = tickets.size();
     }
@@ -24,7 +26,7 @@ public final class ReplicaCall<T> {
     }
 
     public BatchGroup group() {
-        return group;
+        return queue.group;
     }
 
     /** The requests of the call: at least one, and all of the same group. */

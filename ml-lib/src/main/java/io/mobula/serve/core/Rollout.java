@@ -1,201 +1,219 @@
 package io.mobula.serve.core;
 
 import io.mobula.serve.core.DeploymentState.Plan;
-import io.mobula.serve.core.FleetEffect.DrainReplica;
-import io.mobula.serve.core.FleetEffect.KillReplica;
 import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.serve.core.FleetEffect.RetireVersion;
 import io.mobula.serve.core.FleetEffect.Settle;
 import io.mobula.serve.core.FleetEffect.Settlement;
-import io.mobula.serve.core.FleetEffect.StartReplica;
+import io.mobula.serve.core.ReplicaSet.Pool;
 import io.mobula.serve.core.ReplicaState.Phase;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Calculates the next state of one deployment: it applies an event, and then starts and ends replicas to get closer to the wanted version. Used for a single call of {@link Fleet#next}. */
 final class Rollout {
-    /** How long a draining replica may take to answer its open requests. */
-    private static final long DRAIN_NANOS = 30_000_000_000L;
-    /** An update starts the new replicas in steps of the total divided by this number. */
-    private static final int SURGE_DIVISOR = 4;
-
     private final String name;
     private final long nowNanos;
     private final List<FleetEffect> effects;
-    private final List<ReplicaState> replicas = new ArrayList<>();
-    private final Set<Long> versionsBefore = new LinkedHashSet<>();
-    private long nextReplica;
+    private final ReplicaSet replicas;
+    private final Set<Long> versionsBefore;
 
-    /** The version that should serve; null if the deployment does not exist. */
-    private @Nullable Plan wanted;
-
-    private Optional<Plan> served = Optional.empty();
+    // The components of DeploymentState.
+    private Plan wanted;
+    private Optional<Plan> served;
     private long deadlineNanos;
     private boolean removing;
-    private Backoff backoff = Backoff.NONE;
+    private Backoff backoff;
+    private Optional<Split> split;
+    private Optional<Plan> previous;
+    private boolean watched;
 
-    Rollout(String name, Optional<DeploymentState> before, long nextReplica, long nowNanos, List<FleetEffect> effects) {
-        this.name = name;
-        this.nextReplica = nextReplica;
+    Rollout(DeploymentState before, long nextReplica, long nowNanos, List<FleetEffect> effects) {
+        this.name = before.name();
         this.nowNanos = nowNanos;
         this.effects = effects;
-        before.ifPresent(this::load);
+        this.replicas = new ReplicaSet(name, before.replicas(), nextReplica, nowNanos, effects);
+        this.wanted = before.wanted();
+        this.served = before.served();
+        this.deadlineNanos = before.deadlineNanos();
+        this.removing = before.removing();
+        this.backoff = before.backoff();
+        this.split = before.split();
+        this.previous = before.previous();
+        this.watched = before.watched();
+        this.versionsBefore = versions();
     }
 
-    private void load(DeploymentState before) {
-        wanted = before.wanted();
-        served = before.served();
-        deadlineNanos = before.deadlineNanos();
-        removing = before.removing();
-        backoff = before.backoff();
-        replicas.addAll(before.replicas());
-        versionsBefore.addAll(versions());
+    /** The state before the first deploy of a name, which equals that after a removal. */
+    static DeploymentState beforeFirst(FleetEvent.DeployAsked deploy) {
+        return new DeploymentState(
+                deploy.deployment(), deploy.plan(), Optional.empty(), 0, true, Backoff.NONE, List.of());
     }
 
     long nextReplica() {
-        return nextReplica;
+        return replicas.nextReplica();
+    }
+
+    private DeploymentState state() {
+        return new DeploymentState(
+                name, wanted, served, deadlineNanos, removing, backoff, replicas.all(), split, previous, watched);
     }
 
     void apply(FleetEvent event) {
         switch (event) {
             case FleetEvent.DeployAsked deploy -> deploy(deploy);
-            case FleetEvent.RemoveAsked _ -> remove();
-            case FleetEvent.ReplicaStarted(String replica) -> {
-                if (phase(replica) == Phase.STARTING) move(replica, Phase.READY);
+            case FleetEvent.PromotionAsked promotion -> promote(promotion);
+            case FleetEvent.RollbackAsked rollback -> rollBack(rollback);
+            case FleetEvent.ScaleAsked scale -> scale(scale.replicas());
+            case FleetEvent.PreviousDropped _ -> previous = Optional.empty();
+            case FleetEvent.RemoveAsked _ -> {
+                fail(Reason.REMOVED, name + " was removed");
+                removing = true;
             }
-            case FleetEvent.ReplicaEnded ended -> ended(ended);
-            case FleetEvent.ProcessEnding(String replica) -> {
-                if (phase(replica) == Phase.READY) move(replica, Phase.LEAVING);
-            }
-            case FleetEvent.ProcessStaying(String replica) -> {
-                if (phase(replica) == Phase.LEAVING) move(replica, Phase.READY);
-            }
-            case FleetEvent.ReplicaDrained(String replica) -> {
-                if (phase(replica) == Phase.DRAINING) kill(replica);
-            }
-            case FleetEvent.Ticked() -> killThoseThatDrainTooLong();
+            case FleetEvent.ReplicaStarted(String replica) -> replicas.move(replica, Phase.STARTING, Phase.READY);
+            case FleetEvent.ReplicaEnded ended ->
+                replicas.find(ended.replica()).ifPresent(replica -> ended(replica, ended));
+            case FleetEvent.ProcessEnding(String replica) -> replicas.move(replica, Phase.READY, Phase.LEAVING);
+            case FleetEvent.ProcessStaying(String replica) -> replicas.move(replica, Phase.LEAVING, Phase.READY);
+            case FleetEvent.ReplicaDrained(String replica) -> replicas.killIfDraining(replica);
+            case FleetEvent.Ticked() -> replicas.killThoseThatDrainTooLong();
         }
     }
 
     private void deploy(FleetEvent.DeployAsked deploy) {
-        if (updating()) settle(new Settlement.Failed(Reason.SUPERSEDED, "another deploy of " + name + " followed"));
-        if (removing) served = Optional.empty();
+        fail(Reason.SUPERSEDED, "another deploy of " + name + " followed");
+        if (removing) {
+            served = Optional.empty();
+            previous = Optional.empty();
+        }
         removing = false;
-        wanted = deploy.plan();
-        deadlineNanos = nowNanos + deploy.timeoutNanos();
+        update(deploy.plan(), deploy.timeoutNanos());
+        split = served.flatMap(_ -> deploy.split());
+        watched = served.isPresent() && wanted.errorLimit().isPresent();
+    }
+
+    /** A version that scales begins with as many replicas as serve now, and with at least one, which shows that it can start. */
+    private void update(Plan plan, long timeoutNanos) {
+        wanted = plan.scaled(Math.max(1, servedReplicas()));
+        deadlineNanos = nowNanos + timeoutNanos;
         backoff = Backoff.NONE;
     }
 
-    private void remove() {
-        if (wanted == null) return;
-        if (updating()) settle(new Settlement.Failed(Reason.REMOVED, name + " was removed"));
-        removing = true;
+    private void promote(FleetEvent.PromotionAsked promotion) {
+        if (wanted.version() != promotion.version()
+                || split.filter(Split::started).isEmpty()) return;
+        if (promotion.percent() < 100) {
+            split = Optional.of(new Split(Split.Kind.CANARY, promotion.percent(), true));
+        } else {
+            split = Optional.empty();
+            update(wanted, promotion.timeoutNanos());
+        }
     }
 
-    private void ended(FleetEvent.ReplicaEnded ended) {
-        ReplicaState replica = find(ended.replica());
-        if (replica == null) return;
+    private void rollBack(FleetEvent.RollbackAsked rollback) {
+        Optional<Plan> target = state().rollbackTarget();
+        if (wanted.version() != rollback.version() || target.isEmpty()) return;
+        if (state().updating()) {
+            fallBack(Reason.ROLLED_BACK, rollback.reason());
+        } else {
+            update(target.get(), Fleet.UPDATE_NANOS);
+            previous = Optional.empty();
+            watched = false;
+        }
+    }
+
+    private void scale(int to) {
+        if (removing || (state().updating() && split.isEmpty())) return;
+        served = served.map(plan -> plan.scaled(to));
+        if (split.isEmpty()) wanted = served.orElseThrow();
+        else if (split.get().started()) wanted = wanted.scaled(Math.max(1, to));
+    }
+
+    private void ended(ReplicaState replica, FleetEvent.ReplicaEnded ended) {
         replicas.remove(replica);
         if (removing || replica.is(Phase.DRAINING)) return;
-        boolean hopeless = ended.end() == FleetEvent.End.FACTORY_FAILED && updating() && isWanted(replica);
-        if (hopeless && countWanted(Phase.READY) == 0) {
+        boolean hopeless = ended.end() == FleetEvent.End.FACTORY_FAILED && state().pending() && isWanted(replica);
+        if (hopeless && replicas.count(wanted.version(), Phase.READY) == 0) {
             fallBack(Reason.FACTORY_FAILED, ended.detail());
         } else {
             backoff = backoff.failed(nowNanos);
         }
     }
 
-    private void killThoseThatDrainTooLong() {
-        for (ReplicaState replica : List.copyOf(replicas)) {
-            if (replica.is(Phase.DRAINING) && nowNanos - replica.sinceNanos() > DRAIN_NANOS) kill(replica.id());
-        }
-    }
-
-    /** Ends a deploy that has failed. The version that served before becomes the wanted one again. */
+    /** Gives up the wanted version. The version that served before becomes the wanted one again. */
     private void fallBack(Reason reason, String detail) {
-        settle(new Settlement.Failed(reason, detail));
+        fail(reason, detail);
         if (served.isPresent()) wanted = served.get();
         else removing = true;
     }
 
+    /** Ends what is in progress for the wanted version. A candidate's replicas end, or else they would get a full share of the requests. */
+    private void fail(Reason reason, String detail) {
+        if (state().pending()) settle(new Settlement.Failed(reason, detail));
+        if (split.isPresent()) replicas.endAll(this::isWanted);
+        split = Optional.empty();
+        watched = false;
+    }
+
     Optional<DeploymentState> reconciled() {
-        if (wanted == null) return Optional.empty();
-        if (updating() && nowNanos - deadlineNanos >= 0) {
-            String got = countWanted(Phase.READY) + " of " + wanted.replicas() + " replicas were ready";
-            fallBack(Reason.NOT_READY_IN_TIME, got);
-        }
-        if (removing) endAll();
-        else converge(wanted);
+        if (nowNanos - deadlineNanos >= 0) passDeadline();
+        if (removing) replicas.endAll(_ -> true);
+        else if (split.isPresent()) runBeside(split.get());
+        else replace();
         retire();
-        if (removing && replicas.isEmpty()) return Optional.empty();
-        return Optional.of(new DeploymentState(name, wanted, served, deadlineNanos, removing, backoff, replicas));
+        return removing && replicas.all().isEmpty() ? Optional.empty() : Optional.of(state());
     }
 
-    private void endAll() {
-        for (ReplicaState replica : List.copyOf(replicas)) end(replica);
+    private void passDeadline() {
+        if (state().pending()) {
+            int needed = split.map(beside -> beside.replicas(wanted.replicas())).orElse(wanted.replicas());
+            fallBack(
+                    Reason.NOT_READY_IN_TIME,
+                    replicas.count(wanted.version(), Phase.READY) + " of " + needed + " replicas were ready");
+        } else if (split.isEmpty()) {
+            watched = false;
+        }
     }
 
-    private void converge(Plan plan) {
-        int readyNew = countWanted(Phase.READY);
-        if (updating() && readyNew + countWanted(Phase.LEAVING) >= plan.replicas()) {
-            served = Optional.of(plan);
-            backoff = Backoff.NONE;
+    private void runBeside(Split beside) {
+        int needed = beside.replicas(wanted.replicas());
+        if (!beside.started() && readyWanted() >= needed) {
+            split = Optional.of(new Split(beside.kind(), beside.percent(), true));
             settle(new Settlement.Serves());
         }
-        start(plan, readyNew);
-        boolean full = readyNew >= plan.replicas();
-        for (ReplicaState replica : List.copyOf(replicas)) {
-            if (replica.is(Phase.DRAINING)) continue;
-            boolean stays = isWanted(replica) && !replica.is(Phase.LEAVING);
-            boolean ends = stays
-                    ? isSurplus(replica, plan)
-                    : full || replica.is(Phase.STARTING) || takingRequests() > Math.max(plan.replicas(), floor());
-            if (ends) end(replica);
+        converge(Pool.of(served.orElseThrow(), 0, replica -> !isWanted(replica)));
+        converge(new Pool(wanted.version(), needed, 0, this::isWanted));
+    }
+
+    private void replace() {
+        if (state().updating() && readyWanted() >= wanted.replicas()) {
+            previous = state().rollbackTarget();
+            served = Optional.of(wanted);
+            backoff = Backoff.NONE;
+            deadlineNanos =
+                    nowNanos + wanted.errorLimit().map(ErrorLimit::watchNanos).orElse(0L);
+            settle(new Settlement.Serves());
         }
+        converge(Pool.of(wanted, servedReplicas(), _ -> true));
     }
 
-    /** Whether the wanted version has more replicas than it needs. This happens when a replacement was started for a process that then did not end. */
-    private boolean isSurplus(ReplicaState replica, Plan plan) {
-        int needed = replica.is(Phase.STARTING) ? plan.replicas() - countWanted(Phase.READY) : plan.replicas();
-        return countWanted(replica.phase()) > needed;
+    private void converge(Pool pool) {
+        if (backoff.allows(nowNanos)) replicas.startMissing(pool);
+        replicas.endUnneeded(pool);
     }
 
-    /** The number of replicas that must take requests during an update: as many as the earlier version had. */
-    private int floor() {
+    private int servedReplicas() {
         return served.map(Plan::replicas).orElse(0);
     }
 
-    private void start(Plan plan, int readyNew) {
-        if (!backoff.allows(nowNanos)) return;
-        int starting = countWanted(Phase.STARTING);
-        boolean replaces = count(Phase.READY) > readyNew;
-        int atOnce = replaces ? Math.max(1, (plan.replicas() + SURGE_DIVISOR - 1) / SURGE_DIVISOR) : plan.replicas();
-        int missing = Math.min(plan.replicas() - readyNew - starting, atOnce - starting);
-        for (int i = 0; i < missing; i++) {
-            String id = name + "#" + nextReplica++;
-            replicas.add(new ReplicaState(id, plan.version(), Phase.STARTING, nowNanos));
-            effects.add(new StartReplica(id, name, plan.version()));
-        }
+    private int readyWanted() {
+        return replicas.count(replica -> replica.takesRequests() && isWanted(replica));
     }
 
-    private void end(ReplicaState replica) {
-        switch (replica.phase()) {
-            case STARTING -> kill(replica.id());
-            case READY, LEAVING -> {
-                move(replica.id(), Phase.DRAINING);
-                effects.add(new DrainReplica(replica.id()));
-            }
-            case DRAINING -> {}
-        }
-    }
-
-    private void kill(String replica) {
-        replicas.removeIf(r -> r.id().equals(replica));
-        effects.add(new KillReplica(replica));
+    private boolean isWanted(ReplicaState replica) {
+        return replica.version() == wanted.version();
     }
 
     private void retire() {
@@ -209,47 +227,15 @@ final class Rollout {
     private Set<Long> versions() {
         var versions = new LinkedHashSet<Long>();
         if (!removing) {
-            if (wanted != null) versions.add(wanted.version());
+            versions.add(wanted.version());
             served.ifPresent(plan -> versions.add(plan.version()));
+            previous.ifPresent(plan -> versions.add(plan.version()));
         }
-        for (ReplicaState replica : replicas) versions.add(replica.version());
+        for (ReplicaState replica : replicas.all()) versions.add(replica.version());
         return versions;
     }
 
     private void settle(Settlement settlement) {
-        if (wanted != null) effects.add(new Settle(name, wanted.version(), settlement));
-    }
-
-    private boolean updating() {
-        return wanted != null && !removing && !served.equals(Optional.of(wanted));
-    }
-
-    private boolean isWanted(ReplicaState replica) {
-        return wanted != null && replica.version() == wanted.version();
-    }
-
-    private int countWanted(Phase phase) {
-        return (int) replicas.stream().filter(r -> r.is(phase) && isWanted(r)).count();
-    }
-
-    private int count(Phase phase) {
-        return (int) replicas.stream().filter(r -> r.is(phase)).count();
-    }
-
-    private int takingRequests() {
-        return (int) replicas.stream().filter(ReplicaState::takesRequests).count();
-    }
-
-    private @Nullable ReplicaState find(String replica) {
-        return replicas.stream().filter(r -> r.id().equals(replica)).findFirst().orElse(null);
-    }
-
-    private @Nullable Phase phase(String replica) {
-        ReplicaState found = find(replica);
-        return found == null ? null : found.phase();
-    }
-
-    private void move(String replica, Phase phase) {
-        replicas.replaceAll(r -> r.id().equals(replica) ? r.in(phase, nowNanos) : r);
+        effects.add(new Settle(name, wanted.version(), settlement));
     }
 }

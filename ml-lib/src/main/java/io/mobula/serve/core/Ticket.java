@@ -21,6 +21,10 @@ public final class Ticket<T> {
     int calls;
     /** The time at which the request last began to wait. */
     long sinceNanos;
+
+    /** The queue in which the request waits; has no meaning unless its place is WAITING. */
+    @Nullable
+    RequestQueue<T> queue;
     /** The open call that contains the request; null unless its place is CALLED. */
     @Nullable
     ReplicaCall<T> call;

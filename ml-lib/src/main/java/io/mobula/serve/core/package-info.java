@@ -1,7 +1,7 @@
 /**
  * The decisions of model serving: which replicas the controller starts and ends, and which replica gets a request. They use no threads, clocks, random numbers of their own or IO.
  *
- * <p>May depend on: nothing but the JDK's collections. Concurrency: {@link io.mobula.serve.core.Fleet} is a pure function over immutable states; {@link io.mobula.serve.core.Dispatcher} and
+ * <p>May depend on: nothing but the JDK's collections. Concurrency: {@link io.mobula.serve.core.Fleet} is a pure function over immutable states; {@link io.mobula.serve.core.Dispatcher}, {@link io.mobula.serve.core.TrafficWatch} and
  * {@link io.mobula.serve.core.Histogram} must be guarded by a lock of their owner.
  *
  * <ol>
@@ -10,6 +10,8 @@
  *   <li>SERVE-3 An update drains a ready replica only if enough others remain: as many as the new version needs, and as many as served before.
  *   <li>SERVE-4 A version that cannot start does not affect the version that serves.
  *   <li>SERVE-5 Each deploy has exactly one result: it serves, or it has failed with a reason.
+ *   <li>SERVE-6 A candidate gets no more than its share of the requests until it is promoted, and none after it was given up.
+ *   <li>SERVE-7 Scaling keeps the number of replicas within its limits, and removes one only after no load has needed it for the delay.
  * </ol>
  */
 @NullMarked

@@ -10,7 +10,11 @@ import java.util.List;
  * @param versions the oldest first
  */
 public record DeploymentDetails(
-        List<String> routes, boolean needsToken, List<Interval> traffic, List<Version> versions) {
+        List<String> routes,
+        boolean needsToken,
+        List<Interval> traffic,
+        List<Version> versions,
+        RolloutDetails rollout) {
     /**
      * The requests that ended in one interval. Latencies are those within the replicas, and 0 without requests.
      *

@@ -1,6 +1,7 @@
 package io.mobula.serve.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,7 +24,8 @@ class DispatcherPropertyTest {
     private static final int STEPS = 3_000;
     private static final Limits LIMITS = new Limits(2, 6, 2);
     private static final BatchGroup SINGLE = BatchGroup.single("single");
-    private static final BatchGroup BATCHED = new BatchGroup("batched", 4, 1_000);
+    private static final BatchGroup BATCHED = new BatchGroup("batched", 4, 1_000, false);
+    private static final BatchGroup PACED = new BatchGroup("paced", 32, 0, true);
 
     /** The result of each request. A second result for the same request fails the test. */
     private static final class World implements DispatchEffects<Integer> {
@@ -115,7 +117,8 @@ class DispatcherPropertyTest {
             now += random.nextInt(500);
             switch (random.nextInt(10)) {
                 case 0, 1, 2, 3 -> {
-                    var ticket = new Ticket<>(requests++, random.nextBoolean() ? SINGLE : BATCHED);
+                    var ticket = new Ticket<>(
+                            requests++, List.of(SINGLE, BATCHED, PACED).get(random.nextInt(3)));
                     open.add(ticket);
                     dispatcher.arrived(ticket, now);
                 }
@@ -137,6 +140,7 @@ class DispatcherPropertyTest {
                 }
                 default -> {
                     if (random.nextInt(4) == 0) ready(random.nextInt(4));
+                    if (replicas.size() > 1 && random.nextInt(8) == 0) canary(random.nextInt(100));
                 }
             }
             if (random.nextInt(20) == 0) {
@@ -159,7 +163,13 @@ class DispatcherPropertyTest {
             while (next.size() > count) next.removeFirst();
             while (next.size() < count) next.add("r" + requests + "-" + next.size());
             replicas = next;
-            dispatcher.replicas(next, LIMITS, now);
+            dispatcher.replicas(next, Dispatcher.Canary.NONE, LIMITS, now);
+        }
+
+        /** Makes the last replica a canary. */
+        void canary(int percent) {
+            var canary = new Dispatcher.Canary(List.of(replicas.getLast()), percent);
+            dispatcher.replicas(replicas.subList(0, replicas.size() - 1), canary, LIMITS, now);
         }
 
         void settle() {
@@ -207,6 +217,69 @@ class DispatcherPropertyTest {
         assertTrue(world.running.isEmpty());
         world.dispatcher.wake(world.now + BATCHED.waitNanos());
         assertEquals(1, world.running.getFirst().tickets().size());
+    }
+
+    @Test
+    void aCanaryAnswersItsShareAndLeavesLostRequestsToTheOthers() {
+        var world = new World(1);
+        world.ready(3);
+        world.canary(10);
+        int ofCanary = 0;
+        for (int i = 0; i < 5_000; i++) {
+            world.dispatcher.arrived(new Ticket<>(world.requests++, SINGLE), world.now);
+            if (world.running.getFirst().replica().equals(world.replicas.getLast())) ofCanary++;
+            world.answer();
+        }
+        assertEquals(500, ofCanary, 60);
+
+        world.canary(100);
+        world.dispatcher.arrived(new Ticket<>(world.requests++, SINGLE), world.now);
+        world.dispatcher.lost(world.take(), Loss.MAY_HAVE_RUN, world.now);
+        assertNotEquals(world.replicas.getLast(), world.running.getFirst().replica());
+    }
+
+    @Test
+    void requestsThatWaitForACanaryGoToTheOthersWhenItEnds() {
+        var world = new World(1);
+        world.ready(2);
+        world.canary(100);
+        for (int i = 0; i < 4; i++) world.dispatcher.arrived(new Ticket<>(world.requests++, SINGLE), world.now);
+        assertEquals(2, world.dispatcher.waiting());
+        world.replicas = List.of(world.replicas.getFirst());
+        world.ready(1);
+        assertEquals(0, world.dispatcher.waiting());
+        assertEquals(Map.of(), world.ends);
+    }
+
+    /** A call takes 4 ms whatever its size, and each client sends its next request 50 microseconds after the one before it. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 8, 16})
+    void pacedBatchesContainAllClientsAndWaitForNobodyElse(int clients) {
+        var world = new World(1);
+        world.ready(1);
+        world.dispatcher.replicas(world.replicas, Dispatcher.Canary.NONE, new Limits(2, 64, 0), world.now);
+        int returning = clients;
+        for (int round = 0; round < 5; round++) {
+            for (int i = 0; i < returning; i++) {
+                world.now += 50_000;
+                world.dispatcher.arrived(new Ticket<>(world.requests++, PACED), world.now);
+            }
+            assertEquals(1, world.running.size());
+            returning = world.running.getFirst().tickets().size();
+            assertEquals(round == 0 ? 1 : clients, returning);
+            world.now += 4_000_000;
+            world.answer();
+        }
+    }
+
+    @Test
+    void aPacedBatchDoesNotWaitLongForOneThatHangs() {
+        var world = new World(1);
+        world.ready(1);
+        for (int i = 0; i < 2; i++) world.dispatcher.arrived(new Ticket<>(world.requests++, PACED), world.now);
+        assertEquals(world.now + 5_000_000, world.wakeAt);
+        world.dispatcher.wake(world.wakeAt);
+        assertEquals(2, world.running.size());
     }
 
     @Test

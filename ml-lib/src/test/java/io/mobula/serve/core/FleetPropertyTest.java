@@ -9,11 +9,9 @@ import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.serve.core.FleetEffect.Settlement;
 import io.mobula.serve.core.FleetEvent.End;
 import io.mobula.serve.core.ReplicaState.Phase;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -23,77 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Reports random events to {@link Fleet}: replicas start, fail and drain at any time, with deploys and removals in between. */
 class FleetPropertyTest {
     private static final long MILLI = 1_000_000L;
-    private static final long TIMEOUT = 60_000 * MILLI;
-
-    private static final class World {
-        FleetState state = FleetState.EMPTY;
-        long now;
-        long version;
-        final Set<String> starting = new HashSet<>();
-        final Set<String> ready = new HashSet<>();
-        final Set<String> draining = new HashSet<>();
-        final Map<Long, Settlement> settled = new HashMap<>();
-        final List<FleetEffect> last = new ArrayList<>();
-
-        void take(FleetEvent event) {
-            Step<FleetState, FleetEffect> step = Fleet.next(state, event, now);
-            state = step.state();
-            last.clear();
-            last.addAll(step.effects());
-            for (FleetEffect effect : step.effects()) {
-                switch (effect) {
-                    case FleetEffect.StartReplica start -> assertTrue(starting.add(start.replica()), "started twice");
-                    case FleetEffect.DrainReplica drain -> {
-                        assertTrue(ready.remove(drain.replica()), "drains one that is not ready");
-                        draining.add(drain.replica());
-                    }
-                    case FleetEffect.KillReplica kill -> {
-                        starting.remove(kill.replica());
-                        ready.remove(kill.replica());
-                        draining.remove(kill.replica());
-                    }
-                    case FleetEffect.Settle settle ->
-                        assertEquals(null, settled.put(settle.version(), settle.settlement()), "SERVE-5");
-                    case FleetEffect.Publish(), FleetEffect.RetireVersion _, FleetEffect.Forget _ -> {}
-                }
-            }
-        }
-
-        long deploy(int replicas) {
-            take(new FleetEvent.DeployAsked("d", new Plan(++version, replicas), TIMEOUT));
-            return version;
-        }
-
-        void started(String replica) {
-            if (starting.remove(replica)) ready.add(replica);
-            take(new FleetEvent.ReplicaStarted(replica));
-        }
-
-        void ended(String replica, End end) {
-            starting.remove(replica);
-            ready.remove(replica);
-            draining.remove(replica);
-            take(new FleetEvent.ReplicaEnded(replica, end, "test"));
-        }
-
-        void drained(String replica) {
-            take(new FleetEvent.ReplicaDrained(replica));
-        }
-
-        void startAll() {
-            while (!starting.isEmpty()) started(starting.iterator().next());
-        }
-
-        List<ReplicaState> of(long wanted, Phase phase) {
-            return state.deployment("d").orElseThrow().replicas().stream()
-                    .filter(r -> r.version() == wanted && r.is(phase))
-                    .toList();
-        }
-    }
 
     @Test
     void aFirstDeployServesWhenAllReplicasAreReady() {
-        var world = new World();
+        var world = new FleetWorld();
         long version = world.deploy(3);
         assertEquals(3, world.starting.size());
         world.started(world.starting.iterator().next());
@@ -104,7 +35,7 @@ class FleetPropertyTest {
 
     @Test
     void anUpdateKeepsAsManyReadyAsThereWere() {
-        var world = new World();
+        var world = new FleetWorld();
         world.deploy(4);
         world.startAll();
         long next = world.deploy(4);
@@ -116,12 +47,15 @@ class FleetPropertyTest {
         assertEquals(4, world.draining.size());
         for (String replica : List.copyOf(world.draining)) world.drained(replica);
         assertEquals(4, world.state.deployment("d").orElseThrow().replicas().size());
-        assertTrue(world.last.contains(new FleetEffect.RetireVersion("d", 1)));
+        assertEquals(Set.of(), world.retired, "the previous version is kept");
+        world.deploy(1);
+        world.startAll();
+        assertEquals(Set.of(1L), world.retired);
     }
 
     @Test
     void routersHearOfASmallerSetBeforeAReplicaDrains() {
-        var world = new World();
+        var world = new FleetWorld();
         world.deploy(1);
         world.startAll();
         world.deploy(1);
@@ -132,7 +66,7 @@ class FleetPropertyTest {
 
     @Test
     void aFactoryThatFailsLeavesTheOldVersionServing() {
-        var world = new World();
+        var world = new FleetWorld();
         long old = world.deploy(2);
         world.startAll();
         long bad = world.deploy(2);
@@ -145,7 +79,7 @@ class FleetPropertyTest {
 
     @Test
     void aFirstFactoryThatFailsLeavesNothing() {
-        var world = new World();
+        var world = new FleetWorld();
         long bad = world.deploy(2);
         world.ended(world.starting.iterator().next(), End.FACTORY_FAILED);
         assertTrue(world.settled.get(bad) instanceof Settlement.Failed);
@@ -155,11 +89,11 @@ class FleetPropertyTest {
 
     @Test
     void anUpdateThatIsNotReadyInTimeIsTakenBack() {
-        var world = new World();
+        var world = new FleetWorld();
         long old = world.deploy(2);
         world.startAll();
         long late = world.deploy(2);
-        world.now += TIMEOUT;
+        world.now += FleetWorld.TIMEOUT;
         world.take(new FleetEvent.Ticked());
         assertEquals(
                 new Settlement.Failed(Reason.NOT_READY_IN_TIME, "0 of 2 replicas were ready"), world.settled.get(late));
@@ -168,7 +102,7 @@ class FleetPropertyTest {
 
     @Test
     void aDeadReplicaIsReplacedAtOnceAndThenWithGrowingPauses() {
-        var world = new World();
+        var world = new FleetWorld();
         world.deploy(1);
         world.startAll();
         world.ended(world.ready.iterator().next(), End.DIED);
@@ -185,7 +119,7 @@ class FleetPropertyTest {
 
     @Test
     void aReplicaThatDoesNotDrainIsKilledInTheEnd() {
-        var world = new World();
+        var world = new FleetWorld();
         world.deploy(1);
         world.startAll();
         world.take(new FleetEvent.RemoveAsked("d"));
@@ -198,7 +132,7 @@ class FleetPropertyTest {
 
     @Test
     void aReplicaWhoseProcessEndsTakesRequestsUntilAnotherIsReady() {
-        var world = new World();
+        var world = new FleetWorld();
         long version = world.deploy(2);
         world.startAll();
         String leaving = any(world.ready, new Random(1));
@@ -215,7 +149,7 @@ class FleetPropertyTest {
     /** This happens on a node that should leave the cluster but then stays. */
     @Test
     void aReplicaWhoseProcessStaysAfterAllIsNotReplaced() {
-        var world = new World();
+        var world = new FleetWorld();
         world.deploy(1);
         world.startAll();
         Set<String> before = Set.copyOf(world.ready);
@@ -227,7 +161,7 @@ class FleetPropertyTest {
 
     @Test
     void anUpdateEndsReplicasWhoseProcessEnds() {
-        var world = new World();
+        var world = new FleetWorld();
         world.deploy(2);
         world.startAll();
         Set<String> old = Set.copyOf(world.ready);
@@ -243,11 +177,13 @@ class FleetPropertyTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
     void whateverHappensTheFleetConvergesAndTakesNoReadyReplicaAwayTooEarly(long seed) {
         var random = new Random(seed);
-        var world = new World();
+        var world = new FleetWorld();
         for (int i = 0; i < 2_000; i++) {
             world.now += random.nextInt(50) * MILLI;
+            Optional<DeploymentState> before = world.state.deployment("d");
             step(world, random);
             agree(world);
+            assertCandidateIsLimited(world, before);
         }
         long last = world.deploy(3);
         for (int i = 0; i < 200 && !world.settled.containsKey(last); i++) {
@@ -257,14 +193,18 @@ class FleetPropertyTest {
         }
         for (String replica : List.copyOf(world.draining)) world.drained(replica);
         assertEquals(new Settlement.Serves(), world.settled.get(last));
-        assertEquals(world.version, world.settled.size(), "SERVE-5: every deploy is settled");
+        assertEquals(Set.of(), world.awaited, "SERVE-5: every deploy is settled");
+        assertTrue(world.retired.size() >= world.version - 2, "at most two versions are kept");
         assertEquals(3, world.state.deployment("d").orElseThrow().replicas().size());
         assertEquals(List.of(), ReplicaState.MOVES.untaken());
     }
 
-    private static void step(World world, Random random) {
-        switch (random.nextInt(14)) {
-            case 0 -> world.deploy(1 + random.nextInt(4));
+    private static void step(FleetWorld world, Random random) {
+        switch (random.nextInt(16)) {
+            case 0 -> deploy(world, random);
+            case 14, 15 -> {
+                if (world.state.deployment("d").isPresent()) steer(world, random);
+            }
             case 1 -> {
                 if (random.nextInt(8) == 0) world.take(new FleetEvent.RemoveAsked("d"));
             }
@@ -295,12 +235,46 @@ class FleetPropertyTest {
         }
     }
 
+    private static void deploy(FleetWorld world, Random random) {
+        int replicas = 1 + random.nextInt(4);
+        Optional<ScalingRule> scaling = Optional.of(new ScalingRule(0, 4, new ScalingRule.Goal.Ongoing(1), 1, 1))
+                .filter(_ -> random.nextBoolean());
+        var split =
+                new Split(random.nextBoolean() ? Split.Kind.CANARY : Split.Kind.SHADOW, 1 + random.nextInt(99), false);
+        world.deploy(
+                version -> new Plan(version, replicas, scaling, Optional.empty()),
+                Optional.of(split).filter(_ -> random.nextBoolean()));
+    }
+
+    private static void steer(FleetWorld world, Random random) {
+        switch (random.nextInt(6)) {
+            case 0 -> world.promote(1 + random.nextInt(99));
+            case 1 -> world.promote(100);
+            case 2 -> world.rollBack();
+            case 3 -> world.restart();
+            default -> world.take(new FleetEvent.ScaleAsked("d", random.nextInt(6), "test"));
+        }
+    }
+
+    /** Checks SERVE-6: only a promotion lets the replicas of a candidate share all requests. */
+    private static void assertCandidateIsLimited(FleetWorld world, Optional<DeploymentState> before) {
+        Optional<DeploymentState> after = world.state.deployment("d");
+        if (before.flatMap(DeploymentState::split).isEmpty() || after.isEmpty()) return;
+        long candidate = before.get().wanted().version();
+        boolean promoted = after.get().wanted().version() == candidate
+                && after.get().split().isEmpty()
+                && !after.get().removing();
+        assertTrue(promoted || after.get().serving().stream().noneMatch(replica -> replica.version() == candidate));
+        assertTrue(after.get().candidatePercent()
+                <= after.get().split().map(Split::percent).orElse(0));
+    }
+
     /** Checks SERVE-3: an update never leaves fewer ready replicas than before, unless the new version needs fewer. */
-    private static void assertNoneTooFew(World world, int before) {
+    private static void assertNoneTooFew(FleetWorld world, int before) {
         DeploymentState deployment = world.state.deployments().get("d");
         if (deployment == null || deployment.removing()) return;
         assertTrue(
-                world.ready.size() >= Math.min(before, deployment.wanted().replicas()),
+                world.ready.size() >= Math.min(before, deployment.targetReplicas()),
                 () -> before + " were ready, now " + world.ready.size());
     }
 
@@ -313,7 +287,7 @@ class FleetPropertyTest {
     }
 
     /** Checks that the state has the same replicas as the orders that were given. */
-    private static void agree(World world) {
+    private static void agree(FleetWorld world) {
         var starting = new HashSet<String>();
         var ready = new HashSet<String>();
         var draining = new HashSet<String>();

@@ -60,7 +60,7 @@ class SilentReplicasTest implements DispatchEffects<String> {
 
     @Test
     void aReplicaThatAnswersNothingWhileAnotherDoesIsLeftWithinASecond() {
-        dispatcher.replicas(List.of("a", "b"), new Limits(16, 16, 3), now);
+        dispatcher.replicas(List.of("a", "b"), Dispatcher.Canary.NONE, new Limits(16, 16, 3), now);
         ReplicaCall<String> lost = request("1");
         ReplicaCall<String> other = request("2");
         pass(250);
@@ -76,7 +76,7 @@ class SilentReplicasTest implements DispatchEffects<String> {
 
     @Test
     void anIdleReplicaIsAskedToTellSilenceFromSlowness() {
-        dispatcher.replicas(List.of("a", "b"), new Limits(16, 16, 3), now);
+        dispatcher.replicas(List.of("a", "b"), Dispatcher.Canary.NONE, new Limits(16, 16, 3), now);
         String busy = request("1").replica();
         String idle = busy.equals("a") ? "b" : "a";
         pass(750);
@@ -89,7 +89,7 @@ class SilentReplicasTest implements DispatchEffects<String> {
 
     @Test
     void aSlowReplicaThatShowsSignsOfLifeKeepsItsRequests() {
-        dispatcher.replicas(List.of("a", "b"), new Limits(16, 16, 3), now);
+        dispatcher.replicas(List.of("a", "b"), Dispatcher.Canary.NONE, new Limits(16, 16, 3), now);
         request("1");
         request("2");
         for (int i = 0; i < 20; i++) {
@@ -102,7 +102,7 @@ class SilentReplicasTest implements DispatchEffects<String> {
 
     @Test
     void aPauseOfTheDispatchersProcessIsNotBlamedOnAReplica() {
-        dispatcher.replicas(List.of("a", "b"), new Limits(16, 16, 3), now);
+        dispatcher.replicas(List.of("a", "b"), Dispatcher.Canary.NONE, new Limits(16, 16, 3), now);
         request("1");
         request("2");
         pass(250);
@@ -117,7 +117,7 @@ class SilentReplicasTest implements DispatchEffects<String> {
 
     @Test
     void whenAllAreSlowNobodyIsGivenUp() {
-        dispatcher.replicas(List.of("a", "b"), new Limits(16, 16, 3), now);
+        dispatcher.replicas(List.of("a", "b"), Dispatcher.Canary.NONE, new Limits(16, 16, 3), now);
         request("1");
         request("2");
         pass(10_000);

@@ -1,0 +1,145 @@
+package io.mobula.serve;
+
+import io.mobula.api.ActorHandle;
+import io.mobula.serve.ServeException.Code;
+import io.mobula.serve.core.DeploymentState;
+import io.mobula.serve.core.FleetState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The versions of all deployments that have replicas or may get some, by their numbers. Runs in the controller's loop. */
+final class Versions {
+    /**
+     * One deployed version, with the actor that starts its replicas.
+     *
+     * @param ordinal the version number that users see; each deployment counts from 1
+     * @param serve the id of the {@link Serving} that deployed this version; empty after a restart of the controller
+     */
+    record Version(Facts facts, long ordinal, ActorHandle<Starter> starter, String serve) {}
+
+    private final Map<Long, Version> byNumber = new LinkedHashMap<>();
+    private long next = 1;
+
+    /** Adds a version, and returns its number. */
+    long add(FleetState fleet, Facts facts, ActorHandle<Starter> starter, String serve) {
+        long last = fleet.deployment(facts.name())
+                .map(there -> Math.max(
+                        ordinal(there.wanted().version()),
+                        ordinal(there.servedVersion().orElse(0))))
+                .orElse(0L);
+        byNumber.put(next, new Version(facts, last + 1, starter, serve));
+        return next++;
+    }
+
+    /** The number of the version that has this starter. */
+    Optional<Long> numberOf(ActorHandle<Starter> starter) {
+        return byNumber.entrySet().stream()
+                .filter(known -> known.getValue().starter().id().equals(starter.id()))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    Optional<Version> find(long number) {
+        return Optional.ofNullable(byNumber.get(number));
+    }
+
+    Optional<Facts> facts(long number) {
+        return find(number).map(Version::facts);
+    }
+
+    /** The number that users see; 0 for an unknown version. */
+    long ordinal(long number) {
+        return find(number).map(Version::ordinal).orElse(0L);
+    }
+
+    /** Forgets a version and ends its starter. */
+    void retire(long number) {
+        Version retired = byNumber.remove(number);
+        if (retired != null) retired.starter().kill();
+    }
+
+    /** Throws {@link ServeException} if the new version does not fit the existing deployments. */
+    void refuseConflicts(FleetState fleet, Facts facts, String serve) {
+        for (DeploymentState other : fleet.deployments().values()) {
+            Version there = byNumber.get(other.wanted().version());
+            if (there == null || other.removing()) continue;
+            if (other.name().equals(facts.name())) {
+                if (facts.rules().split().isPresent())
+                    servedFacts(other).ifPresent(served -> refuseMissingRoutes(facts, served));
+                if (there.facts().type().equals(facts.type()) || there.serve().equals(serve)) continue;
+                throw new ServeException(
+                        Code.DEPLOYMENT_NAME_TAKEN,
+                        "Deployment " + facts.name() + " cannot be deployed with class " + facts.type()
+                                + ": a deployment of class " + there.facts().type()
+                                + " has this name. Remove it first, or choose another name.",
+                        null);
+            }
+            for (Facts.Path route : facts.routes()) {
+                if (there.facts().routes().stream().noneMatch(r -> r.path().equals(route.path()))) continue;
+                throw new ServeException(
+                        Code.ROUTE_TAKEN,
+                        "Deployment " + facts.name() + " cannot be deployed: its route " + route.path()
+                                + " belongs to deployment " + other.name()
+                                + ". Choose another path, or remove that deployment.",
+                        null);
+            }
+        }
+    }
+
+    private static void refuseMissingRoutes(Facts candidate, Facts served) {
+        for (String path : served.postPaths()) {
+            if (candidate.postPaths().contains(path)) continue;
+            throw new ServeException(
+                    Code.ROUTE_MISSING,
+                    "Deployment " + candidate.name() + " cannot be deployed as a canary or shadow: it lacks the route "
+                            + path + " of the version that serves. Add the route, or deploy it as a plain update.",
+                    null);
+        }
+    }
+
+    /** The other deployments whose previous version has one of these routes. */
+    List<String> withPreviousRoute(FleetState fleet, Facts facts) {
+        return fleet.deployments().values().stream()
+                .filter(other -> !other.name().equals(facts.name()))
+                .filter(other -> other.previous()
+                        .flatMap(plan -> facts(plan.version()))
+                        .filter(previous -> !Collections.disjoint(previous.postPaths(), facts.postPaths()))
+                        .isPresent())
+                .map(DeploymentState::name)
+                .toList();
+    }
+
+    /** During an update, replicas of another version also answer requests, so its token must protect them. */
+    Optional<Facts> servedFacts(DeploymentState deployment) {
+        Optional<String> ofReplicas = deployment.ready().stream()
+                .flatMap(replica -> Stream.ofNullable(byNumber.get(replica.version())))
+                .flatMap(version -> version.facts().tokenHash().stream())
+                .findFirst();
+        return deployment
+                .served()
+                .map(plan -> byNumber.get(plan.version()))
+                .map(served -> served.facts().orToken(ofReplicas));
+    }
+
+    long nextNumber() {
+        return next;
+    }
+
+    List<ControllerSnapshot.Version> snapshot() {
+        var saved = new ArrayList<ControllerSnapshot.Version>();
+        byNumber.forEach(
+                (number, v) -> saved.add(new ControllerSnapshot.Version(number, v.facts(), v.ordinal(), v.starter())));
+        return saved;
+    }
+
+    void restore(ControllerSnapshot state) {
+        next = state.nextVersion();
+        for (ControllerSnapshot.Version v : state.versions())
+            byNumber.put(v.number(), new Version(v.facts(), v.ordinal(), v.starter(), ""));
+    }
+}

@@ -1,0 +1,160 @@
+package io.mobula.serve;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.serve.Adder.Point;
+import io.mobula.serve.ServeException.Code;
+import io.mobula.serve.monitor.RolloutDetails;
+import io.mobula.serve.monitor.ServeMonitor;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Autoscaling, canaries and rollbacks over HTTP, on an embedded node. */
+@Timeout(120)
+class RolloutTest extends ServeFixture {
+    private static final String POINT = "{\"x\":1,\"y\":2}";
+
+    @Override
+    Mobula connect() {
+        return Mobula.connect(ConnectOptions.embedded());
+    }
+
+    private Deployment<Adder> adding(Route<Adder, Point, Adder.Sum> route) {
+        return serve.deployment("adder", Adder.class).post("/add", Point.class, route);
+    }
+
+    private static String sumOf(int version) {
+        return "200 {\"sum\":3.0,\"version\":" + version + "}";
+    }
+
+    private Set<String> answers() throws Exception {
+        var answers = new HashSet<String>();
+        for (int i = 0; i < 40; i++) answers.add(answer("/add", POINT));
+        return answers;
+    }
+
+    private RolloutDetails rollout() {
+        return new ServeMonitor(mobula.withNamespace(Serve.NAMESPACE))
+                .details("adder")
+                .orElseThrow()
+                .rollout();
+    }
+
+    @Test
+    void requestsWaitForADeploymentThatWasScaledToZeroAndMakeItGrow() throws Exception {
+        Autoscaling quickly = Autoscaling.between(0, 3)
+                .targetOngoing(1)
+                .window(Duration.ofSeconds(1))
+                .downAfter(Duration.ofMillis(200));
+        adding(Adder::gated).maxOngoing(1).autoscale(quickly).deploy(() -> new Adder(1));
+        until(() -> replicas().isEmpty());
+        assertEquals(
+                "Scaled from 1 to 0 replicas: no requests",
+                rollout().decisions().getFirst().text());
+        assertEquals(200, send(at("/-/healthz").build()).statusCode());
+
+        var waiting = Stream.generate(() -> sendAsync("/add", POINT)).limit(4).toList();
+        until(() -> Adder.ENTERED.get() >= 3);
+        Adder.GATE.release(1_000);
+        for (var answer : waiting) assertEquals(200, answer.get().statusCode());
+        List<String> lines = RolloutText.lines(rollout());
+        assertEquals("Scales from 0 to 3 replicas, for 1 ongoing requests each", lines.getFirst());
+    }
+
+    @Test
+    void aCanarySharesTheRequestsUntilItIsPromotedAndCanThenBeRolledBack() throws Exception {
+        adding(Adder::add).canary(50).deploy(() -> new Adder(1));
+        assertEquals(
+                Code.VERSION_MISSING,
+                assertThrows(ServeException.class, () -> serve.promote("adder")).code());
+        adding(Adder::add).canary(50).deploy(() -> new Adder(2));
+        assertEquals(Set.of(sumOf(1), sumOf(2)), answers());
+        serve.promote("adder");
+        assertEquals(Set.of(sumOf(2)), answers());
+        serve.rollback("adder");
+        assertEquals(Set.of(sumOf(1)), answers());
+        assertEquals(
+                Code.VERSION_MISSING,
+                assertThrows(ServeException.class, () -> serve.rollback("adder"))
+                        .code());
+    }
+
+    @Test
+    void aShadowThatHangsGetsCopiesAndDelaysNobody() throws Exception {
+        adding(Adder::add).maxOngoing(1).batch(1).maxQueued(1).deploy(() -> new Adder(1));
+        adding(Adder::gated).shadow(100).deploy(() -> new Adder(2));
+        assertEquals(Set.of(sumOf(1)), answers());
+        until(() -> Adder.ENTERED.get() == 1);
+        serve.rollback("adder");
+        assertEquals(Optional.empty(), rollout().candidate());
+    }
+
+    @Test
+    void aVersionWhoseRequestsFailIsRolledBackByItself() throws Exception {
+        adding(Adder::add).deploy(() -> new Adder(1));
+        adding(Adder::fail).rollbackOnErrors(0.05, Duration.ofHours(1)).deploy(() -> new Adder(2));
+        for (int i = 0; i < 5; i++) assertEquals(500, send(post("/add", POINT)).statusCode());
+        until(() -> serve.status().deployments().getFirst().version() == 1);
+        until(() -> answer("/add", POINT).equals(sumOf(1)));
+        assertEquals(
+                "Rolled back from version 2 to 1: 5 of 5 requests failed, against 0 of 0 of the earlier version",
+                rollout().decisions().getFirst().text());
+    }
+
+    @Test
+    void routesLimitWhichVersionsMayServe() {
+        adding(Adder::add).deploy(() -> new Adder(1));
+        Deployment<Adder> moved = serve.deployment("adder", Adder.class).post("/sum", Point.class, Adder::add);
+        assertEquals(
+                Code.ROUTE_MISSING,
+                assertThrows(ServeException.class, () -> moved.canary(5).deploy(() -> new Adder(2)))
+                        .code());
+        moved.deploy(() -> new Adder(2));
+        assertEquals(Optional.of(1L), rollout().rollbackVersion());
+        serve.deployment("other", Adder.class)
+                .post("/add", Point.class, Adder::add)
+                .deploy(() -> new Adder(3));
+        assertEquals(Optional.empty(), rollout().rollbackVersion());
+    }
+
+    @Test
+    void theSnapshotOfTheControllerKeepsRulesAndDecisions() throws Exception {
+        adding(Adder::add)
+                .autoscale(Autoscaling.between(1, 2).targetLatency(Duration.ofMinutes(1)))
+                .deploy(() -> new Adder(1));
+        adding(Adder::add).shadow(10).rollbackOnErrors(0.1, Duration.ofHours(1)).deploy(() -> new Adder(2));
+        serve.promote("adder", 30);
+        Mobula serving = mobula.withNamespace(Serve.NAMESPACE);
+        ControllerSnapshot saved = serving.find(Controller.class, Controller.NAME)
+                .orElseThrow()
+                .call(Controller::snapshot)
+                .get();
+        try (var loop = Executors.newSingleThreadScheduledExecutor()) {
+            var restored = new DeploymentManager(serving, loop);
+            loop.submit(() -> restored.restore(saved)).get();
+            assertEquals(
+                    rollout(),
+                    loop.submit(() -> restored.details("adder"))
+                            .get()
+                            .orElseThrow()
+                            .rollout());
+            loop.shutdownNow();
+        }
+        assertEquals(
+                List.of(
+                        "Scales from 1 to 2 replicas, for a latency of 60000 ms",
+                        "Version 2 is a canary and answers 30 % of the requests",
+                        "A rollback returns to version 1, automatically if errors rise by 10 % of the requests"),
+                RolloutText.lines(rollout()).subList(0, 3));
+    }
+}
