@@ -171,6 +171,8 @@ public final class Bench {
         part(Benchmark.EMBEDDED_START, ours, () -> {
             for (int i = 0; i < options.timing().starts(); i++) mobula.startEmbedded(ours);
         });
+        if (hasAny(BatchedRequests.ALL))
+            attempt("batching", ours, () -> mobula.batching(options.benchmarks(), options.timing(), ours));
         if (hasAny(Benchmark.durable(Benchmark.EMBEDDED)))
             attempt(
                     "embedded workflows",

@@ -75,8 +75,9 @@ record Benchmark(String name, Unit unit, String description) {
     static final List<Benchmark> DURABLE = Stream.concat(durable(EMBEDDED).stream(), durable(REPLICATED).stream())
             .toList();
 
-    static final List<Benchmark> ALL =
-            Stream.concat(BESIDE_RAY.stream(), DURABLE.stream()).toList();
+    static final List<Benchmark> ALL = Stream.of(BESIDE_RAY, BatchedRequests.ALL, DURABLE)
+            .flatMap(List::stream)
+            .toList();
 
     /** The benchmarks of workflows and saved sweeps in one place: {@link #EMBEDDED} or {@link #REPLICATED}. */
     static List<Benchmark> durable(String place) {

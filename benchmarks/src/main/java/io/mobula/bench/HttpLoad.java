@@ -16,10 +16,7 @@ import java.util.Locale;
 /** HTTP load generator for a server on this machine. One thread keeps one request in flight on each connection. */
 final class HttpLoad {
     private static final String BODY = "{\"x\":42}";
-    private static final byte[] REQUEST =
-            ("POST /noop HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
-                            + BODY.length() + "\r\n\r\n" + BODY)
-                    .getBytes(StandardCharsets.US_ASCII);
+
     private static final String END_OF_HEAD = "\r\n\r\n";
     private static final String LAST_CHUNK = "\r\n0\r\n\r\n";
     private static final String LENGTH = "content-length:";
@@ -30,7 +27,16 @@ final class HttpLoad {
     /** A server warms up this many times as long as a microbenchmark. On two busy cores, the JIT compiler needs over 20 s for the code of a request. */
     private static final int WARM_UP_FACTOR = 10;
 
-    private HttpLoad() {}
+    private final byte[] request;
+    private final int connections;
+
+    HttpLoad(String path, int connections) {
+        this.request = ("POST " + path
+                        + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
+                        + BODY.length() + "\r\n\r\n" + BODY)
+                .getBytes(StandardCharsets.US_ASCII);
+        this.connections = connections;
+    }
 
     static int freePort() throws IOException {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -39,16 +45,17 @@ final class HttpLoad {
     }
 
     static void measure(int port, Timing timing, Results results) throws IOException {
-        perSecond(port, WARM_UP_FACTOR * timing.warmUpSeconds());
+        var load = new HttpLoad("/noop", CONNECTIONS);
+        load.perSecond(port, WARM_UP_FACTOR * timing.warmUpSeconds());
         for (int repeat = 0; repeat < timing.repeats(); repeat++)
-            results.add(Benchmark.REQUESTS, perSecond(port, timing.seconds()));
+            results.add(Benchmark.REQUESTS, load.perSecond(port, timing.seconds()));
     }
 
     /** Returns the responses per second. Throws if a status is not 200. */
     @CanIgnoreReturnValue
-    private static double perSecond(int port, double seconds) throws IOException {
+    double perSecond(int port, double seconds) throws IOException {
         try (Selector selector = Selector.open()) {
-            for (int i = 0; i < CONNECTIONS; i++) {
+            for (int i = 0; i < connections; i++) {
                 SocketChannel channel =
                         SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
                 channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -76,9 +83,9 @@ final class HttpLoad {
         }
     }
 
-    private static void send(SocketChannel channel) throws IOException {
-        ByteBuffer request = ByteBuffer.wrap(REQUEST);
-        while (request.hasRemaining()) channel.write(request);
+    private void send(SocketChannel channel) throws IOException {
+        ByteBuffer rest = ByteBuffer.wrap(request);
+        while (rest.hasRemaining()) channel.write(rest);
     }
 
     /** Reads the available bytes. Returns true if they complete the response. */

@@ -105,4 +105,14 @@ record MobulaSystem(String name, Path programs) implements MeasuredSystem {
             HttpLoad.measure(port, timing, results);
         }
     }
+
+    void batching(List<Benchmark> chosen, Timing timing, Results results) throws IOException {
+        int port = HttpLoad.freePort();
+        try (LocalCluster cluster = cluster();
+                ChildProcess server = ChildProcess.plain(
+                        programs.resolve("Batching.java").toString(), cluster.environment(), Integer.toString(port))) {
+            server.lineWith("serving");
+            BatchedRequests.measure(port, chosen, timing, results);
+        }
+    }
 }

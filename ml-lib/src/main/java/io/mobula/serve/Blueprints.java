@@ -4,6 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.resource.Resources;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -13,7 +14,19 @@ import java.util.stream.Stream;
  * @param each the resources that one replica reserves until it ends
  * @param maxOngoing the number of calls that a replica runs at the same time
  */
-record Blueprints(String deployment, Blueprint factory, List<RouteSpec> routes, Resources each, int maxOngoing) {
+record Blueprints(
+        String deployment,
+        Blueprint factory,
+        List<RouteSpec> routes,
+        Resources each,
+        int maxOngoing,
+        SentFiles files,
+        Map<String, String> environment) {
+    /** Also reads the deployments of earlier releases, which have neither files nor an environment. */
+    Blueprints(String deployment, Blueprint factory, List<RouteSpec> routes, Resources each, int maxOngoing) {
+        this(deployment, factory, routes, each, maxOngoing, SentFiles.NONE, Map.of());
+    }
+
     Blueprints {
         routes = List.copyOf(routes);
     }
@@ -25,7 +38,9 @@ record Blueprints(String deployment, Blueprint factory, List<RouteSpec> routes, 
                 factory.withRefs(mobula),
                 routes.stream().map(route -> route.withRefs(mobula)).toList(),
                 each,
-                maxOngoing);
+                maxOngoing,
+                files,
+                environment);
     }
 
     /** The refs that the factory and the routes captured. */

@@ -3,10 +3,13 @@ package io.mobula.serve;
 import io.mobula.api.ActorCall;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ObjectRef;
+import io.mobula.api.StreamBuffer;
+import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.serve.Batches.Repeat;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of calls to a replica. Each kind builds the call from the requests of a {@link io.mobula.serve.core.BatchGroup}, and splits its result into their answers. Requests of equal kinds may share a call. */
@@ -16,10 +19,17 @@ sealed interface CallKind {
      *
      * @param items the content of the requests, oldest first
      */
-    ObjectRef<?> send(ActorHandle<Replica> replica, List<Object> items);
+    Sent send(ActorHandle<Replica> replica, List<Object> items);
 
     /** Splits the result of the call into one answer for each item, in the same order. An item that failed has a {@link Batches.Failure}. */
     List<?> answers(@Nullable Object result);
+
+    /** A call that is under way. */
+    record Sent(CompletableFuture<?> result, Runnable cancel) {
+        static Sent of(ObjectRef<?> call) {
+            return new Sent(call.toCompletableFuture(), call::cancel);
+        }
+    }
 
     /**
      * The body of an HTTP request.
@@ -32,12 +42,31 @@ sealed interface CallKind {
     /** A call with a single HTTP request. */
     record SingleHttp(String path) implements CallKind {
         @Override
-        public ObjectRef<?> send(ActorHandle<Replica> replica, List<Object> items) {
+        public Sent send(ActorHandle<Replica> replica, List<Object> items) {
             var body = (HttpBody) items.getFirst();
             String route = path;
             int headerBytes = body.headerBytes();
             byte[] bytes = body.bytes();
-            return replica.call(r -> r.serve(route, headerBytes, bytes));
+            return Sent.of(replica.call(r -> r.serve(route, headerBytes, bytes)));
+        }
+
+        @Override
+        public List<?> answers(@Nullable Object result) {
+            return single(result);
+        }
+    }
+
+    /** A call with an HTTP request whose answer streams. Its only item is a {@link StreamRelay}. */
+    record StreamedHttp(String path) implements CallKind {
+        /** Small, so that a model does not compute far ahead of a client that may leave. */
+        private static final StreamBuffer BUFFER = new StreamBuffer(32, Bytes.mebi(1));
+
+        @Override
+        public Sent send(ActorHandle<Replica> replica, List<Object> items) {
+            var relay = (StreamRelay) items.getFirst();
+            String route = path;
+            byte[] bytes = relay.body();
+            return relay.start(replica.<Object>stream(BUFFER, (r, out) -> r.serveStream(route, bytes, out)));
         }
 
         @Override
@@ -49,12 +78,12 @@ sealed interface CallKind {
     /** A call with HTTP requests to a batched route. */
     record BatchedHttp(String path, Repeat repeat) implements CallKind {
         @Override
-        public ObjectRef<?> send(ActorHandle<Replica> replica, List<Object> items) {
+        public Sent send(ActorHandle<Replica> replica, List<Object> items) {
             String route = path;
             Repeat allowed = repeat;
             var bodies = new ArrayList<byte[]>(items.size());
             for (Object item : items) bodies.add(((HttpBody) item).bytes());
-            return replica.call(r -> r.serveBatch(route, bodies, allowed));
+            return Sent.of(replica.call(r -> r.serveBatch(route, bodies, allowed)));
         }
 
         @Override
@@ -63,13 +92,27 @@ sealed interface CallKind {
         }
     }
 
+    /** A call with an inference request of gRPC. Its only item is the bytes of the message. */
+    record GrpcInfer() implements CallKind {
+        @Override
+        public Sent send(ActorHandle<Replica> replica, List<Object> items) {
+            byte[] message = (byte[]) items.getFirst();
+            return Sent.of(replica.call(r -> r.serveGrpc(message)));
+        }
+
+        @Override
+        public List<?> answers(@Nullable Object result) {
+            return single(result);
+        }
+    }
+
     /** A call through {@link Handle#call}. Its only item is the user's function. */
     record HandleCall() implements CallKind {
         @Override
         @SuppressWarnings("unchecked") // the handle's type has checked it
-        public ObjectRef<?> send(ActorHandle<Replica> replica, List<Object> items) {
+        public Sent send(ActorHandle<Replica> replica, List<Object> items) {
             var call = (ActorCall<Object, Object>) items.getFirst();
-            return replica.call(r -> r.invoke(call));
+            return Sent.of(replica.call(r -> r.invoke(call)));
         }
 
         @Override
@@ -82,11 +125,11 @@ sealed interface CallKind {
     record HandleBatch(BodyCode code, Route<Object, List<Object>, List<Object>> method, Repeat repeat)
             implements CallKind {
         @Override
-        public ObjectRef<?> send(ActorHandle<Replica> replica, List<Object> items) {
+        public Sent send(ActorHandle<Replica> replica, List<Object> items) {
             Route<Object, List<Object>, List<Object>> on = method;
             Repeat allowed = repeat;
             var inputs = new ArrayList<>(items);
-            return replica.call(r -> r.invokeBatch(on, inputs, allowed));
+            return Sent.of(replica.call(r -> r.invokeBatch(on, inputs, allowed)));
         }
 
         @Override

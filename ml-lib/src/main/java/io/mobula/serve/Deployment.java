@@ -12,11 +12,19 @@ import io.mobula.serve.core.Split;
 import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.infer.ModelSignature;
+import java.io.Serializable;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a deployment: the class to serve, its options and its HTTP routes. {@link #deploy} starts it.
@@ -30,39 +38,47 @@ public final class Deployment<A> {
     private sealed interface Draft {
         String path();
 
-        Route<?, ?, ?> body();
+        Serializable body();
 
         record Single(String path, Class<?> input, Route<?, ?, ?> body) implements Draft {}
 
         record Batched(String path, Class<?> input, Route<?, ?, ?> body) implements Draft {}
 
+        record Streamed(String path, Class<?> input, StreamRoute<?, ?, ?> body) implements Draft {}
+
         record Inference(String path, ModelSignature signature, Route<?, ?, ?> body) implements Draft {}
     }
 
-    private final Serving serving;
+    /** Null while a file of deployments is only checked. */
+    private final @Nullable Serving cluster;
+
     private final String name;
     private final Class<A> type;
     private final Options options;
     private final List<Draft> routes;
 
-    private Deployment(Serving serving, String name, Class<A> type, Options options, List<Draft> routes) {
-        this.serving = serving;
+    private Deployment(@Nullable Serving cluster, String name, Class<A> type, Options options, List<Draft> routes) {
+        this.cluster = cluster;
         this.name = name;
         this.type = type;
         this.options = options;
         this.routes = List.copyOf(routes);
     }
 
-    static <A> Deployment<A> of(Serving serving, String name, Class<A> type) {
+    static <A> Deployment<A> of(String name, Class<A> type) {
         if (!name.matches("[A-Za-z0-9._-]+")) {
             throw new IllegalArgumentException(
                     "Deployment \"" + name + "\": a name may only contain letters, digits, '.', '_' and '-'");
         }
-        return new Deployment<>(serving, name, type, new Options(), List.of());
+        return new Deployment<>(null, name, type, new Options(), List.of());
+    }
+
+    Deployment<A> on(Serving serving) {
+        return new Deployment<>(serving, name, type, options, routes);
     }
 
     private Deployment<A> with(Consumer<Options> change) {
-        return new Deployment<>(serving, name, type, options.with(change), routes);
+        return new Deployment<>(cluster, name, type, options.with(change), routes);
     }
 
     /** Sets a fixed number of replicas. Default 1. Replaces {@link #autoscale}. */
@@ -119,6 +135,37 @@ public final class Deployment<A> {
     /** Sets the resources that each replica reserves on its node until it ends. Default none. */
     public Deployment<A> resources(Resources ofEach) {
         return with(o -> o.each = ofEach);
+    }
+
+    /**
+     * Sends a file, or a folder with all its contents, to the nodes of the replicas. The factory finds the copy with {@link ReplicaContext#file}. {@link #deploy} reads the file and stores it like a captured model, so later changes have no effect.
+     *
+     * <p>Failure: {@code IllegalArgumentException} if the path does not exist, or if its last part equals that of another file.
+     */
+    public Deployment<A> file(Path path) {
+        Path absolute = path.toAbsolutePath().normalize();
+        if (!Files.exists(absolute) || absolute.getNameCount() == 0)
+            throw new IllegalArgumentException(
+                    "Deployment " + name + " cannot send " + absolute + ": there is no such file or folder");
+        if (options.files.stream().anyMatch(other -> other.endsWith(absolute.getFileName())))
+            throw new IllegalArgumentException("Deployment " + name + " already has a file named "
+                    + absolute.getFileName() + ". Rename one, or send their folders");
+        return with(o ->
+                o.files = Stream.concat(o.files.stream(), Stream.of(absolute)).toList());
+    }
+
+    /**
+     * Sets a variable that the factory reads from {@link ReplicaContext#environment}. The value is stored as plain text.
+     *
+     * <p>Replicas share their process with other work, so {@code System.getenv} and native libraries do not see the variable.
+     */
+    public Deployment<A> environment(String variable, String value) {
+        if (variable.isBlank() || variable.indexOf('=') >= 0)
+            throw new IllegalArgumentException(
+                    "'" + variable + "' cannot be the name of an environment variable: it is blank or contains '='");
+        var all = new HashMap<>(options.environment);
+        all.put(variable, value);
+        return with(o -> o.environment = Map.copyOf(all));
     }
 
     /** Sets the number of calls that a replica runs at the same time. A batch counts as one call. Default 16. */
@@ -212,7 +259,16 @@ public final class Deployment<A> {
         return with(new Draft.Batched(checked(path), input, route));
     }
 
-    /** Serves the deployment as a model of the Open Inference Protocol, under {@code /v2/models/<name of the deployment>}. The signature is the model's metadata, and requests are checked against it. */
+    /**
+     * Adds an HTTP route like {@link #post}, whose answer is sent while the route runs. Each element is one line of JSON, or a server-sent event if the client accepts {@code text/event-stream}.
+     *
+     * <p>The {@link #timeout} limits the wait for each element. Once the first one was sent, the request is not repeated.
+     */
+    public <I, O> Deployment<A> postStream(String path, Class<I> input, StreamRoute<? super A, I, O> route) {
+        return with(new Draft.Streamed(checked(path), input, route));
+    }
+
+    /** Serves the deployment as a model of the Open Inference Protocol, under {@code /v2/models/<name of the deployment>} and over gRPC on the same port. The signature is the model's metadata, and requests are checked against it. */
     public Deployment<A> inference(ModelSignature signature, Route<? super A, InferRequest, InferResponse> route) {
         return with(new Draft.Inference(RouteSpec.Inference.PATH, signature, route));
     }
@@ -236,23 +292,19 @@ public final class Deployment<A> {
             throw new IllegalArgumentException("Deployment " + name + " already has a route " + route.path());
         }
         next.add(route);
-        return new Deployment<>(serving, name, type, options, next);
+        return new Deployment<>(cluster, name, type, options, next);
     }
 
     /**
      * Starts the deployment, and returns when it answers requests. If a deployment of this name exists, its replicas are replaced one after another, without an interruption.
      *
-     * <p>The factory runs once in each replica and creates the object that answers its requests. It may capture models of several gigabytes, by value or as a ref. Captured values are stored on the disks of two nodes before this method returns, so they outlive this program.
+     * <p>The factory runs once in each replica and creates the object that answers its requests. It may capture models of several gigabytes, by value or as a ref. Captured values are stored on the disks of two nodes before this method returns, so they outlive this program. If it takes more than a few seconds, it prints what it waits for to the error output.
      *
      * <p>Failure: {@link ServeException} if the factory throws an exception, which is then the cause, or if the replicas are not ready in time. If an earlier version exists, it keeps serving. The code is {@code DEPLOYMENT_NAME_TAKEN} if another
      * {@link Serve} has deployed a different class under this name. In strict mode, {@code CaptureException} if the factory or a route uses a static field that the program changes.
      */
     public Handle<A> deploy(ActorFactory<? extends A> factory) {
-        if (options.maxQueued < options.batchMax && routes.stream().anyMatch(r -> r instanceof Draft.Batched)) {
-            throw new IllegalArgumentException("Deployment " + name + ": maxQueued is " + options.maxQueued
-                    + ", which is less than the batch size of " + options.batchMax
-                    + ", so a batch could never fill. Raise maxQueued or lower the batch size.");
-        }
+        Serving serving = Objects.requireNonNull(consistent().cluster);
         serving.check(factory);
         for (Draft route : routes) serving.check(route.body());
         var paths = new ArrayList<Facts.Path>();
@@ -268,6 +320,10 @@ public final class Deployment<A> {
                     paths.add(new Facts.Path(path, true));
                     specs.add(new RouteSpec.Batched(path, input, Blueprint.of(body)));
                 }
+                case Draft.Streamed(String path, Class<?> input, StreamRoute<?, ?, ?> body) -> {
+                    paths.add(new Facts.Path(path, false, true));
+                    specs.add(new RouteSpec.Streamed(path, input, Blueprint.of(body)));
+                }
                 case Draft.Inference(String path, ModelSignature signature, Route<?, ?, ?> body) -> {
                     model = Optional.of(signature);
                     specs.add(new RouteSpec.Inference(path, name, signature, Blueprint.of(body)));
@@ -275,7 +331,27 @@ public final class Deployment<A> {
             }
         }
         var facts = new Facts(name, type.getName(), options.limits(), paths, model, options.tokenHash, options.rules());
-        var blueprints = new Blueprints(name, Blueprint.of(factory), specs, options.each, options.maxOngoing);
-        return serving.deploy(facts, blueprints);
+        try (var progress = new DeployLog(name)) {
+            progress.stage(() -> "reading its files");
+            var blueprints = new Blueprints(
+                    name,
+                    Blueprint.of(factory),
+                    specs,
+                    options.each,
+                    options.maxOngoing,
+                    serving.read(name, options.files),
+                    options.environment);
+            return serving.deploy(facts, blueprints, progress);
+        }
+    }
+
+    /** Returns this deployment, or throws {@code IllegalArgumentException} if its options contradict each other. */
+    Deployment<A> consistent() {
+        if (options.maxQueued < options.batchMax && routes.stream().anyMatch(r -> r instanceof Draft.Batched)) {
+            throw new IllegalArgumentException("Deployment " + name + ": maxQueued is " + options.maxQueued
+                    + ", which is less than the batch size of " + options.batchMax
+                    + ", so a batch could never fill. Raise maxQueued or lower the batch size.");
+        }
+        return this;
     }
 }

@@ -1,7 +1,6 @@
 package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
-import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.ActorQueueFullException;
 import io.mobula.api.error.ActorUnavailableException;
@@ -68,7 +67,7 @@ final class DeploymentClient {
     private volatile boolean hasReplicas;
     private volatile @Nullable Shadow shadow;
     private volatile Map<String, ActorHandle<Replica>> handles = Map.of();
-    private final ConcurrentHashMap<ReplicaCall<PendingRequest>, ObjectRef<?>> running = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<ReplicaCall<PendingRequest>, CallKind.Sent> running = new ConcurrentHashMap<>();
 
     /** How often to check for replicas that have stopped answering. */
     private static final long CHECK_MILLIS = 250;
@@ -174,7 +173,7 @@ final class DeploymentClient {
         var request = new PendingRequest(item, group, span);
         if (facts.scalesToZero()) withLock(now -> core.arrivedToWait(request.ticket(), now));
         else withLock(now -> core.arrived(request.ticket(), now));
-accepted(request, group, facts.limits().timeout());
+        accepted(request, group, facts.limits().timeout());
         return request;
     }
 
@@ -192,14 +191,18 @@ accepted(request, group, facts.limits().timeout());
         if (scaling.isPresent()) load.measure(request.answer(), scaling.get(), hasReplicas);
         Shadow copies = shadow;
         if (copies != null && ThreadLocalRandom.current().nextInt(100) < copies.percent) {
-            var _ = copies.client.submitHttp(request.item(), group, request.span());
+            var _ = copies.client.submitHttp(request.itemForShadow(), group, request.span());
         }
     }
 
     private void failAfter(Duration limit, PendingRequest request, Supplier<MobulaException> failure) {
         if (request.answer().isDone()) return;
-        Timeout end =
-                Timers.REQUESTS.newTimeout(_ -> cancel(request, failure.get()), limit.toNanos(), TimeUnit.NANOSECONDS);
+        Timeout end = Timers.REQUESTS.newTimeout(
+                _ -> {
+                    if (!request.isStreaming()) cancel(request, failure.get());
+                },
+                limit.toNanos(),
+                TimeUnit.NANOSECONDS);
         var _ = request.answer().whenComplete((_, _) -> end.cancel());
     }
 
@@ -245,8 +248,8 @@ accepted(request, group, facts.limits().timeout());
         @Override
         public void abandon(ReplicaCall<PendingRequest> call) {
             orders.add(() -> {
-                ObjectRef<?> ref = running.get(call);
-                if (ref != null) ref.cancel();
+                CallKind.Sent sent = running.get(call);
+                if (sent != null) sent.cancel().run();
             });
         }
 
@@ -299,6 +302,7 @@ accepted(request, group, facts.limits().timeout());
     private void giveUp(String replica) {
         if (facts.limits().retries() == 0) return;
         for (ReplicaCall<PendingRequest> call : running.keySet()) {
+            if (call.group().key() instanceof CallKind.StreamedHttp) continue; // two calls must not write one answer
             if (!call.replica().equals(replica) || running.remove(call) == null) continue;
             lost(call, Dispatcher.Loss.MAY_HAVE_RUN, errors().silent(replica));
         }
@@ -313,10 +317,10 @@ accepted(request, group, facts.limits().timeout());
         var items = new ArrayList<Object>(call.tickets().size());
         for (Ticket<PendingRequest> ticket : call.tickets())
             items.add(ticket.request().item());
-        ObjectRef<?> ref;
+        CallKind.Sent sent;
         try {
             var kind = (CallKind) call.group().key();
-            ref = tracer.within(call.tickets().getFirst().request().span(), () -> kind.send(replica, items));
+            sent = tracer.within(call.tickets().getFirst().request().span(), () -> kind.send(replica, items));
         } catch (ActorQueueFullException full) {
             lost(call, Dispatcher.Loss.NOT_RUN, full);
             return;
@@ -326,8 +330,16 @@ accepted(request, group, facts.limits().timeout());
             else for (Ticket<PendingRequest> ticket : call.tickets()) sendAlone(replica, call, ticket.request());
             return;
         }
-        running.put(call, ref);
-        var _ = ref.toCompletableFuture().whenComplete((value, error) -> ended(call, value, error));
+        running.put(call, sent);
+        var _ = sent.result().whenComplete((value, error) -> ended(call, value, error));
+        // The order to abandon the call may have come before the call could be found.
+        if (!sent.result().isDone() && isAbandoned(call)) sent.cancel().run();
+    }
+
+    private static boolean isAbandoned(ReplicaCall<PendingRequest> call) {
+        for (Ticket<PendingRequest> ticket : call.tickets())
+            if (!ticket.request().answer().isDone()) return false;
+        return true;
     }
 
     /** Sends one request of a batch by itself, because the batch contains a value that cannot be sent. Only the request with that value fails. */
@@ -335,12 +347,10 @@ accepted(request, group, facts.limits().timeout());
             ActorHandle<Replica> replica, ReplicaCall<PendingRequest> call, PendingRequest request) {
         CallKind kind = (CallKind) call.group().key();
         try {
-            var _ = kind.send(replica, List.of(request.item()))
-                    .toCompletableFuture()
-                    .whenComplete((value, error) -> {
-                        if (error == null) end(request, kind.answers(value).getFirst());
-                        else request.answer().completeExceptionally(Errors.unwrapped(error));
-                    });
+            var _ = kind.send(replica, List.of(request.item())).result().whenComplete((value, error) -> {
+                if (error == null) end(request, kind.answers(value).getFirst());
+                else request.answer().completeExceptionally(Errors.unwrapped(error));
+            });
         } catch (RuntimeException refused) {
             request.answer().completeExceptionally(refused);
         }

@@ -31,7 +31,12 @@ record Facts(
      *
      * @param batched whether its requests are collected into batches
      */
-    record Path(String path, boolean batched) {}
+    record Path(String path, boolean batched, boolean streamed) {
+        /** A route that does not stream. Also reads snapshots of earlier releases. */
+        Path(String path, boolean batched) {
+            this(path, batched, false);
+        }
+    }
 
     /**
      * The options of a deployment; {@link Deployment} explains them.
@@ -122,6 +127,10 @@ record Facts(
     /** Returns a copy with this token, unless it has one. */
     Facts orToken(Optional<String> otherHash) {
         return new Facts(name, type, limits, routes, model, tokenHash.or(() -> otherHash), rules);
+    }
+
+    boolean streams(String path) {
+        return routes.contains(new Path(path, false, true));
     }
 
     /** All paths that take requests with {@code POST}. */

@@ -39,6 +39,11 @@ final class HttpEndpoints implements HttpHandler {
         else route(view, request, exchange);
     }
 
+    @Override
+    public void handleGrpc(Request call, Exchange exchange) {
+        new GrpcInferences(router).handle(call, exchange);
+    }
+
     /** Answers the health checks of load balancers: whether any deployment can answer requests, and which ones cannot. */
     private static Answer health(Router.View view) {
         if (view.version() == 0)
@@ -85,6 +90,18 @@ final class HttpEndpoints implements HttpHandler {
                     415,
                     request.path() + " takes application/json, not "
                             + request.header("Content-Type").orElse("")));
+        } else if (target.route().streamed()) {
+            var relay = new StreamRelay(
+                    request.body(),
+                    StreamRelay.Format.wantedBy(request),
+                    target.deployment().facts().limits().timeout(),
+                    exchange::stream);
+            send(
+                    target.deployment(),
+                    BatchGroup.single(new CallKind.StreamedHttp(target.route().path())),
+                    relay,
+                    request,
+                    exchange);
         } else {
             String path = target.route().path();
             BatchGroup group = target.route().batched()
@@ -111,10 +128,9 @@ final class HttpEndpoints implements HttpHandler {
         return media.equals("application/json") || media.endsWith("+json");
     }
 
-    static void send(
-            DeploymentClient deployment, BatchGroup group, CallKind.HttpBody body, Request http, Exchange exchange) {
+    static void send(DeploymentClient deployment, BatchGroup group, Object item, Request http, Exchange exchange) {
         Optional<RequestSpan> span = RequestSpan.begin(deployment.tracer, http);
-        PendingRequest request = deployment.submitHttp(body, group, span.map(RequestSpan::context));
+        PendingRequest request = deployment.submitHttp(item, group, span.map(RequestSpan::context));
         var _ = request.answer().whenComplete((value, error) -> {
             Answer answer = answer(deployment, value, error);
             if (span.isPresent()) span.get().end(deployment.facts().name(), answer.status());

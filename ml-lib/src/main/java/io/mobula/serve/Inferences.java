@@ -67,10 +67,7 @@ final class Inferences {
         if (path.equals(List.of("health", "live"))) return json(Map.of("live", true));
         if (!path.equals(List.of("health", "ready")))
             return Answer.error(404, "Unknown health check: use /v2/health/live or /v2/health/ready");
-        Router.View view = router.view();
-        boolean ready =
-                view.version() > 0 && view.deployments().values().stream().allMatch(DeploymentClient::isReady);
-        return ready
+        return router.view().isReady()
                 ? json(Map.of("ready", true))
                 : notReady(Map.of("ready", false, "error", "Some deployments have no replica that is ready"));
     }

@@ -29,12 +29,13 @@ sealed interface JsonRoute {
         return switch (spec) {
             case RouteSpec.Single single -> new Single(single.path(), new JsonInput(single.input()), applied);
             case RouteSpec.Batched batched -> new Batched(batched.path(), new JsonInput(batched.input()), applied);
+            case RouteSpec.Streamed _ -> throw new IllegalArgumentException(spec.path() + " is a stream");
             case RouteSpec.Inference model -> new Inference(model.model(), model.signature(), applied);
         };
     }
 
     /** The answer to a client whose request made the user's code fail. */
-    private static Answer failure(String path, JsonInput type, byte[] body, Throwable thrown) {
+    static Answer failure(String path, JsonInput type, byte[] body, Throwable thrown) {
         return thrown instanceof NullPointerException e
                 ? type.missing(e, body)
                         .map(refused -> Answer.error(400, refused.getMessage()))
@@ -119,14 +120,17 @@ sealed interface JsonRoute {
             } catch (BadRequest refused) {
                 return Answer.error(400, refused.getMessage());
             }
-            return Failures.answered(model, () -> infer(asked));
+            return Failures.answered(model, () -> answer(asked));
         }
 
-        private Answer infer(InferDecoder.Decoded asked) throws Exception {
-            InferRequest request = asked.request();
-            if (!(applied.on(request) instanceof InferResponse response))
-                throw new IllegalStateException(
-                        "Model " + model + " returned null or something other than an InferResponse");
+        InferResponse infer(InferRequest request) throws Exception {
+            if (applied.on(request) instanceof InferResponse response) return response;
+            throw new IllegalStateException(
+                    "Model " + model + " returned null or something other than an InferResponse");
+        }
+
+        private Answer answer(InferDecoder.Decoded asked) throws Exception {
+            InferResponse response = infer(asked.request());
             InferEncoder.Encoded encoded = InferEncoder.encode(model, signature.version(), asked, response);
             if (!encoded.binary()) return Answer.json(200, encoded.body());
             return new Answer(200, "application/octet-stream", List.of(), encoded.body())

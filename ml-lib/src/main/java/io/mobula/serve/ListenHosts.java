@@ -1,15 +1,20 @@
 package io.mobula.serve;
 
+import io.mobula.api.ActorBuilder;
 import io.mobula.api.Cluster;
+import io.mobula.api.Mobula;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Relates the host that a listener was opened with to the nodes of the cluster. */
 final class ListenHosts {
+    private static final Logger LOG = LoggerFactory.getLogger(ListenHosts.class);
     private static final String LOOPBACK = "127.0.0.1";
 
     private ListenHosts() {}
@@ -88,5 +93,19 @@ final class ListenHosts {
         } catch (UnknownHostException unknown) {
             return Optional.empty();
         }
+    }
+
+    /** Chooses the node of a listener: the one that has its address, or for loopback one on this program's machine. */
+    static ActorBuilder placed(Mobula namespace, String host, Optional<Cluster.Node> owner) {
+        List<Cluster.Node> nodes = namespace.cluster().nodes();
+        ActorBuilder anywhere = namespace.actor();
+        if (!isNetwork(nodes)) return anywhere;
+        if (!isLoopback(host))
+            return owner.map(node -> anywhere.onNode(node.name())).orElse(anywhere);
+        Optional<Cluster.Node> here = nodes.stream().filter(ListenHosts::isHere).findFirst();
+        if (here.isPresent()) return anywhere.preferNode(here.get().name());
+        LOG.warn(
+                "This machine will not reach the listener: it listens on the loopback address of a node. For clients on other machines, use http(Serve.NODE_HOST, port).");
+        return anywhere;
     }
 }

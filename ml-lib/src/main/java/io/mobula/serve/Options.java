@@ -4,7 +4,10 @@ import io.mobula.api.resource.Resources;
 import io.mobula.serve.core.ErrorLimit;
 import io.mobula.serve.core.ScalingRule;
 import io.mobula.serve.core.Split;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -25,6 +28,8 @@ final class Options {
     Optional<ScalingRule> scaling = Optional.empty();
     Optional<Split> split = Optional.empty();
     Optional<ErrorLimit> errorLimit = Optional.empty();
+    List<Path> files = List.of();
+    Map<String, String> environment = Map.of();
 
     Options with(Consumer<Options> change) {
         var copy = new Options();
@@ -41,6 +46,8 @@ final class Options {
         copy.scaling = scaling;
         copy.split = split;
         copy.errorLimit = errorLimit;
+        copy.files = files;
+        copy.environment = environment;
         change.accept(copy);
         return copy;
     }

@@ -31,6 +31,16 @@ final class PendingRequest {
         return span;
     }
 
+    /** The item for a copy of this request that a shadow runs. */
+    Object itemForShadow() {
+        return item instanceof StreamRelay relay ? relay.withoutClient() : item;
+    }
+
+    /** Whether the client already has a part of the answer. */
+    boolean isStreaming() {
+        return item instanceof StreamRelay relay && relay.hasBegun();
+    }
+
     Ticket<PendingRequest> ticket() {
         return ticket;
     }

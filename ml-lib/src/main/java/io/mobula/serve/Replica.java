@@ -1,17 +1,21 @@
 package io.mobula.serve;
 
 import io.mobula.api.ActorCall;
+import io.mobula.api.Emitter;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.serve.Batches.Repeat;
 import io.mobula.serve.core.Histogram;
 import io.mobula.serve.core.Window;
+import io.mobula.serve.grpc.InferMessages;
 import io.mobula.serve.http.Answer;
+import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.monitor.RequestCounts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The actor that holds one object of the user and runs requests on it, on several threads at the same time. It also measures its traffic and can drain. */
-final class Replica {
+final class Replica implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
     private static final double NANOS_PER_MILLI = 1e6;
     private static final int MIB = 1 << 20;
@@ -41,7 +45,9 @@ final class Replica {
     private final String id;
     private final String node;
     private final Object user;
+    private final LocalFiles files;
     private final Map<String, JsonRoute> routes = new HashMap<>();
+    private final Map<String, JsonStream> streams = new HashMap<>();
     private final CompletableFuture<Boolean> drained = new CompletableFuture<>();
     private final AtomicBoolean finished = new AtomicBoolean();
 
@@ -60,10 +66,19 @@ final class Replica {
         this.id = id;
         this.node = RunningActor.node();
         ClassLoader loader = programsClasses();
-        this.user = make(blueprints.factory().body(loader));
-        for (RouteSpec spec : blueprints.routes()) {
-            Body body = spec.body().body(loader);
-            routes.put(spec.path(), JsonRoute.of(spec, body.as(Route.class), user));
+        this.files = LocalFiles.use(blueprints.files());
+        try {
+            var context = new RunningFactory(id, files.paths(blueprints.files()), blueprints.environment());
+            this.user = context.run(blueprints.factory().body(loader));
+            for (RouteSpec spec : blueprints.routes()) {
+                Body body = spec.body().body(loader);
+                if (spec instanceof RouteSpec.Streamed stream)
+                    streams.put(spec.path(), JsonStream.of(stream, body, user));
+                else routes.put(spec.path(), JsonRoute.of(spec, body.as(Route.class), user));
+            }
+        } catch (Exception | Error e) {
+            files.release();
+            throw e;
         }
     }
 
@@ -71,18 +86,6 @@ final class Replica {
     private static ClassLoader programsClasses() {
         ClassLoader context = Thread.currentThread().getContextClassLoader();
         return context == null ? Replica.class.getClassLoader() : context;
-    }
-
-    private static Object make(Body factory) throws Exception {
-        try {
-            Object made = factory.invoke();
-            if (made == null) throw new IllegalStateException("The factory of the deployment returned null");
-            return made;
-        } catch (Exception | Error e) {
-            throw e;
-        } catch (Throwable odd) {
-            throw new IllegalStateException("The factory of the deployment failed", odd);
-        }
     }
 
     // ---- requests
@@ -105,6 +108,37 @@ final class Replica {
         try (var _ = DecodingMemory.OF_PROCESS.take(decoded)) {
             return route.one(headerBytes, body);
         }
+    }
+
+    /** Answers a {@code ModelInferRequest} of gRPC. */
+    Answer serveGrpc(byte[] message) {
+        return metered(1, answer -> failures(List.of(answer)), () -> {
+            if (!(routes.get(RouteSpec.Inference.PATH) instanceof JsonRoute.Inference route))
+                return unknownRoute(RouteSpec.Inference.PATH);
+            return Failures.answered(route.model(), () -> {
+                var call = new InferMessages(message);
+                if (!DecodingMemory.OF_PROCESS.canHold(call.decodedBytes())) return tooLarge(call.decodedBytes());
+                try (var _ = DecodingMemory.OF_PROCESS.take(call.decodedBytes())) {
+                    InferResponse response = route.infer(call.request(route.signature()));
+                    return GrpcInferences.message(
+                            call.response(route.model(), route.signature().version(), response));
+                }
+            });
+        });
+    }
+
+    /** Answers an HTTP request with elements in JSON, each a {@code byte[]}. If the request fails, the last element is an {@link Answer}. */
+    void serveStream(String path, byte[] body, Emitter<Object> out) {
+        Optional<Answer> failure = metered(1, last -> failures(last.stream().toList()), () -> {
+            JsonStream route = streams.get(path);
+            if (route == null) return Optional.of(unknownRoute(path));
+            long decoded = DecodingMemory.decodedBytes(body, body.length);
+            if (!DecodingMemory.OF_PROCESS.canHold(decoded)) return Optional.of(tooLarge(decoded));
+            try (var _ = DecodingMemory.OF_PROCESS.take(decoded)) {
+                return route.run(body, out);
+            }
+        });
+        failure.ifPresent(out::emit);
     }
 
     /** Answers a batch of HTTP requests, with one answer for each body in the same order. */
@@ -265,5 +299,11 @@ final class Replica {
         }
         var _ = drained.completeAsync(
                 () -> true, CompletableFuture.delayedExecutor(LEAVE_MILLIS, TimeUnit.MILLISECONDS));
+    }
+
+    /** Called once by the runtime when the actor ends. */
+    @Override
+    public void close() {
+        files.release();
     }
 }

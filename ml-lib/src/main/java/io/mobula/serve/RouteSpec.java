@@ -15,6 +15,7 @@ sealed interface RouteSpec {
         return switch (this) {
             case Single route -> new Single(route.path, route.input, filled);
             case Batched route -> new Batched(route.path, route.input, filled);
+            case Streamed route -> new Streamed(route.path, route.input, filled);
             case Inference route -> new Inference(route.path, route.model, route.signature, filled);
         };
     }
@@ -24,6 +25,9 @@ sealed interface RouteSpec {
 
     /** A route whose function takes a list of inputs and returns a list of results. Each HTTP request still carries one input. */
     record Batched(String path, Class<?> input, Blueprint body) implements RouteSpec {}
+
+    /** A route whose function is a {@link StreamRoute}. */
+    record Streamed(String path, Class<?> input, Blueprint body) implements RouteSpec {}
 
     /** The route of a model of the Open Inference Protocol. Its path is {@value #PATH}; JSON routes cannot have it, because their paths begin with a slash. */
     record Inference(String path, String model, ModelSignature signature, Blueprint body) implements RouteSpec {

@@ -52,6 +52,11 @@ final class Router implements DeploymentClient.Notices {
         long version() {
             return table.version();
         }
+
+        /** Whether the table has come and all deployments take requests. */
+        boolean isReady() {
+            return version() > 0 && deployments.values().stream().allMatch(DeploymentClient::isReady);
+        }
     }
 
     record RouteTarget(DeploymentClient deployment, Facts.Path route) {}

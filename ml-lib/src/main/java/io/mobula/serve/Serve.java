@@ -121,6 +121,13 @@ public interface Serve extends AutoCloseable {
      */
     URI uri();
 
+    /**
+     * Blocks while a deployment of this object exists, so that the program keeps serving. Returns when all were removed, for example by {@code mobula serve remove}, or when another thread has closed this object. If Ctrl-C ends the program meanwhile, this object is {@linkplain #close() closed} first.
+     *
+     * <p>Failure: {@code WaitInterruptedException} if the thread is interrupted; {@code SessionException} if the cluster is lost.
+     */
+    void await();
+
     /** Keeps all deployments and listeners running after {@link #close()} and after the end of the program. */
     Serve keep();
 

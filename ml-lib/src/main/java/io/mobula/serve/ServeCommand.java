@@ -5,7 +5,9 @@ import io.mobula.api.spi.CommandProvider;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.RolloutDetails;
 import io.mobula.serve.monitor.ServeMonitor;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,11 +34,13 @@ public final class ServeCommand implements CommandProvider {
     public List<String> usage() {
         return List.of(
                 "status [--json]              show the listeners, the deployments, their replicas and their traffic",
+                "deploy FILE [NAME...]        deploy all entries of a YAML file, or the named ones",
+                "check FILE                   check such a file; needs no cluster",
                 "promote NAME [--percent N]   let a canary or shadow replace the version that serves, or answer N percent",
                 "rollback NAME                end a canary or shadow, or else return to the previous version",
                 "remove NAME                  remove a deployment after its open requests; the last one ends the listeners, too",
                 "",
-                "Example: mobula serve remove mood");
+                "Example: mobula serve deploy serve.yaml");
     }
 
     @Override
@@ -44,6 +48,8 @@ public final class ServeCommand implements CommandProvider {
         if (arguments.equals(List.of("status"))) return status(terminal);
         if (arguments.size() == 2 && Set.copyOf(arguments).equals(Set.of("status", "--json"))) return json(terminal);
         String verb = arguments.size() < 2 ? "" : arguments.getFirst();
+        if (verb.equals("deploy") || (verb.equals("check") && arguments.size() == 2))
+            return fromFile(arguments, terminal);
         if (verb.equals("promote") && arguments.size() == 4 && arguments.get(2).equals("--percent"))
             return share(arguments.get(1), arguments.get(3), terminal);
         return switch (arguments.size() == 2 ? verb : "") {
@@ -52,8 +58,28 @@ public final class ServeCommand implements CommandProvider {
             case "remove" -> change(arguments.get(1), Serve::remove, "Removed", terminal);
             default ->
                 throw new IllegalArgumentException(
-                        "Use: mobula serve status [--json], promote NAME [--percent N], rollback NAME or remove NAME");
+                        "Use: mobula serve status [--json], deploy FILE [NAME...], check FILE, promote NAME [--percent N], rollback NAME or remove NAME");
         };
+    }
+
+    private static int fromFile(List<String> arguments, Terminal terminal) {
+        String path = arguments.get(1);
+        try (var file = new DeploymentFile(Path.of(path))) {
+            List<String> names = arguments.size() == 2 ? file.names() : arguments.subList(2, arguments.size());
+            if (!file.names().containsAll(names))
+                throw new IllegalArgumentException(
+                        path + " has only the deployments " + String.join(", ", file.names()));
+            if (arguments.getFirst().equals("deploy")) file.deploy(names, terminal);
+            else terminal.out().println(path + " is valid. Deployments: " + String.join(", ", names) + ".");
+            terminal.out().flush();
+            return 0;
+        } catch (YamlNode.Mistake mistake) {
+            terminal.err().println(mistake.getMessage());
+        } catch (IOException unreadable) {
+            terminal.err().println(path + " cannot be read: " + unreadable);
+        }
+        terminal.err().flush();
+        return 2;
     }
 
     private static int share(String name, String percent, Terminal terminal) {

@@ -1,7 +1,7 @@
 package io.mobula.serve;
 
-import io.mobula.api.ActorBuilder;
 import io.mobula.api.ActorHandle;
+import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
@@ -12,12 +12,15 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.error.WaitInterruptedException;
+import io.mobula.api.spi.ShutdownTask;
 import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.serve.http.HttpLimits;
 import java.io.Serializable;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +41,9 @@ final class Serving implements Serve {
     private static final Logger LOG = LoggerFactory.getLogger(Serving.class);
     private static final Duration FOREVER = Duration.ofDays(10_000);
 
+    /** How long Ctrl-C waits for {@link #close()}; replicas have 30 s to drain. */
+    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(40);
+
     /** Longer than any call to a listener takes. It ends the wait if the listener's node leaves during the call. */
     private static final Duration FIXED_LISTENER_LIMIT = Duration.ofSeconds(40);
 
@@ -43,6 +51,9 @@ final class Serving implements Serve {
     private final Mobula namespace;
     private final ActorHandle<Controller> controller;
     private final String id = UUID.randomUUID().toString();
+
+    /** Completes with false when {@link #close()} has finished. */
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     /** Guards the fields below. */
     private final Object lock = new Object();
 
@@ -105,7 +116,7 @@ final class Serving implements Serve {
         ActorHandle<Controller> to = controller;
         namespace.find(Ingress.class, settings.actor()).ifPresent(this::endIfOutlived);
         Optional<Cluster.Node> owner = ListenHosts.owner(host, mobula.cluster().nodes());
-        ActorHandle<Ingress> ingress = placed(host, owner)
+        ActorHandle<Ingress> ingress = ListenHosts.placed(namespace, host, owner)
                 .name(settings.actor())
                 .maxRestarts(-1)
                 .maxConcurrency(4)
@@ -133,20 +144,6 @@ final class Serving implements Serve {
         }
     }
 
-    /** Chooses the node of a listener: the one that has its address, or for loopback one on this program's machine. */
-    private ActorBuilder placed(String host, Optional<Cluster.Node> owner) {
-        List<Cluster.Node> nodes = mobula.cluster().nodes();
-        ActorBuilder anywhere = namespace.actor();
-        if (!ListenHosts.isNetwork(nodes)) return anywhere;
-        if (!ListenHosts.isLoopback(host))
-            return owner.map(node -> anywhere.onNode(node.name())).orElse(anywhere);
-        Optional<Cluster.Node> here = nodes.stream().filter(ListenHosts::isHere).findFirst();
-        if (here.isPresent()) return anywhere.preferNode(here.get().name());
-        LOG.warn(
-                "This machine will not reach the listener: it listens on the loopback address of a node. For clients on other machines, use http(Serve.NODE_HOST, port).");
-        return anywhere;
-    }
-
     /** Ends a listener that belongs to an earlier controller, which has ended. Such a listener also ends by itself, but may not have noticed yet. Its port is free when this method returns. */
     private void endIfOutlived(ActorHandle<Ingress> ingress) {
         String present = namespace
@@ -164,7 +161,7 @@ final class Serving implements Serve {
 
     @Override
     public <A> Deployment<A> deployment(String name, Class<A> type) {
-        return Deployment.of(this, name, type);
+        return Deployment.of(name, type).on(this);
     }
 
     /** Applies {@link FunctionCheck} to a factory or a route. */
@@ -172,7 +169,12 @@ final class Serving implements Serve {
         FunctionCheck.check(mobula, function);
     }
 
-    <A> Handle<A> deploy(Facts facts, Blueprints blueprints) {
+    SentFiles read(String deployment, List<Path> files) {
+        return SentFiles.read(mobula, deployment, files);
+    }
+
+    <A> Handle<A> deploy(Facts facts, Blueprints blueprints, DeployLog progress) {
+        progress.stage(() -> "storing its code, files and captured values on the nodes");
         ActorHandle<Starter> starter = starter(facts.name(), blueprints);
         long version;
         try {
@@ -194,6 +196,12 @@ final class Serving implements Serve {
                     "deployed",
                     new DeployProgress.Failed(Reason.REMOVED, "this Serve object was closed during the deploy", null));
         }
+        String name = facts.name();
+        progress.stage(() -> controller
+                .call(c -> c.state(name))
+                .get()
+                .map(state -> DeployLog.replicas(namespace, state))
+                .orElse("ending"));
         try {
             reach(new VersionChanges(controller).await(facts.name(), version, "deployed"));
         } catch (ServeException failed) {
@@ -339,6 +347,42 @@ final class Serving implements Serve {
     }
 
     @Override
+    public void await() {
+        try (var _ = ShutdownTask.register("serve-close", CLOSE_LIMIT, this::close)) {
+            Router router = Router.shared(controller);
+            boolean following = true;
+            while (following && !ended.isDone()) {
+                Router.View view = router.view();
+                synchronized (lock) {
+                    if (view.version() > 0
+                            && Collections.disjoint(
+                                    deployed.values(), view.deployments().keySet())) break;
+                }
+                following = waitFor(router.reached(view.version() + 1).applyToEither(ended, more -> more));
+            }
+            boolean closing;
+            synchronized (lock) {
+                closing = closed;
+            }
+            // The caller may close the session next, which the other thread's close() still needs.
+            if (closing) waitFor(ended);
+            else if (!following) Serve.status(mobula); // throws if the session was lost
+        }
+    }
+
+    @CanIgnoreReturnValue
+    private static boolean waitFor(CompletableFuture<Boolean> event) {
+        try {
+            return event.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new WaitInterruptedException(ErrorCode.WAIT_INTERRUPTED, "Serve.await() was interrupted", e);
+        } catch (ExecutionException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    @Override
     public Serve keep() {
         synchronized (lock) {
             kept = true;
@@ -364,6 +408,7 @@ final class Serving implements Serve {
             LOG.warn("Could not remove all deployments when closing Serve: {}", e.getMessage());
         } finally {
             Router.leave(controller);
+            ended.complete(false);
             if (interrupted) Thread.currentThread().interrupt();
         }
     }

@@ -3,6 +3,7 @@ package io.mobula.serve;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.serve.http.Answer;
+import io.mobula.serve.http.Chunks;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.Request;
 import io.mobula.serve.http.RequestTarget;
@@ -10,7 +11,10 @@ import io.mobula.serve.monitor.ServeMonitor;
 import io.mobula.serve.monitor.ServeMonitor.TestAnswer;
 import io.mobula.serve.monitor.ServeMonitor.TestRequest;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +55,30 @@ final class TestRequests implements Exchange {
     @Override
     public void answer(Answer given) {
         answer.complete(given);
+    }
+
+    /** Collects the stream, and ends it when it is longer than a test shows. */
+    @Override
+    public Chunks stream(String contentType) {
+        var collected = new ByteArrayOutputStream();
+        return new Chunks() {
+            @Override
+            public void write(byte[] chunk) throws IOException {
+                if (answer.isDone() || collected.size() > ServeMonitor.MOST_ANSWER_BYTES)
+                    throw new IOException("The test request takes no more");
+                collected.write(chunk);
+            }
+
+            @Override
+            public void end() {
+                answer(new Answer(200, contentType, List.of(), collected.toByteArray()));
+            }
+
+            @Override
+            public void abort() {
+                end();
+            }
+        };
     }
 
     /** Once the request is answered, cancelling it has no effect. */

@@ -93,7 +93,7 @@ final class Versions {
 
     private static void refuseMissingRoutes(Facts candidate, Facts served) {
         for (String path : served.postPaths()) {
-            if (candidate.postPaths().contains(path)) continue;
+            if (candidate.postPaths().contains(path) && candidate.streams(path) == served.streams(path)) continue;
             throw new ServeException(
                     Code.ROUTE_MISSING,
                     "Deployment " + candidate.name() + " cannot be deployed as a canary or shadow: it lacks the route "

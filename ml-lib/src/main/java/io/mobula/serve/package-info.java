@@ -26,7 +26,7 @@
  *
  * <p>The bodies of HTTP requests are sent to replicas as bytes, because only replicas have the user's classes.
  *
- * <p>May depend on: api, {@code serve.core}, {@code serve.infer}, {@code serve.http}, Jackson.
+ * <p>May depend on: api, {@code serve.core}, {@code serve.infer}, {@code serve.http}, {@code serve.grpc}, Jackson.
  *
  * <p>Concurrency: one thread owns the controller's state. Each deployment in a router has a lock for its queues; no calls are made while the lock is held. Up to {@code maxOngoing} threads call a user's object at the same time.
  */

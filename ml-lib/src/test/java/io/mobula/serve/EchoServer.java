@@ -3,10 +3,11 @@ package io.mobula.serve;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
+import io.mobula.serve.infer.Datatype;
 import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
+import io.mobula.serve.infer.ModelSignature;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 
 /** A server for checks and measurements, with the model {@code echo} and the route {@code POST /noop}. Arguments: {@code local} (actors of the tests) or {@code embedded} or an address; then a port, and perhaps the number of replicas and the cores of each. */
 final class EchoServer {
@@ -37,7 +38,7 @@ final class EchoServer {
                 .deploy(Echo::new);
     }
 
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) {
         Mobula mobula = switch (arguments[0]) {
             case "local" -> new LocalMobula();
             case "embedded" -> Mobula.connect(ConnectOptions.embedded());
@@ -47,9 +48,16 @@ final class EchoServer {
                 Serve serve = Serve.on(mobula).http(Integer.parseInt(arguments[1]))) {
             boolean sized = arguments.length == 4;
             deploy(serve, sized ? Integer.parseInt(arguments[2]) : 1, sized ? Double.parseDouble(arguments[3]) : 0);
+            serve.deployment("typed", Echo.class)
+                    .inference(
+                            ModelSignature.none()
+                                    .input("x", Datatype.FP32, -1, 4)
+                                    .output("y", Datatype.BYTES, 1),
+                            Echo::infer)
+                    .deploy(Echo::new);
             System.out.println("serving at " + serve.uri());
             System.out.print(serve.status().print());
-            new CountDownLatch(1).await();
+            serve.await();
         }
     }
 }

@@ -82,6 +82,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     @Override
+    public void handlerRemoved(ChannelHandlerContext removed) {
+        if (checks != null) checks.cancel(false);
+    }
+
+    @Override
     public void channelActive(ChannelHandlerContext ctx) {
         checks = ctx.executor().scheduleAtFixedRate(this::check, CHECK_NANOS, CHECK_NANOS, TimeUnit.NANOSECONDS);
         ctx.fireChannelActive();
@@ -173,14 +178,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
         boolean keepAlive = HttpUtil.isKeepAlive(request) && !shared.draining().get();
         var exchange = new OpenExchange(this, keepAlive);
         exchange.saysKeepAlive = keepAlive && !request.protocolVersion().isKeepAliveDefault();
+        exchange.takesChunks = request.protocolVersion().isKeepAliveDefault();
         exchange.headOnly = request.method().equals(HttpMethod.HEAD);
         exchange.body = whole;
         open.addLast(exchange);
         throttle();
-        if (shared.inFlight().incrementAndGet() > shared.limits().maxInFlight()) {
+        if (!shared.admit()) {
             atHandlerEnded();
-            exchange.answer(Answer.error(503, "The server has reached its limit of open requests")
-                    .retryAfter(1));
+            exchange.answer(Refusals.tooMany());
             return;
         }
         exchange.counted = true;
@@ -195,25 +200,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
         byte[] bytes = compressed.whole();
         var plain = new BodyBytes(shared.memory(), shared.limits().maxBodyBytes(), -1);
         if (bytes.length <= EXPANDED_AT_ONCE_BYTES) {
-            expanded(request, exchange, plain, expand(coding, bytes, plain));
+            expanded(request, exchange, plain, Refusals.ofExpanding(coding, bytes, plain, shared));
         } else {
             Thread.ofVirtual().name("mobula-serve-expand").start(() -> {
-                Optional<Answer> refusal = expand(coding, bytes, plain);
+                Optional<Answer> refusal = Refusals.ofExpanding(coding, bytes, plain, shared);
                 context().executor().execute(() -> expanded(request, exchange, plain, refusal));
             });
-        }
-    }
-
-    /** Decompresses a body. Returns the error answer, or empty if it succeeded. */
-    private Optional<Answer> expand(ContentCoding coding, byte[] bytes, BodyBytes into) {
-        try {
-            return switch (coding.expand(bytes, into)) {
-                case YES -> Optional.empty();
-                case TOO_LARGE -> Optional.of(Refusals.tooLarge(shared));
-                case NO_MEMORY -> Optional.of(Refusals.noMemory());
-            };
-        } catch (IOException malformed) {
-            return Optional.of(Refusals.notOf(coding, malformed));
         }
     }
 
@@ -255,7 +247,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         ctx.fireChannelWritabilityChanged();
     }
 
-    /** Called from any thread when a request has its answer. The answer is written as soon as all earlier answers are. */
+    /** Called from any thread when a request has its answer, or more of it. The answer is written as soon as all earlier answers are. */
     void answered(OpenExchange exchange) {
         var loop = context().executor();
         if (loop.inEventLoop()) writeAnswers(true);
@@ -264,9 +256,15 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void writeAnswers(boolean mayBeReading) {
         boolean wrote = false;
-        while (!open.isEmpty() && open.getFirst().answer != null) {
-            write(open.removeFirst());
+        while (!open.isEmpty()) {
+            OpenExchange first = open.getFirst();
+            ChunkedAnswer streamed = first.streamed;
+            if (first.answer == null && streamed == null) break;
             wrote = true;
+            if (streamed == null) write(first);
+            else if (!streamed.writeTo(context(), shared.draining().get())) break;
+            else if (head == null && !skipping) sinceNanos = System.nanoTime();
+            open.remove(first);
         }
         if (!wrote) return;
         proceed();
@@ -314,11 +312,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     void atHandlerEnded() {
-        if (shared.inFlight().decrementAndGet() == 0 && shared.draining().get()) {
-            synchronized (shared) {
-                shared.notifyAll();
-            }
-        }
+        shared.requestEnded();
     }
 
     /** Closes the connection if the client is too slow or has been idle for too long. */
@@ -360,7 +354,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        if (checks != null) checks.cancel(false);
+
         dropBody();
         for (OpenExchange exchange : open) exchange.gone();
         open.clear();

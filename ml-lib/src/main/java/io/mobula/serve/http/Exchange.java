@@ -5,8 +5,11 @@ public interface Exchange {
     /** Answers the request, from any thread. Has no effect if it is already answered or the client has disconnected. */
     void answer(Answer answer);
 
+    /** Begins an answer with status 200 whose body follows in parts, from any thread. */
+    Chunks stream(String contentType);
+
     /**
-     * Sets an action to run if the client disconnects before it has an answer. If it already has, the action runs at once.
+     * Sets an action to run if the client disconnects before it has its whole answer. If it already has, the action runs at once.
      *
      * @param action must not block
      */

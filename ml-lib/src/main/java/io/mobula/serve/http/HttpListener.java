@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * An HTTP/1.1 server on one port. It passes requests to an {@link HttpHandler} until it is closed.
+ * A server for HTTP/1.1 and gRPC on one port. It passes requests to an {@link HttpHandler} until it is closed.
  *
  * <p>Thread safety: all methods from any thread.
  */
@@ -38,11 +38,20 @@ public final class HttpListener implements AutoCloseable {
 
     /** The state that all connections of a listener share. */
     record Shared(
-            HttpLimits limits,
-            HttpHandler handler,
-            BodyMemory memory,
-            AtomicInteger inFlight,
-            AtomicBoolean draining) {}
+            HttpLimits limits, HttpHandler handler, BodyMemory memory, AtomicInteger inFlight, AtomicBoolean draining) {
+        /** Counts a request as open, and returns whether the limit allows it. Either way {@link #requestEnded} must follow. */
+        boolean admit() {
+            return inFlight.incrementAndGet() <= limits.maxInFlight();
+        }
+
+        void requestEnded() {
+            if (inFlight.decrementAndGet() == 0 && draining.get()) {
+                synchronized (this) {
+                    notifyAll();
+                }
+            }
+        }
+    }
 
     private final EventLoopGroup loops;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -139,7 +148,9 @@ public final class HttpListener implements AutoCloseable {
             connections.add(connection);
             var config =
                     new HttpDecoderConfig().setMaxHeaderSize(MAX_HEADER_BYTES).setValidateHeaders(true);
-            connection.pipeline().addLast(new HttpServerCodec(config)).addLast(new Connection(shared));
+            connection
+                    .pipeline()
+                    .addLast(new ProtocolChoice(shared), new HttpServerCodec(config), new Connection(shared));
         }
     }
 }

@@ -8,6 +8,9 @@ final class OpenExchange implements Exchange {
     final boolean keepAlive;
     /** Whether the answer needs the header {@code Connection: keep-alive}. Without it, clients of HTTP/1.0 expect the connection to close. */
     boolean saysKeepAlive;
+
+    /** Whether the client understands chunks. For HTTP/1.0, the end of the connection marks the end of a stream. */
+    boolean takesChunks;
     /** Whether the client wants only the headers of the answer. Set before the handler gets the request. */
     boolean headOnly;
     /** Whether the request counts towards the listener's open requests. Set before the handler gets the request. */
@@ -17,6 +20,8 @@ final class OpenExchange implements Exchange {
     BodyBytes body;
 
     volatile @Nullable Answer answer;
+    volatile @Nullable ChunkedAnswer streamed;
+    private boolean isAnswered;
     private boolean isGone;
     private @Nullable Runnable whenGone;
 
@@ -28,8 +33,9 @@ final class OpenExchange implements Exchange {
     @Override
     public void answer(Answer given) {
         synchronized (this) {
-            if (answer != null || isGone) return;
+            if (isOver() || streamed != null) return;
             answer = given;
+            isAnswered = true;
             whenGone = null;
         }
         ended();
@@ -37,9 +43,31 @@ final class OpenExchange implements Exchange {
     }
 
     @Override
+    public synchronized Chunks stream(String contentType) {
+        var chunks = new ChunkedAnswer(contentType, this);
+        if (isOver() || streamed != null) chunks.refuse();
+        else streamed = chunks;
+        return chunks;
+    }
+
+    /** Has the connection write the new part of the stream. */
+    void hasMore() {
+        connection.answered(this);
+    }
+
+    void streamEnded() {
+        synchronized (this) {
+            if (isOver()) return;
+            isAnswered = true;
+        }
+        ended();
+        hasMore();
+    }
+
+    @Override
     public void onGone(Runnable action) {
         synchronized (this) {
-            if (answer != null) return;
+            if (isAnswered) return;
             if (!isGone) {
                 whenGone = action;
                 return;
@@ -51,10 +79,12 @@ final class OpenExchange implements Exchange {
     void gone() {
         Runnable action;
         synchronized (this) {
-            if (answer != null || isGone) return;
+            if (isOver()) return;
             isGone = true;
             action = whenGone;
         }
+        ChunkedAnswer begun = streamed;
+        if (begun != null) begun.refuse();
         ended();
         if (action != null) action.run();
     }
@@ -66,6 +96,6 @@ final class OpenExchange implements Exchange {
 
     /** Whether the request is answered or the client has disconnected. */
     synchronized boolean isOver() {
-        return answer != null || isGone;
+        return isAnswered || isGone;
     }
 }

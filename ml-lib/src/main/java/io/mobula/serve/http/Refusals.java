@@ -50,6 +50,29 @@ final class Refusals {
         return Answer.error(status, "Malformed HTTP request: " + cause.getMessage());
     }
 
+    /** The error answer if bytes could not be added to a body. */
+    static Optional<Answer> of(BodyBytes.Added added, Shared shared) {
+        return switch (added) {
+            case YES -> Optional.empty();
+            case TOO_LARGE -> Optional.of(tooLarge(shared));
+            case NO_MEMORY -> Optional.of(noMemory());
+        };
+    }
+
+    /** Decompresses a body. Returns the error answer, or empty if it succeeded. */
+    static Optional<Answer> ofExpanding(ContentCoding coding, byte[] bytes, BodyBytes into, Shared shared) {
+        try {
+            return of(coding.expand(bytes, into), shared);
+        } catch (IOException malformed) {
+            return Optional.of(notOf(coding, malformed));
+        }
+    }
+
+    static Answer tooMany() {
+        return Answer.error(503, "The server has reached its limit of open requests")
+                .retryAfter(RETRY_AFTER_SECONDS);
+    }
+
     static Answer tooLarge(Shared shared) {
         long most = Math.min(shared.limits().maxBodyBytes(), shared.memory().largestBody());
         return Answer.error(413, "The body is larger than " + most + " bytes, the limit of this server");
@@ -61,7 +84,7 @@ final class Refusals {
                 .retryAfter(RETRY_AFTER_SECONDS);
     }
 
-    static Answer notOf(ContentCoding coding, IOException malformed) {
+    private static Answer notOf(ContentCoding coding, IOException malformed) {
         return Answer.error(
                 400,
                 "The body is not valid " + coding.name().toLowerCase(Locale.ROOT)

@@ -1,0 +1,145 @@
+package io.mobula.serve;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.CommandProvider;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A YAML file that describes deployments, for {@code mobula serve deploy}. The whole file is checked before anything is deployed. */
+final class DeploymentFile implements AutoCloseable {
+    private static final int MOST_BYTES = 1 << 20;
+    private static final int MOST_PORT = 65_535;
+
+    private record Address(String host, int port) {}
+
+    /** @param tokenSecret the name of the secret that has the token */
+    private record Entry(
+            String name, Deployment<?> deployment, NamedMethod constructor, Optional<YamlNode> tokenSecret) {}
+
+    private final URLClassLoader classes;
+    private final Optional<Address> listen;
+    private final List<Entry> entries = new ArrayList<>();
+
+    /** Throws {@link YamlNode.Mistake} if the file is wrong. */
+    DeploymentFile(Path file) throws IOException {
+        if (Files.size(file) > MOST_BYTES) throw new IOException("it is larger than 1 MiB");
+        Path folder = file.toAbsolutePath().getParent();
+        YamlNode root = YamlNode.parse(file.toString(), Files.readString(file));
+        root.allow(List.of("class-path", "listen", "deployments"));
+        listen = root.find("listen").map(DeploymentFile::address);
+        classes = new URLClassLoader(classPath(root.get("class-path"), folder), Serve.class.getClassLoader());
+        try {
+            for (YamlNode.Field field : root.get("deployments").fields()) entries.add(entry(field, folder));
+        } catch (RuntimeException | Error e) {
+            classes.close();
+            throw e;
+        }
+    }
+
+    private static Address address(YamlNode node) {
+        node.allow(List.of("host", "port"));
+        int port = node.get("port").whole();
+        if (port < 0 || port > MOST_PORT) throw node.get("port").mistake("a port must be from 0 to " + MOST_PORT);
+        return new Address(node.find("host").map(YamlNode::text).orElse("127.0.0.1"), port);
+    }
+
+    /** As for the command {@code java}, a last part {@code *} stands for all jars of a folder. */
+    private static URL[] classPath(YamlNode node, Path folder) throws IOException {
+        var urls = new ArrayList<URL>();
+        for (YamlNode item : node.items()) {
+            Path path = item.checked(() -> folder.resolve(item.text()));
+            boolean allJars = path.endsWith("*");
+            if (!(allJars ? Files.isDirectory(path.getParent()) : Files.exists(path)))
+                throw item.mistake(path + " does not exist. Build the program first");
+            try (Stream<Path> found = allJars
+                    ? Files.list(path.getParent()).filter(jar -> jar.toString().endsWith(".jar"))
+                    : Stream.of(path)) {
+                for (Path entry : found.sorted().toList())
+                    urls.add(entry.toUri().toURL());
+            }
+        }
+        return urls.toArray(URL[]::new);
+    }
+
+    private Entry entry(YamlNode.Field field, Path folder) {
+        YamlNode name = field.value().get("class");
+        try {
+            Class<?> type = Class.forName(name.text(), false, classes);
+            return new Entry(
+                    field.key().text(),
+                    new DeploymentReader(type, folder).read(field.key(), field.value()),
+                    name.checked(() -> NamedMethod.constructorOf(type)),
+                    field.value().find("token-secret"));
+        } catch (ClassNotFoundException missing) {
+            throw name.mistake("the class path has no class " + name.text());
+        } catch (LinkageError broken) {
+            throw name.mistake("the class cannot be loaded: " + broken);
+        }
+    }
+
+    List<String> names() {
+        return entries.stream().map(Entry::name).toList();
+    }
+
+    /** Deploys these entries in the order of the file, and leaves them running. */
+    void deploy(List<String> names, CommandProvider.Terminal terminal) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(classes); // a new session sends this loader's class path to the nodes
+        try {
+            deploy(
+                    entries.stream().filter(entry -> names.contains(entry.name)).toList(),
+                    terminal.mobula(),
+                    terminal.out());
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
+    private void deploy(List<Entry> chosen, Mobula mobula, PrintWriter out) {
+        List<Entry> withTokens =
+                chosen.stream().map(entry -> withToken(entry, mobula)).toList();
+        try (Serving serving = Serving.on(mobula)) {
+            listen.ifPresent(address -> serving.http(address.host, address.port));
+            for (Entry entry : withTokens) {
+                long version = deploy(entry.deployment.on(serving), entry.constructor)
+                        .status()
+                        .targetVersion();
+                serving.keep(); // not earlier, so that a first deploy that fails leaves no listener behind
+                out.println("Deployed " + entry.name + ", version " + version + ".");
+                out.flush();
+            }
+            if (listen.isPresent()) out.println("Listener " + serving.uri());
+            out.flush();
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the constructor is that of the deployed class
+    private static Handle<Object> deploy(Deployment<?> deployment, NamedMethod constructor) {
+        return ((Deployment<Object>) deployment).deploy(constructor::create);
+    }
+
+    private static Entry withToken(Entry entry, Mobula mobula) {
+        return entry.tokenSecret
+                .map(secret -> secret.checked(() -> new Entry(
+                        entry.name,
+                        entry.deployment.token(
+                                mobula.secrets().read(secret.text()).reveal()),
+                        entry.constructor,
+                        Optional.empty())))
+                .orElse(entry);
+    }
+
+    @Override
+    public void close() throws IOException {
+        classes.close();
+    }
+}

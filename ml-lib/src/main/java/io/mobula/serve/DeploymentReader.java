@@ -1,0 +1,181 @@
+package io.mobula.serve;
+
+import io.mobula.api.Emitter;
+import io.mobula.api.resource.Bytes;
+import io.mobula.api.resource.Resources;
+import io.mobula.serve.infer.InferRequest;
+import io.mobula.serve.infer.InferResponse;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Converts one entry of a file of deployments to a {@link Deployment}. Its keys are the names of that class's options. */
+final class DeploymentReader {
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,9}) ?(MiB|GiB)");
+
+    /** For each key, the change that its value makes to the deployment. */
+    private final Map<String, BiFunction<Deployment<?>, YamlNode, Deployment<?>>> options = new LinkedHashMap<>();
+
+    private final Class<?> type;
+
+    /** @param folder the base of relative paths */
+    DeploymentReader(Class<?> type, Path folder) {
+        this.type = type;
+        options.put("class", (d, _) -> d);
+        eachField("post", this::post);
+        eachField("post-batched", this::postBatched);
+        eachField("post-stream", this::postStream);
+        options.put("inference", this::inference);
+        options.put("token-secret", (d, _) -> d); // read when the cluster is connected
+        options.put("files", (d, value) -> files(d, value, folder));
+        eachField(
+                "environment",
+                (d, field) -> d.environment(field.key().text(), field.value().text()));
+        options.put("replicas", (d, value) -> d.replicas(value.whole()));
+        options.put("autoscale", (d, value) -> d.autoscale(autoscaling(value)));
+        options.put("canary", (d, value) -> d.canary(value.whole()));
+        options.put("shadow", (d, value) -> d.shadow(value.whole()));
+        options.put("rollback-on-errors", DeploymentReader::rollbackOnErrors);
+        options.put("resources", (d, value) -> d.resources(resources(value)));
+        options.put("max-ongoing", (d, value) -> d.maxOngoing(value.whole()));
+        options.put("max-queued", (d, value) -> d.maxQueued(value.whole()));
+        options.put("retries", (d, value) -> d.retries(value.whole()));
+        options.put("batch", (d, value) -> d.batch(value.whole()));
+        options.put("timeout", (d, value) -> d.timeout(value.duration()));
+        options.put("deploy-timeout", (d, value) -> d.deployTimeout(value.duration()));
+    }
+
+    private void eachField(String key, BiFunction<Deployment<?>, YamlNode.Field, Deployment<?>> change) {
+        options.put(key, (first, value) -> {
+            Deployment<?> deployment = first;
+            for (YamlNode.Field field : value.fields()) {
+                Deployment<?> before = deployment;
+                deployment = field.key().checked(() -> change.apply(before, field));
+            }
+            return deployment;
+        });
+    }
+
+    Deployment<?> read(YamlNode name, YamlNode entry) {
+        entry.allow(options.keySet());
+        entry.exclude("replicas", "autoscale");
+        entry.exclude("canary", "shadow");
+        Deployment<?> deployment = name.checked(() -> Deployment.of(name.text(), type));
+        for (YamlNode.Field field : entry.fields()) {
+            Deployment<?> before = deployment;
+            deployment =
+                    field.value().checked(() -> options.get(field.key().text()).apply(before, field.value()));
+        }
+        return name.checked(deployment::consistent);
+    }
+
+    private Deployment<?> post(Deployment<?> deployment, YamlNode.Field route) {
+        NamedMethod named = method(route.value(), "Output NAME(Input)", method -> method.getParameterCount() == 1);
+        return deployment.post(route.key().text(), named.method().getParameterTypes()[0], named::answer);
+    }
+
+    private Deployment<?> postBatched(Deployment<?> deployment, YamlNode.Field route) {
+        NamedMethod named = method(
+                route.value(),
+                "List<Output> NAME(List<Input>)",
+                method -> method.getReturnType() == List.class
+                        && listedInput(method).isPresent());
+        return deployment.postBatched(
+                route.key().text(), listedInput(named.method()).orElseThrow(), named::answer);
+    }
+
+    private static Optional<Class<?>> listedInput(Method method) {
+        return takes(method, List.class)
+                        && method.getGenericParameterTypes()[0] instanceof ParameterizedType list
+                        && list.getActualTypeArguments()[0] instanceof Class<?> input
+                ? Optional.of(input)
+                : Optional.empty();
+    }
+
+    private Deployment<?> postStream(Deployment<?> deployment, YamlNode.Field route) {
+        NamedMethod named = method(
+                route.value(),
+                "void NAME(Input, Emitter<Output>)",
+                method -> method.getParameterCount() == 2 && method.getParameterTypes()[1] == Emitter.class);
+        return deployment.postStream(route.key().text(), named.method().getParameterTypes()[0], named::stream);
+    }
+
+    private Deployment<?> inference(Deployment<?> deployment, YamlNode name) {
+        NamedMethod named = method(
+                name,
+                "InferResponse NAME(InferRequest)",
+                method -> method.getReturnType() == InferResponse.class && takes(method, InferRequest.class));
+        return deployment.inference(named::answer);
+    }
+
+    private static boolean takes(Method method, Class<?> parameter) {
+        return method.getParameterCount() == 1 && method.getParameterTypes()[0] == parameter;
+    }
+
+    private NamedMethod method(YamlNode name, String form, Predicate<Method> hasForm) {
+        var named = new NamedMethod(type, name.text());
+        if (hasForm.test(name.checked(named::method))) return named;
+        throw name.mistake("the method must have the form " + form.replace("NAME", name.text()));
+    }
+
+    private static Deployment<?> files(Deployment<?> first, YamlNode paths, Path folder) {
+        Deployment<?> deployment = first;
+        for (YamlNode path : paths.items()) {
+            Deployment<?> before = deployment;
+            deployment = path.checked(() -> before.file(folder.resolve(path.text())));
+        }
+        return deployment;
+    }
+
+    private static Autoscaling autoscaling(YamlNode node) {
+        node.allow(List.of("min", "max", "target-ongoing", "target-latency", "window", "down-after"));
+        node.exclude("target-ongoing", "target-latency");
+        Autoscaling scaling =
+                Autoscaling.between(node.get("min").whole(), node.get("max").whole());
+        for (YamlNode.Field field : node.fields()) {
+            Autoscaling before = scaling;
+            YamlNode value = field.value();
+            scaling = value.checked(() -> switch (field.key().text()) {
+                case "target-ongoing" -> before.targetOngoing(value.number());
+                case "target-latency" -> before.targetLatency(value.duration());
+                case "window" -> before.window(value.duration());
+                case "down-after" -> before.downAfter(value.duration());
+                default -> before;
+            });
+        }
+        return scaling;
+    }
+
+    private static Deployment<?> rollbackOnErrors(Deployment<?> deployment, YamlNode node) {
+        node.allow(List.of("share", "watch"));
+        return deployment.rollbackOnErrors(
+                node.get("share").number(), node.get("watch").duration());
+    }
+
+    private static Resources resources(YamlNode node) {
+        Resources resources = Resources.none();
+        for (YamlNode.Field field : node.fields()) {
+            Resources before = resources;
+            String name = field.key().text();
+            YamlNode amount = field.value();
+            resources = amount.checked(() ->
+                    name.equals(Resources.MEMORY) ? before.memory(size(amount)) : before.and(name, amount.number()));
+        }
+        return resources;
+    }
+
+    private static Bytes size(YamlNode node) {
+        Matcher parts = SIZE.matcher(node.text());
+        if (!parts.matches()) throw node.mistake("expected a size such as 512MiB or 2GiB, not \"" + node.text() + "\"");
+        long count = Long.parseLong(parts.group(1));
+        return parts.group(2).equals("MiB") ? Bytes.mebi(count) : Bytes.gibi(count);
+    }
+}

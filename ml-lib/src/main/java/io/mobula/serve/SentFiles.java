@@ -1,0 +1,93 @@
+package io.mobula.serve;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * The files of one version of a deployment, as objects of the cluster. They become durable values like all refs that a deployment captures, so a node receives equal pieces only once, even for different versions.
+ *
+ * @param id the same for all replicas of the version
+ * @param entries folders come before their contents
+ */
+record SentFiles(String id, List<Entry> entries) {
+    static final SentFiles NONE = new SentFiles("", List.of());
+
+    /** Files are sent in pieces of this size, so that no process needs a whole file in its heap. */
+    static final int PIECE_BYTES = 16 << 20;
+
+    /** Each file with contents is at least one value in the entries of the control log. */
+    private static final int MOST_ENTRIES = 1_000;
+
+    /** @param parts the path below the folder of all files */
+    record Entry(List<String> parts, Kind kind, List<ObjectRef<byte[]>> pieces) {}
+
+    enum Kind {
+        FOLDER,
+        FILE,
+        EXECUTABLE
+    }
+
+    /** Reads files and folders with all their contents. Links are followed. */
+    static SentFiles read(Mobula mobula, String deployment, List<Path> paths) {
+        if (paths.isEmpty()) return NONE;
+        var entries = new ArrayList<Entry>();
+        for (Path root : paths) {
+            try (Stream<Path> below = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
+                List<Path> found = below.limit(MOST_ENTRIES + 1).sorted().toList();
+                if (entries.size() + found.size() > MOST_ENTRIES)
+                    throw new IllegalArgumentException("Deployment " + deployment + " has more than " + MOST_ENTRIES
+                            + " files and folders with " + root + ". Send only those that it needs, or an archive");
+                for (Path path : found) entries.add(entry(mobula, root, path));
+            } catch (IOException e) {
+                throw new UncheckedIOException(
+                        "Deployment " + deployment + " cannot read its file " + root + ": " + e, e);
+            }
+        }
+        return new SentFiles(UUID.randomUUID().toString(), entries);
+    }
+
+    private static Entry entry(Mobula mobula, Path root, Path path) throws IOException {
+        var parts = new ArrayList<String>();
+        path.subpath(root.getNameCount() - 1, path.getNameCount()).forEach(part -> parts.add(part.toString()));
+        if (Files.isDirectory(path)) return new Entry(parts, Kind.FOLDER, List.of());
+        if (!Files.isRegularFile(path)) throw new IOException(path + " is neither a regular file nor a folder");
+        var pieces = new ArrayList<ObjectRef<byte[]>>();
+        try (InputStream in = Files.newInputStream(path)) {
+            for (byte[] piece = in.readNBytes(PIECE_BYTES); piece.length > 0; piece = in.readNBytes(PIECE_BYTES))
+                pieces.add(mobula.put(piece));
+        }
+        return new Entry(parts, Files.isExecutable(path) ? Kind.EXECUTABLE : Kind.FILE, pieces);
+    }
+
+    /** Writes all files into an empty folder, and returns the given files and folders by their names. */
+    Map<String, Path> writeTo(Path folder) throws IOException {
+        var byName = new HashMap<String, Path>();
+        for (Entry entry : entries) {
+            Path path = Path.of(folder.toString(), entry.parts.toArray(String[]::new));
+            if (entry.parts.size() == 1) byName.put(entry.parts.getFirst(), path);
+            if (entry.kind == Kind.FOLDER) {
+                Files.createDirectory(path);
+                continue;
+            }
+            try (OutputStream out = Files.newOutputStream(path)) {
+                for (ObjectRef<byte[]> piece : entry.pieces) out.write(piece.get());
+            }
+            if (entry.kind == Kind.EXECUTABLE && !path.toFile().setExecutable(true))
+                throw new IOException(path + " cannot be made executable");
+        }
+        return Map.copyOf(byName);
+    }
+}

@@ -1,0 +1,96 @@
+package io.mobula.serve.http;
+
+import io.mobula.serve.http.HttpListener.Shared;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http2.DefaultHttp2GoAwayFrame;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2FrameCodec;
+import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2MultiplexHandler;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2StreamChannel;
+import io.netty.util.ReferenceCountUtil;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A client's HTTP/2 connection. Each of its streams is a {@link GrpcCall}. Runs on the connection's event loop. */
+final class GrpcConnection extends ChannelInboundHandlerAdapter {
+    private static final Logger LOG = LoggerFactory.getLogger(GrpcConnection.class);
+    private static final long CHECK_MILLIS = 500;
+
+    /** The bytes that a client may send on a stream without waiting. The protocol's default of 64 KiB would slow down large tensors. */
+    private static final int WINDOW_BYTES = 1 << 20;
+
+    private final Shared shared;
+    private final Http2FrameCodec codec;
+    private @Nullable Future<?> checks;
+    private long usedNanos = System.nanoTime();
+    private boolean toldToLeave;
+
+    private GrpcConnection(Shared shared, Http2FrameCodec codec) {
+        this.shared = shared;
+        this.codec = codec;
+    }
+
+    static void addTo(ChannelPipeline pipeline, Shared shared) {
+        Http2FrameCodec codec = Http2FrameCodecBuilder.forServer()
+                .initialSettings(Http2Settings.defaultSettings()
+                        .maxConcurrentStreams(shared.limits().maxPipelined())
+                        .initialWindowSize(WINDOW_BYTES))
+                .gracefulShutdownTimeoutMillis(0)
+                .build();
+        var connection = new GrpcConnection(shared, codec);
+        var streams = new Http2MultiplexHandler(new ChannelInitializer<Http2StreamChannel>() {
+            @Override
+            protected void initChannel(Http2StreamChannel stream) {
+                connection.usedNanos = System.nanoTime();
+                stream.pipeline().addLast(new GrpcCall(shared, stream));
+            }
+        });
+        pipeline.addLast(codec, streams, connection);
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        checks = context.executor()
+                .scheduleAtFixedRate(() -> check(context), CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Closes an idle connection. While the listener drains, tells the client to send new calls elsewhere. */
+    private void check(ChannelHandlerContext context) {
+        boolean draining = shared.draining().get();
+        if (codec.connection().numActiveStreams() > 0) {
+            usedNanos = System.nanoTime();
+            if (draining && !toldToLeave) {
+                toldToLeave = true;
+                var _ = context.writeAndFlush(new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR));
+            }
+        } else if (draining
+                || System.nanoTime() - usedNanos > shared.limits().idleTimeout().toNanos()) {
+            var _ = context.close();
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object frame) {
+        ReferenceCountUtil.release(frame); // settings and pings, which the codec has answered
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        if (checks != null) checks.cancel(false);
+        context.fireChannelInactive();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        LOG.debug("The connection to a gRPC client broke: {}", cause.toString());
+        var _ = context.close();
+    }
+}

@@ -1,0 +1,156 @@
+package io.mobula.serve;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Emitter;
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.CommandProvider;
+import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.infer.InferRequest;
+import io.mobula.serve.infer.InferResponse;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code mobula serve deploy} and {@code check}. */
+@Timeout(120)
+class DeploymentFileTest {
+    private static final String FILE = """
+            class-path: .
+            listen: {port: 0}
+            deployments:
+              greeter:
+                class: io.mobula.serve.DeploymentFileTest$Greeter
+                post: {/one: one}
+                post-batched: {/many: many}
+                post-stream: {/letters: letters}
+                inference: infer
+                files: [greeting.txt]
+                environment: {MARK: "!"}
+                autoscale: {min: 1, max: 2, target-latency: 2m}
+                resources: {cpu: 0, memory: 1MiB}
+                rollback-on-errors: {share: 0.1, watch: 1h}
+                max-queued: 64
+            """;
+
+    public static final class Greeter {
+        private final String greeting =
+                Files.readString(ReplicaContext.current().file("greeting.txt"));
+        private final String mark = ReplicaContext.current().environment().get("MARK");
+
+        Greeter() throws IOException {}
+
+        public String one(String name) {
+            if (name.isEmpty()) throw new BadRequest("no name");
+            return greeting + name + mark;
+        }
+
+        public List<String> many(List<String> names) {
+            return names.stream().map(this::one).toList();
+        }
+
+        public void letters(String name, Emitter<Character> out) {
+            name.chars().forEach(letter -> out.emit((char) letter));
+        }
+
+        public InferResponse infer(InferRequest request) {
+            return InferResponse.of();
+        }
+    }
+
+    @TempDir
+    private Path folder;
+
+    private final StringWriter printed = new StringWriter();
+
+    private int run(String verb, String text, Supplier<Mobula> session) throws IOException {
+        Files.writeString(folder.resolve("greeting.txt"), "Hello ");
+        Path file = Files.writeString(folder.resolve("serve.yaml"), text);
+        return new ServeCommand().run(List.of(verb, file.toString()), new CommandProvider.Terminal() {
+            @Override
+            public PrintWriter out() {
+                return new PrintWriter(printed);
+            }
+
+            @Override
+            public PrintWriter err() {
+                return out();
+            }
+
+            @Override
+            public void table(List<String> titles, List<List<String>> rows) {}
+
+            @Override
+            public Mobula mobula() {
+                return session.get();
+            }
+        });
+    }
+
+    @Test
+    void deploysAFileAndLeavesItRunning() throws Exception {
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded());
+                HttpClient http = HttpClient.newHttpClient()) {
+            assertEquals(0, run("deploy", FILE, () -> mobula), printed::toString);
+            assertTrue(
+                    printed.toString().startsWith("Deployed greeter, version 1.\nListener http://"), printed::toString);
+            try (Serve serve = Serve.on(mobula)) {
+                var answers = new ArrayList<String>();
+                for (String asked : List.of("/one \"Al\"", "/many \"Al\"", "/letters \"Al\"", "/one \"\"")) {
+                    String[] parts = asked.split(" ", 2);
+                    HttpRequest request = HttpRequest.newBuilder(serve.uri().resolve(parts[0]))
+                            .POST(HttpRequest.BodyPublishers.ofString(parts[1]))
+                            .build();
+                    answers.add(http.send(request, HttpResponse.BodyHandlers.ofString())
+                            .body());
+                }
+                assertEquals(
+                        List.of("\"Hello Al!\"", "\"Hello Al!\"", "\"A\"\n\"l\"\n", "{\"error\":\"no name\"}"),
+                        answers);
+                serve.remove("greeter");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            max-queued: 64 | max-queue: 64      | 15:5: "max-queue" is unknown here
+            max-queued: 64 | max-queued: lots   | 15:17: expected a whole number
+            max-queued: 64 | max-queued: 4      | 4:3: Deployment greeter: maxQueued is 4
+            max-queued: 64 | inference: infer   | 15:5: "inference" is given twice
+            max-queued: 64 | replicas: 2        | 12:16: give either "replicas" or "autoscale"
+            max-queued: 64 | canary: 100        | 15:13: canary is 100 percent
+            /one: one      | /one: two          | 6:18: io.mobula.serve.DeploymentFileTest$Greeter has no public method named two
+            /one: one      | one: one           | 6:12: Route "one"
+            /many: many    | /many: one         | 7:27: the method must have the form List<Output> one(List<Input>)
+            $Greeter       | $Other             | 5:12: the class path has no class
+            greeting.txt   | absent.txt         | 10:13: Deployment greeter cannot send
+            2m             | 2                  | 12:49: expected a time
+            cpu: 0         | cpu: -1            | 13:22: An amount of -1.0
+            {port: 0}      | {host: here}       | 2:9: "port" is missing
+            class-path: .  | class-path: a.jar  | 1:13:
+            /one: one}     | /one: one]         | 6:21: this is not YAML
+            """)
+    void mistakesAreNamedWithLineAndColumnBeforeAnyConnection(String right, String wrong, String message)
+            throws IOException {
+        assertEquals(2, run("deploy", FILE.replace(right, wrong), () -> {
+            throw new AssertionError("must not connect");
+        }));
+        assertTrue(printed.toString().startsWith(folder.resolve("serve.yaml") + ":" + message), printed::toString);
+    }
+}

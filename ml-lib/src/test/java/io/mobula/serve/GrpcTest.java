@@ -1,0 +1,153 @@
+package io.mobula.serve;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
+import io.netty.handler.codec.http2.Http2DataFrame;
+import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2HeadersFrame;
+import io.netty.handler.codec.http2.Http2MultiplexHandler;
+import io.netty.handler.codec.http2.Http2StreamChannel;
+import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Calls over gRPC, on an embedded node. {@code benchmarks/serve/triton-check} tries the real clients. */
+@Timeout(120)
+class GrpcTest extends ServeFixture {
+    private static final String TOKEN = "0123456789abcdef";
+
+    /** Written by Python's protobuf: the model "adder" with the raw input in = [1.5]. */
+    private static final String INFER = "000000001c0a0561646465722a0d0a02696e1204465033321a01013a040000c03f";
+
+    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private Channel connection;
+
+    @Override
+    Mobula connect() {
+        return Mobula.connect(ConnectOptions.embedded());
+    }
+
+    @BeforeEach
+    void dial() throws InterruptedException {
+        connection = new Bootstrap()
+                .group(loop)
+                .channel(NioSocketChannel.class)
+                .handler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        channel.pipeline()
+                                .addLast(
+                                        Http2FrameCodecBuilder.forClient().build(),
+                                        new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()));
+                    }
+                })
+                .connect(serve.uri().getHost(), serve.uri().getPort())
+                .sync()
+                .channel();
+    }
+
+    @AfterEach
+    void hangUp() {
+        var _ = loop.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+
+    /** Sends each byte in a frame of its own. The result is the status, then the message or the answer's bytes. */
+    private Http2StreamChannel start(String method, String hex, String token, CompletableFuture<String> result)
+            throws Exception {
+        var body = new StringBuilder();
+        Http2StreamChannel stream = new Http2StreamChannelBootstrap(connection)
+                .handler(new SimpleChannelInboundHandler<>() {
+                    @Override
+                    protected void channelRead0(ChannelHandlerContext context, Object frame) {
+                        if (frame instanceof Http2DataFrame data) body.append(ByteBufUtil.hexDump(data.content()));
+                        if (frame instanceof Http2HeadersFrame last && last.isEndStream())
+                            result.complete(last.headers().get("grpc-status") + " "
+                                    + last.headers().get("grpc-message", body));
+                    }
+                })
+                .open()
+                .get();
+        Http2Headers headers = new DefaultHttp2Headers()
+                .method("POST")
+                .scheme("http")
+                .path("/inference.GRPCInferenceService/" + method)
+                .set("content-type", "application/grpc")
+                .set("authorization", "Bearer " + token);
+        var _ = stream.writeAndFlush(new DefaultHttp2HeadersFrame(headers));
+        byte[] bytes = HexFormat.of().parseHex(hex);
+        for (int i = 0; i < bytes.length; i++) {
+            var _ = stream.writeAndFlush(
+                    new DefaultHttp2DataFrame(Unpooled.wrappedBuffer(bytes, i, 1), i == bytes.length - 1));
+        }
+        return stream;
+    }
+
+    private String call(String method, String hex, String token) throws Exception {
+        var result = new CompletableFuture<String>();
+        var _ = start(method, hex, token, result);
+        return result.get();
+    }
+
+    @Test
+    void aModelAnswersOnThePortOfHttpAndErrorsBecomeStatuses() throws Exception {
+        assertEquals("0 00000000020801", call("ServerLive", "0000000000", "none"));
+        assertEquals(
+                "5 Model \"adder\" is unknown; RepositoryIndex lists all models", call("ModelInfer", INFER, TOKEN));
+        adder().token(TOKEN).deploy(() -> new Adder(1));
+        String doubled = call("ModelInfer", INFER, TOKEN);
+        assertTrue(doubled.startsWith("0 ") && doubled.endsWith("320400004040"), doubled);
+        assertEquals("0 00000000020801", call("ModelReady", INFER, "none"));
+        for (String method : List.of("ModelInfer", "ModelMetadata", "ModelConfig"))
+            assertTrue(call(method, INFER, "wrong").startsWith("16 "), method);
+        assertTrue(call("ModelInfer", INFER.replace("696e", "696f"), TOKEN).startsWith("3 Input \"in\" is missing"));
+        assertTrue(call("ModelInfer", INFER.substring(0, 20), TOKEN).startsWith("3 The call ended"));
+        assertTrue(call("ModelInfer", "00ffffffff", TOKEN).startsWith("8 "));
+        assertTrue(call("ModelStreamInfer", INFER, TOKEN).startsWith("12 "));
+    }
+
+    @Test
+    void aCancelledCallFreesItsReplica() throws Exception {
+        Handle<Adder> handle = serve.deployment("adder", Adder.class)
+                .maxOngoing(1)
+                .inference((adder, request) -> {
+                    var _ = adder.gated(new Adder.Point(1, 1));
+                    return adder.infer(request);
+                })
+                .deploy(() -> new Adder(1));
+        Http2StreamChannel stream = start("ModelInfer", INFER, "none", new CompletableFuture<>());
+        until(() -> Adder.ENTERED.get() == 1);
+        var _ = stream.close();
+        assertEquals(
+                2,
+                handle.withTimeout(Duration.ofSeconds(30))
+                        .call(adder -> adder.add(new Adder.Point(1, 1)))
+                        .get()
+                        .sum());
+    }
+}
