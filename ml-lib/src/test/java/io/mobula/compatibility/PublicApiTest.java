@@ -42,6 +42,7 @@ class PublicApiTest {
             "io.mobula.api",
             "io.mobula.api.error",
             "io.mobula.api.resource",
+            "io.mobula.api.spi", // the libraries of a job may be older than its nodes
             "io.mobula.api.util",
             "io.mobula.serve",
             "io.mobula.serve.http.HttpLimits",

@@ -45,7 +45,7 @@ public final class NodeOperations implements Operations {
 
     private record Profile(String process, long durationMillis, ProfileFrame root) {}
 
-    private record Replicas(String leader, long term, boolean healthy, List<Replica> replicas) {}
+    private record Replicas(String leader, long term, int protocol, boolean healthy, List<Replica> replicas) {}
 
     private record Replica(
             String node, String address, boolean leads, boolean answers, long applied, long silentMillis) {}
@@ -209,6 +209,6 @@ public final class NodeOperations implements Operations {
                         keeper.applied(),
                         keeper.silentMillis()))
                 .toList();
-        return Reply.json(new Replicas(report.leader(), report.term(), report.isWhole(), replicas));
+        return Reply.json(new Replicas(report.leader(), report.term(), report.protocol(), report.isWhole(), replicas));
     }
 }

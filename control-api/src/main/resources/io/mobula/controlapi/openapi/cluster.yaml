@@ -509,6 +509,7 @@ components:
         id: { type: string, description: Changes when the node restarts. }
         address: { type: string }
         control: { type: boolean }
+        release: { type: string, description: The release of Mobula that the node runs. }
         state: { $ref: "#/components/schemas/NodeState" }
         drainWaitsFor: { type: string }
         labels: { type: array, items: { type: string }, description: "Such as `zone=a`." }
@@ -622,10 +623,11 @@ components:
         children: { type: array, items: { $ref: "#/components/schemas/ProfileFrame" } }
     ControlReplicas:
       type: object
-      required: [leader, term, healthy, replicas]
+      required: [leader, term, protocol, healthy, replicas]
       properties:
         leader: { type: string }
         term: { type: integer, format: int64 }
+        protocol: { type: integer, description: The cluster's protocol version. It rises when all nodes have been upgraded. }
         healthy: { type: boolean, description: Whether every replica answers and has nearly all entries. }
         replicas: { type: array, items: { $ref: "#/components/schemas/ControlReplica" } }
     ControlReplica:

@@ -70,7 +70,7 @@ class MetricsTest {
 
     private static NodeUse node(String name, int life, long finished) {
         var status = new ClusterStatus.Node(
-                name, 1, life, "h:1", true, 1, 2, 3, 4, 5, 6, 7, 8, "", Optional.of(Instant.EPOCH));
+                name, 1, life, "h:1", true, 1, 2, 3, 4, 5, 6, 7, 8, "", Optional.of(Instant.EPOCH), "0.1.0");
         Optional<Long> bytes = Optional.of(1L);
         return new NodeUse(
                 name,
@@ -99,7 +99,7 @@ class MetricsTest {
         return Stream.of(
                         Samples.ofJobs(List.of()),
                         Samples.ofActors(List.of()),
-                        Samples.ofControl(new ControlReport("left", 1, List.of())),
+                        Samples.ofControl(new ControlReport("left", 1, 2, List.of())),
                         Samples.ofRuns(Map.of("running", 3)),
                         Samples.ofDeployments(List.of(deployment)))
                 .flatMap(List::stream)

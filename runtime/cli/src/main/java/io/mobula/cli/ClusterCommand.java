@@ -2,6 +2,7 @@ package io.mobula.cli;
 
 import io.mobula.cli.control.ControlCommand;
 import io.mobula.cli.control.RestartCommand;
+import io.mobula.cli.control.UpgradeCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "cluster",
         description =
-                "Create, start, stop, restart and back up a cluster, make certificates, and manage the control log.",
+                "Create, start, stop, restart, upgrade and back up a cluster, make certificates, and manage the control log.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             ClusterInit.class,
@@ -18,6 +19,7 @@ import picocli.CommandLine.Spec;
             ClusterUp.class,
             ClusterStop.class,
             RestartCommand.class,
+            UpgradeCommand.class,
             ControlCommand.class,
             ClusterBackup.class,
             ClusterRestore.class
@@ -29,6 +31,7 @@ final class ClusterCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "Add a command: init, cert, up, down, restart, control, backup or restore.");
+                spec.commandLine(),
+                "Add a command: init, cert, up, down, restart, upgrade, control, backup or restore.");
     }
 }

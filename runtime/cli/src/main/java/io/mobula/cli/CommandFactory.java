@@ -3,6 +3,7 @@ package io.mobula.cli;
 import io.mobula.cli.control.ControlCommand;
 import io.mobula.cli.control.DrainCommand;
 import io.mobula.cli.control.RestartCommand;
+import io.mobula.cli.control.UpgradeCommand;
 import io.mobula.cli.text.Console;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -28,6 +29,9 @@ final class CommandFactory implements CommandLine.IFactory {
                 entry(
                         RestartCommand.class,
                         () -> new RestartCommand(services.control(), services.status(), services.actors(), console)),
+                entry(
+                        UpgradeCommand.class,
+                        () -> new UpgradeCommand(services.control(), services.status(), services.actors(), console)),
                 entry(AutoscaleCommand.class, () -> new AutoscaleCommand(services, console)),
                 entry(NodeCommand.class, () -> new NodeCommand(services, console)),
                 entry(StatusCommand.class, () -> new StatusCommand(services, console)),

@@ -6,7 +6,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The option {@code --dir}: the cluster's folder, shared by several commands. */
-final class FolderOption {
+public final class FolderOption {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
@@ -14,7 +14,7 @@ final class FolderOption {
                     "Folder with the cluster's identity, token, logs and data. Default: MOBULA_DIR, else ~/.mobula.")
     private Optional<Path> dir = Optional.empty();
 
-    ClusterFolder folder() {
+    public ClusterFolder folder() {
         return new ClusterFolder(dir.or(() -> Optional.ofNullable(System.getenv("MOBULA_DIR"))
                         .filter(text -> !text.isEmpty())
                         .map(Path::of))

@@ -1,7 +1,7 @@
 package io.mobula.cli;
 
 import io.mobula.cli.text.Console;
-import java.util.Optional;
+import io.mobula.release.ThisRelease;
 import picocli.CommandLine.Command;
 
 @Command(name = "version", description = "Print the versions of Mobula and Java.")
@@ -14,11 +14,9 @@ final class VersionCommand implements Runnable {
 
     @Override
     public void run() {
-        String version = Optional.ofNullable(Main.class.getPackage().getImplementationVersion())
-                .orElse("(not from a jar)");
         console.line("mobula %s, Java %s, %s %s"
                 .formatted(
-                        version,
+                        ThisRelease.name(),
                         System.getProperty("java.version"),
                         System.getProperty("os.name"),
                         System.getProperty("os.arch")));

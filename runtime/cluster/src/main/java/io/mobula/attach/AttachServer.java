@@ -70,7 +70,7 @@ public final class AttachServer implements ConnectionConsumer, AutoCloseable {
 
     private void serve(Conduit channel, Hello hello) {
         var connection = new Connection(channel, services.timing());
-        var served = new ServedConnection(services, connection, hello.from());
+        var served = new ServedConnection(services, connection, hello);
         connections.add(served);
         try {
             if (connections.size() > MAX_CONNECTIONS) {

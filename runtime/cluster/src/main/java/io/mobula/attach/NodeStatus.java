@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param brokenPairs the peers that this process and these drivers cannot reach directly
  * @param apiUrl the address of its control API; empty if it has none
  * @param waitingTasks the number of tasks that wait in this process and in these drivers, by demand
+ * @param keepsLog whether it has a replica of the control log. The view only says whether it had one when it joined
  */
 public record NodeStatus(
         Figures figures,
@@ -24,14 +25,16 @@ public record NodeStatus(
         Optional<Instant> certificateEnd,
         List<BrokenPair> brokenPairs,
         Optional<String> apiUrl,
-        Map<Demand, Integer> waitingTasks) {
+        Map<Demand, Integer> waitingTasks,
+        String release,
+        boolean keepsLog) {
     public NodeStatus {
         drivers = List.copyOf(drivers);
         brokenPairs = List.copyOf(brokenPairs);
     }
 
     public NodeStatus(Figures figures, List<HomeDriver> drivers, Optional<Instant> certificateEnd) {
-        this(figures, drivers, certificateEnd, List.of(), Optional.empty(), Map.of());
+        this(figures, drivers, certificateEnd, List.of(), Optional.empty(), Map.of(), "", false);
     }
 
     /**
@@ -97,15 +100,17 @@ public record NodeStatus(
      * A driver that has this node as its home.
      *
      * @param since the time when this node became its home
+     * @param protocol the newest protocol version that it speaks
      * @param waits its tasks and actors that wait for capacity, as it last reported them
      */
-    public record HomeDriver(ProcessId process, String name, long pid, Instant since, List<String> waits) {
+    public record HomeDriver(
+            ProcessId process, String name, long pid, Instant since, int protocol, List<String> waits) {
         public HomeDriver {
             waits = List.copyOf(waits);
         }
 
-        public HomeDriver(ProcessId process, String name, long pid, Instant since) {
-            this(process, name, pid, since, List.of());
+        public HomeDriver(ProcessId process, String name, long pid, Instant since, int protocol) {
+            this(process, name, pid, since, protocol, List.of());
         }
 
         /** Whether this is the session of a control API's server, which is not listed as a job. */
@@ -114,7 +119,7 @@ public record NodeStatus(
         }
 
         HomeDriver waitingFor(List<String> texts) {
-            return new HomeDriver(process, name, pid, since, texts);
+            return new HomeDriver(process, name, pid, since, protocol, texts);
         }
     }
 }

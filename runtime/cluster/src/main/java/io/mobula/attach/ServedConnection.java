@@ -5,6 +5,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.attach.AttachCodec.Numbered;
 import io.mobula.attach.LeaseTable.LeasedDriver;
 import io.mobula.attach.NodeStatus.HomeDriver;
+import io.mobula.call.Hello;
 import io.mobula.call.Identity;
 import io.mobula.code.ClassVersion;
 import io.mobula.control.JobSpec;
@@ -18,6 +19,7 @@ import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
+import io.mobula.release.ThisRelease;
 import io.mobula.submit.SubmitAsk;
 import io.mobula.watch.WatchAsk;
 import java.io.IOException;
@@ -49,6 +51,7 @@ final class ServedConnection {
     private final AttachServer.SharedServices services;
     private final Connection connection;
     private final Identity.Host peer;
+    private final int peerProtocol;
     /** The node or executor at the other end; empty for all others. */
     private final Optional<ProcessId> member;
 
@@ -56,11 +59,12 @@ final class ServedConnection {
     /** The process that this node represents while it is heard on this connection. */
     private Optional<Attached> attached = Optional.empty();
 
-    ServedConnection(AttachServer.SharedServices services, Connection connection, Identity from) {
+    ServedConnection(AttachServer.SharedServices services, Connection connection, Hello hello) {
         this.services = services;
         this.connection = connection;
-        this.peer = from.host();
-        this.member = from.sender().filter(ProcessId::isNode);
+        this.peer = hello.from().host();
+        this.peerProtocol = hello.versions().max();
+        this.member = hello.from().sender().filter(ProcessId::isNode);
     }
 
     void close() {
@@ -287,7 +291,7 @@ final class ServedConnection {
     }
 
     private LeasedDriver leasedDriver(ProcessId driver, String name) {
-        return new LeasedDriver(new HomeDriver(driver, name, peer.pid(), Instant.now()), peer.id());
+        return new LeasedDriver(new HomeDriver(driver, name, peer.pid(), Instant.now(), peerProtocol), peer.id());
     }
 
     private static ToDriver.Failed failed(String what, Throwable cause) {
@@ -362,7 +366,9 @@ final class ServedConnection {
                     services.host().certificateEnd(),
                     broken,
                     services.host().apiUrl(),
-                    services.leases().queuedTasksAnd(services.host().waitingTasks()));
+                    services.leases().queuedTasksAnd(services.host().waitingTasks()),
+                    ThisRelease.name(),
+                    services.control().journal().isPresent());
             return new ToDriver.Status(
                     services.capabilities().cluster(), services.control().view(), status);
         } catch (RuntimeException e) {

@@ -24,6 +24,8 @@ final class StatusCodec {
         NodeStatus.Figures figures = status.node().figures();
         var node = NodeProto.newBuilder()
                 .setName(figures.name())
+                .setRelease(status.node().release())
+                .setKeepsLog(status.node().keepsLog())
                 .setProcess(CommonProtos.process(figures.process()))
                 .setAddress(figures.address())
                 .setUptimeMillis(figures.uptime().toMillis())
@@ -47,6 +49,7 @@ final class StatusCodec {
                     .setProcess(CommonProtos.process(driver.process()))
                     .setName(driver.name())
                     .setPid(driver.pid())
+                    .setProtocol(driver.protocol())
                     .setSinceEpochMillis(driver.since().toEpochMilli())
                     .addAllWaits(driver.waits()));
         }
@@ -75,6 +78,7 @@ final class StatusCodec {
                         driver.getName(),
                         driver.getPid(),
                         Instant.ofEpochMilli(driver.getSinceEpochMillis()),
+                        driver.getProtocol(),
                         driver.getWaitsList()))
                 .toList();
         Optional<Instant> end = node.hasCertificateEndEpochMillis()
@@ -89,7 +93,9 @@ final class StatusCodec {
                         end,
                         decode(node.getBrokenPairs()),
                         Optional.of(node.getApiUrl()).filter(url -> !url.isEmpty()),
-                        decode(node.getWaitingTasks())));
+                        decode(node.getWaitingTasks()),
+                        node.getRelease(),
+                        node.getKeepsLog()));
     }
 
     static WaitingTasksProto encode(Map<Demand, Integer> tasks) {

@@ -106,7 +106,7 @@ record ClusterSurvey(
                 node.name(),
                 node.process().toString(),
                 node.address(),
-                node.control(),
+                status.control(),
                 node.capacity().amounts().stream()
                         .map(Demand.Amount::resource)
                         .filter(Selector::isSelector)

@@ -121,7 +121,7 @@ public final class StatusService implements StatusSource {
                 node.process().number(),
                 node.process().incarnation(),
                 node.address(),
-                node.control(),
+                status.keepsLog(),
                 figures.cpus().used(),
                 figures.cpus().total(),
                 figures.stored().bytes(),
@@ -131,7 +131,8 @@ public final class StatusService implements StatusSource {
                 figures.tasks().queued(),
                 figures.uptime().toMillis(),
                 figures.leaving().orElse(""),
-                status.certificateEnd());
+                status.certificateEnd(),
+                status.release());
     }
 
     private static ClusterStatus.Node silent(ClusterView.Node node) {
@@ -151,12 +152,14 @@ public final class StatusService implements StatusSource {
                 0,
                 0,
                 "",
-                Optional.empty());
+                Optional.empty(),
+                "");
     }
 
     private static ClusterStatus.Driver driver(NodeStatus.HomeDriver driver, ClusterView.Node home) {
         long connected =
                 Math.max(0, Duration.between(driver.since(), Instant.now()).toMillis());
-        return new ClusterStatus.Driver(driver.process().toString(), driver.name(), home.name(), connected);
+        return new ClusterStatus.Driver(
+                driver.process().toString(), driver.name(), home.name(), connected, driver.protocol());
     }
 }

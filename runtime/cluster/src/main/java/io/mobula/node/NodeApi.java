@@ -34,6 +34,8 @@ final class NodeApi implements AutoCloseable {
     /** Guarded by this. */
     private Optional<ApiListener> listener = Optional.empty();
 
+    private boolean closed;
+
     NodeApi(NodeSetup setup, EventLog events) {
         this.setup = setup;
         this.config = setup.config().api();
@@ -47,6 +49,7 @@ final class NodeApi implements AutoCloseable {
     }
 
     synchronized void listen() {
+        if (closed) return;
         try {
             boolean installed = NodeApi.class.getResource("/" + SERVER_MAIN.replace('.', '/') + ".class") != null;
             if (installed && config.port().isPresent()) open(config.port().get());
@@ -116,6 +119,7 @@ final class NodeApi implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        closed = true;
         listener.ifPresent(ApiListener::close);
     }
 }

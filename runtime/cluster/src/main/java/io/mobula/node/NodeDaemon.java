@@ -131,7 +131,7 @@ public final class NodeDaemon implements AutoCloseable {
             control.close();
             throw e;
         }
-        if (role.isNode() && config.control().controlNode()) api.listen();
+        control.onFirstReplica(api::listen);
         reportStarted();
         begun.complete(null);
     }

@@ -81,6 +81,11 @@ final class ClusterControl extends BaseControlClient {
     }
 
     @Override
+    public void onFirstReplica(Runnable listener) {
+        plane.onFirstReplica(listener);
+    }
+
+    @Override
     public ProcessId self() {
         return self;
     }

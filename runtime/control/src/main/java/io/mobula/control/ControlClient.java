@@ -69,6 +69,9 @@ public interface ControlClient extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Calls the listener when this node gets a replica of the control log, or at once if it has started with one. */
+    default void onFirstReplica(Runnable listener) {}
+
     /** Records the death of a driver in the log. */
     CompletionStage<Void> driverDied(ProcessId driver, ControlEvent.Cause cause, String detail);
 

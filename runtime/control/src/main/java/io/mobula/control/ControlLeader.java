@@ -9,6 +9,7 @@ import io.mobula.core.control.ControlState;
 import io.mobula.core.control.ControlState.ProcessStatus;
 import io.mobula.core.control.LeaderDecisions;
 import io.mobula.core.control.NodeUpdates;
+import io.mobula.core.control.ProtocolRules;
 import io.mobula.core.control.Replica;
 import io.mobula.core.control.SilenceLimits;
 import io.mobula.core.id.ProcessId;
@@ -175,6 +176,8 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
         leadership.updateLead();
         leadership.decisions.suspected(setup.membership().unreachable());
         decide(leadership, leadership.decisions.tick(System.nanoTime()));
+        ProtocolRules.rise(leadership.state, () -> leadership.replicas.allLive(leadership.state))
+                .ifPresent(raised -> decide(leadership, List.of(raised)));
         probeSilentNodes(leadership);
         followInPekko(leadership);
         keepReplicas(leadership);
@@ -323,6 +326,12 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
             agent.tell(refusal.get());
             return;
         }
+        Optional<String> unfit = ProtocolRules.refusal(register.release(), ControlPlane.RELEASE, leadership.state);
+        if (unfit.isPresent()) {
+            LOG.warn("Refused {}: {}.", register, unfit.get());
+            agent.tell(new ToAgent.Rejected(ErrorCode.VERSION_MISMATCH, unfit.get()));
+            return;
+        }
         if (!founding(leadership).isEmpty()) {
             agent.tell(new ToAgent.NotLeading(own(), Optional.empty()));
             return;
@@ -337,8 +346,8 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
         }
         if (!leadership.registering.add(register.request())) return;
         ActorRef<LeaderCommand> self = getContext().getSelf();
-        var entry =
-                new ControlEntry.NodeJoined(register.request(), register.node(), register.role(), register.member());
+        var entry = new ControlEntry.NodeJoined(
+                register.request(), register.node(), register.role(), register.member(), register.release());
         var _ = leadership.log.submit(entry).whenComplete((answer, failure) -> {
             if (failure == null)
                 answer.process()

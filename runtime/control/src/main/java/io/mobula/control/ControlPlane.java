@@ -6,12 +6,15 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.control.log.ControlLog;
 import io.mobula.control.log.LogSettings;
+import io.mobula.control.log.ProtocolMark;
 import io.mobula.control.log.StorageFolder;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
+import io.mobula.core.control.Release;
 import io.mobula.core.control.SilenceLimits;
 import io.mobula.core.id.ProcessId;
 import io.mobula.journal.JournalLog;
+import io.mobula.release.ThisRelease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -30,12 +32,17 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Starts the control plane of a node: its replica of the control log, if it keeps one, and its Pekko membership. Closes both again if the node cannot join the cluster. */
 public final class ControlPlane {
+    static final Release RELEASE =
+            new Release(ThisRelease.name(), ThisRelease.oldestProtocol(), ThisRelease.newestProtocol());
+
     private static final Duration TLS_CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final EventFeed feed = new EventFeed();
     private final LeaderInbox inbox = new LeaderInbox();
     private final CompletableFuture<ProcessId> joined = new CompletableFuture<>();
-    private final AtomicBoolean leaderStarted = new AtomicBoolean();
+    /** Completed when this node gets its first replica. */
+    private final CompletableFuture<Void> keepsLog = new CompletableFuture<>();
+
     private Optional<LocalReplica> replica = Optional.empty();
     private Optional<MembershipSystem> membership = Optional.empty();
 
@@ -55,7 +62,7 @@ public final class ControlPlane {
     /**
      * Starts the control plane and waits until the log has given this node its identity.
      *
-     * <p>Failure: {@link MobulaException} with {@code DATA_DIR_IN_USE}, {@code CONFIG_INVALID}, {@code CONTROL_LOG_DAMAGED}, {@code PORT_IN_USE}, {@code TOKEN_REFUSED}, {@code CLUSTER_MISMATCH}, or
+     * <p>Failure: {@link MobulaException} with {@code DATA_DIR_IN_USE}, {@code CONFIG_INVALID}, {@code CONTROL_LOG_DAMAGED}, {@code PORT_IN_USE}, {@code TOKEN_REFUSED}, {@code CLUSTER_MISMATCH}, {@code VERSION_MISMATCH}, or
      * {@code CONNECTION_TIMED_OUT} when no leader has answered within the request limit.
      *
      * @param onDeclaredDead called once, when the log declares this node dead or this node's replica has failed. The node must then drop its state, close the client and start again. Runs on a thread
@@ -147,6 +154,7 @@ public final class ControlPlane {
                             + ". Correct the cluster id or the folder.";
             throw new ConnectionException(ErrorCode.CLUSTER_MISMATCH, message, null);
         }
+        ProtocolMark.requireReadable(place.folder(), RELEASE);
         ReplicaAgent.start(own, contacts.configured(), place.contact())
                 .ifPresent(start -> ReplicaAgent.open(own, start, joined));
         return cluster;
@@ -155,7 +163,7 @@ public final class ControlPlane {
     /** Starts the leader's actor when the node gets its first replica; later calls do nothing. */
     private void startLeader(
             ControlSettings settings, MembershipSystem system, ControlAddresses contacts, UUID cluster) {
-        if (!leaderStarted.compareAndSet(false, true)) return;
+        if (!keepsLog.complete(null)) return;
         var limits = new SilenceLimits(
                 settings.timing().nodeTimeout().toNanos(),
                 settings.timing().driverGrace().toNanos());
@@ -223,6 +231,10 @@ public final class ControlPlane {
                 if (left <= 0) throw noAnswer;
             }
         }
+    }
+
+    void onFirstReplica(Runnable listener) {
+        var _ = keepsLog.thenRun(listener);
     }
 
     Optional<JournalLog> journal() {

@@ -3,6 +3,7 @@ package io.mobula.control;
 import io.mobula.control.log.ControlLog;
 import io.mobula.control.log.LogSettings;
 import io.mobula.control.log.LogStatus;
+import io.mobula.control.log.ProtocolMark;
 import io.mobula.control.log.RatisLog;
 import io.mobula.control.log.StorageFolder;
 import io.mobula.core.control.Replica;
@@ -80,7 +81,7 @@ final class LocalReplica implements AutoCloseable {
                 () -> {
                     StorageFolder opened = folder.orElseThrow();
                     if (start == LogSettings.Start.FOUND) opened.found();
-                    log = Optional.of(RatisLog.open(opened, settings, start, inbox));
+                    log = Optional.of(RatisLog.open(opened, settings, start, new ProtocolMark(opened.path(), inbox)));
                     inbox.logOpened();
                 },
                 thread);

@@ -33,6 +33,7 @@ final class MessageCodec {
                         .setControl(register.role() == NodeRole.CONTROL)
                         .setMember(register.member());
                 register.cluster().ifPresent(cluster -> inner.setCluster(CommonProtos.id(cluster)));
+                RecordCodec.release(register.release()).ifPresent(inner::setRelease);
                 proto.setRegister(inner);
             }
             case ToLeader.Heartbeat beat -> {
@@ -96,7 +97,8 @@ final class MessageCodec {
                         register.getToken(),
                         RecordCodec.description(register.getNode()),
                         register.getControl() ? NodeRole.CONTROL : NodeRole.WORKER,
-                        register.getMember());
+                        register.getMember(),
+                        RecordCodec.release(register.getRelease()));
             }
             case HEARTBEAT -> {
                 var beat = proto.getHeartbeat();

@@ -207,7 +207,9 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
     private void reject(ToAgent.Rejected rejected) {
         String message = "Node " + setup.node().name() + " was refused by the control log's leader at "
                 + search.description() + ": " + rejected.reason()
-                + ". Configure the cluster's token and id on this node.";
+                + (rejected.code() == ErrorCode.VERSION_MISMATCH
+                        ? "."
+                        : ". Configure the cluster's token and id on this node.");
         var refusal = new ConnectionException(rejected.code(), message, null);
         switch (phase) {
             case Phase.Joining _ -> {
@@ -290,7 +292,8 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
                         setup.token(),
                         setup.node(),
                         setup.role(),
-                        setup.membership().member()));
+                        setup.membership().member(),
+                        ControlPlane.RELEASE));
             case Phase.Alive alive ->
                 tell(new ToLeader.Heartbeat(
                         alive.self(), alive.cluster(), pekkoMembership(), known.progress(), confirmations.report()));

@@ -8,6 +8,7 @@ import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.PublishedState.Progress;
+import io.mobula.core.control.Release;
 import io.mobula.core.control.Replica;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
@@ -24,7 +25,13 @@ sealed interface ToLeader {
      * @param member Pekko's name for the sender, see {@link MembershipSystem#member}
      */
     record Register(
-            UUID request, Optional<UUID> cluster, String token, NodeDescription node, NodeRole role, String member)
+            UUID request,
+            Optional<UUID> cluster,
+            String token,
+            NodeDescription node,
+            NodeRole role,
+            String member,
+            Release release)
             implements ToLeader {
         /** Leaves the token out, because the text may be logged. */
         @Override

@@ -103,8 +103,13 @@ class AttachCodecTest {
                 new NodeStatus.Stored(5, 7, 6, 8));
         var status = new NodeStatus(
                 figures,
-                List.of(new HomeDriver(DRIVER, "job", 77, Instant.ofEpochMilli(88), List.of("3 actors wait"))),
-                Optional.of(Instant.ofEpochMilli(99)));
+                List.of(new HomeDriver(DRIVER, "job", 77, Instant.ofEpochMilli(88), 2, List.of("3 actors wait"))),
+                Optional.of(Instant.ofEpochMilli(99)),
+                List.of(),
+                Optional.empty(),
+                Map.of(),
+                "0.1.0",
+                true);
         for (ToDriver message : List.of(
                 new ToDriver.Started(
                         CLUSTER,

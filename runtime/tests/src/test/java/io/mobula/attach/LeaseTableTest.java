@@ -24,7 +24,7 @@ class LeaseTableTest {
     private final LeaseTable table = new LeaseTable("here", new LeaseTable.Limits(QUIET, GRACE, LOOK), _ -> wantsCpu);
 
     private static LeasedDriver on(String hostId) {
-        return new LeasedDriver(new HomeDriver(DRIVER, "job", 42, Instant.EPOCH), hostId);
+        return new LeasedDriver(new HomeDriver(DRIVER, "job", 42, Instant.EPOCH, 2), hostId);
     }
 
     private void assertNothingDue() {

@@ -62,7 +62,7 @@ class HandshakeTest {
     @Test
     void admitsAMemberOfTheCluster() throws IOException {
         Dialer.Dialed dialed = TestPlane.dialer(DRIVER).dial(listener.address(), new Purpose.Attach(), TIMEOUT);
-        assertEquals(new Answer.Welcome(1, NODE, 0), dialed.welcome());
+        assertEquals(new Answer.Welcome(VersionRange.CURRENT.max(), NODE, 0), dialed.welcome());
         assertTrue(dialed.channel().socket().isBlocking());
         dialed.channel().close();
     }
@@ -99,8 +99,17 @@ class HandshakeTest {
 
     @Test
     void refusesVersionsThatDoNotMeet() {
-        Dialer dialer = new Dialer(new VersionRange(2, 3), Identity.of(CLUSTER, TOKEN, DRIVER, HOST));
-        assertRefused(ErrorCode.VERSION_MISMATCH, "the dialer versions 2 to 3", dialer, new Purpose.Attach());
+        Identity driver = Identity.of(CLUSTER, TOKEN, DRIVER, HOST);
+        assertRefused(
+                ErrorCode.VERSION_MISMATCH,
+                "too old: it speaks version 1. Run it with the release of the nodes",
+                new Dialer(new VersionRange(1, 1), driver),
+                new Purpose.Attach());
+        assertRefused(
+                ErrorCode.VERSION_MISMATCH,
+                "too new: it speaks versions 900 to 901",
+                new Dialer(new VersionRange(900, 901), driver),
+                new Purpose.Attach());
     }
 
     @Test

@@ -41,8 +41,9 @@ class MainTest {
                     1200,
                     65_000,
                     "",
-                    Optional.empty())),
-            List.of(new ClusterStatus.Driver("driver-7", "sweep", "left", 5_000)));
+                    Optional.empty(),
+                    "0.1.0")),
+            List.of(new ClusterStatus.Driver("driver-7", "sweep", "left", 5_000, 2)));
 
     private final FakeJobs jobs = new FakeJobs();
     private final StringWriter out = new StringWriter();
@@ -336,7 +337,22 @@ class MainTest {
     @Test
     void statusShowsObjectsOnDiskIfThereAreAny() {
         var node = new ClusterStatus.Node(
-                "left", 1, 2, "h:7400", true, 1.5, 4, 100 * 1024, 1L << 30, 5 << 20, 3, 1, 1, "", Optional.empty());
+                "left",
+                1,
+                2,
+                "h:7400",
+                true,
+                1.5,
+                4,
+                100 * 1024,
+                1L << 30,
+                5 << 20,
+                3,
+                1,
+                1,
+                "",
+                Optional.empty(),
+                "0.1.0");
         StatusReport.print(new ClusterStatus("3f2a", List.of(node), List.of()), Console.plain(out, err));
         assertTrue(out.toString().contains("100 KiB/1 GiB + 5 MiB on disk"), out.toString());
     }

@@ -16,6 +16,7 @@ import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.control.PublishedState.Progress;
+import io.mobula.core.control.Release;
 import io.mobula.core.control.Replica;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryChange;
@@ -45,7 +46,8 @@ class MessageCodecTest {
             "token",
             new NodeDescription("a", "h", "h:1", "/s", CAPACITY, 9),
             NodeRole.WORKER,
-            "m#1");
+            "m#1",
+            new Release("0.2.0", 2, 3));
 
     private static final ToLeader.Heartbeat BEAT = new ToLeader.Heartbeat(
             NODE, ID, ToLeader.PekkoMembership.JOINED, new Progress(4, 5, 6, 7), Map.of(NODE, 1L, DRIVER, 0L));
@@ -54,7 +56,8 @@ class MessageCodecTest {
     void decodesEveryMessageToTheLeader() throws Exception {
         List<ToLeader> all = List.of(
                 REGISTER,
-                new ToLeader.Register(ID, Optional.empty(), "", REGISTER.node(), NodeRole.CONTROL, "m#1"),
+                new ToLeader.Register(
+                        ID, Optional.empty(), "", REGISTER.node(), NodeRole.CONTROL, "m#1", Release.EARLIEST),
                 BEAT,
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.StartJob(JOB)),
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.FindJob(DRIVER)),
@@ -123,7 +126,7 @@ class MessageCodecTest {
                 new ToAgent.Answered(
                         ID,
                         new ToAgent.Answer.Operated(new OperationAnswer.Reported(
-                                "a", 3, List.of(new OperationAnswer.Keeper("a", "h:1", "a/1", true, 7, 0))))),
+                                "a", 3, 2, List.of(new OperationAnswer.Keeper("a", "h:1", "a/1", true, 7, 0))))),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Done()));
         for (ToAgent message : all) assertEquals(message, MessageCodec.decode(MessageCodec.encode(message)));
     }

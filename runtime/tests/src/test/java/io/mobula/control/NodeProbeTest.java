@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlState.Member;
 import io.mobula.core.control.Finding;
+import io.mobula.core.control.Release;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 class NodeProbeTest {
     private static Member member(String machine, int port, long pid) {
         var node = new ClusterView.Node(ProcessId.node(1, 1), "a", machine, "", "", Demand.NONE, false, pid);
-        return new Member(node, "pekko://mobula@127.0.0.1:" + port + "#7");
+        return new Member(node, "pekko://mobula@127.0.0.1:" + port + "#7", Release.EARLIEST);
     }
 
     private static Finding find(Member silent) {

@@ -1,6 +1,8 @@
 package io.mobula.control;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.control.ReplicaManager.Verdict;
 import io.mobula.control.log.ControlLog;
@@ -24,8 +26,9 @@ import org.junit.jupiter.api.Test;
 class ReplicaManagerTest {
     private static final Replica A = new Replica("a/1", "127.0.0.1:11", "127.0.0.1:1");
 
-    /** A control log with a single replica. */
     private static final class Log implements ControlLog {
+        List<Replica> group = List.of(A);
+
         @Override
         public CompletionStage<EntryAnswer> submit(ControlEntry entry) {
             return new CompletableFuture<>();
@@ -48,7 +51,7 @@ class ReplicaManagerTest {
 
         @Override
         public LogStatus status() {
-            return new LogStatus(true, true, 1, A.id(), Optional.of(A), List.of(A), 1, Map.of());
+            return new LogStatus(true, true, 1, A.id(), Optional.of(A), group, 1, Map.of());
         }
 
         @Override
@@ -69,6 +72,20 @@ class ReplicaManagerTest {
                     .state();
         }
         return state;
+    }
+
+    @Test
+    void knowsWhetherTheNodesOfAllReplicasLive() {
+        var log = new Log();
+        var replicas = new ReplicaManager(log, A.contact());
+        assertFalse(replicas.allLive(cluster()));
+        assertTrue(replicas.allLive(cluster("a")));
+        log.group = List.of(
+                A,
+                new Replica("b/1", "127.0.0.1:12", "127.0.0.1:2"),
+                new Replica("c/1", "127.0.0.1:13", "127.0.0.1:3"));
+        assertFalse(replicas.allLive(cluster("a", "b")));
+        assertTrue(replicas.allLive(cluster("a", "b", "c", "d")));
     }
 
     @Test

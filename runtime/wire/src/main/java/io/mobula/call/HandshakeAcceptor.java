@@ -1,6 +1,7 @@
 package io.mobula.call;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.release.ThisRelease;
 import io.mobula.tls.TlsRefusedException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -102,7 +103,13 @@ final class HandshakeAcceptor {
     private Optional<Next> receive(HandshakeIo io, Conduit channel, Hello hello) throws IOException {
         OptionalInt version = versions.newestCommon(hello.versions());
         if (version.isEmpty()) {
-            String text = "this side speaks " + versions + ", the dialer " + hello.versions();
+            String text =
+                    "the node runs release %s with protocol %s, and the program, command or node that connects is too %s: it speaks %s"
+                            .formatted(
+                                    ThisRelease.name(),
+                                    versions,
+                                    hello.versions().max() < versions.min() ? "old" : "new",
+                                    hello.versions());
             return refuse(io, new Answer.Reject(RejectCode.VERSION_MISMATCH, text), hello.from());
         }
         return switch (services.gate().admit(hello)) {

@@ -8,7 +8,9 @@ public enum RejectCode {
     CLUSTER_MISMATCH(ErrorCode.CLUSTER_MISMATCH, "Check the address, or take the cluster id from that cluster."),
     CAPABILITY_REFUSED(
             ErrorCode.CONNECTION_REFUSED, "Connect again: a new session with the cluster brings its own capability."),
-    VERSION_MISMATCH(ErrorCode.VERSION_MISMATCH, "Use releases on both sides that share a protocol version."),
+    VERSION_MISMATCH(
+            ErrorCode.VERSION_MISMATCH,
+            "Run it with the release of the nodes, or upgrade the nodes (docs/compatibility.md)."),
     TLS_REQUIRED(
             ErrorCode.TLS_REFUSED,
             "Give a program the cluster's CA with MOBULA_CA or MOBULA_DIR, and a node certificates with mobula.tls."),

@@ -1,11 +1,13 @@
 package io.mobula.call;
 
+import io.mobula.release.ThisRelease;
 import java.util.OptionalInt;
 
 /** The protocol versions that a process supports, both limits included. */
 public record VersionRange(int min, int max) {
     /** The versions that this build supports. */
-    public static final VersionRange CURRENT = new VersionRange(1, 1);
+    public static final VersionRange CURRENT =
+            new VersionRange(ThisRelease.oldestProtocol(), ThisRelease.newestProtocol());
 
     public VersionRange {
         if (min < 1 || max < min) throw new IllegalArgumentException("Not a version range: " + min + " to " + max);

@@ -48,6 +48,7 @@ public record ClusterStatus(
      * @param storeSpilledBytes bytes of objects on disk
      * @param leaving what a drained node still waits for; empty if the node is not drained
      * @param certificateEnd time when the node's certificate expires; empty if the node does not use TLS
+     * @param release the release of Mobula that the node runs; empty if the node does not answer
      */
     public record Node(
             String name,
@@ -64,12 +65,14 @@ public record ClusterStatus(
             long tasksQueued,
             long uptimeMillis,
             String leaving,
-            Optional<Instant> certificateEnd) {}
+            Optional<Instant> certificateEnd,
+            String release) {}
 
     /**
      * A program that is connected to the cluster.
      *
      * @param home name of the node that the driver is connected to
+     * @param protocol the newest protocol version that its release speaks
      */
-    public record Driver(String id, String name, String home, long connectedMillis) {}
+    public record Driver(String id, String name, String home, long connectedMillis, int protocol) {}
 }

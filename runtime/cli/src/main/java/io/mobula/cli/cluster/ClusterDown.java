@@ -15,9 +15,8 @@ public final class ClusterDown {
     private ClusterDown() {}
 
     public static void stop(ClusterFolder folder, Console console) throws InterruptedException {
-        Optional<SupervisorState> state = SupervisorState.read(folder);
-        // The lock proves that the supervisor runs. Its process id alone does not, because the system reuses ids.
-        if (state.isEmpty() || !SupervisorLock.isHeld(folder)) {
+        Optional<SupervisorState> state = SupervisorState.ofRunning(folder);
+        if (state.isEmpty()) {
             console.line("No cluster runs from " + folder.dir() + ".");
             return;
         }

@@ -65,6 +65,11 @@ public final class ClusterRun {
         if (base.tls().on()) MissingCertificates.make(folder, base, plans);
         JvmCommand jvm = JvmCommand.node(base.node());
         Supervisor supervisor = new Supervisor(RestartBudget.NONE, System::nanoTime, line -> console.line("  " + line));
+        for (NodePlan plan : plans) {
+            var _ = Installation.takeRequest(folder, plan.name()); // left by an upgrade of an earlier run
+        }
+        supervisor.setUpgrades(before -> Installation.takeRequest(folder, before.name())
+                .map(next -> launch(jvm, next, before.name(), before.log())));
         Thread hook = new Thread(() -> stopAndWait(supervisor), "stop-nodes");
         Runtime.getRuntime().addShutdownHook(hook);
         if (request.lifetime() == UpRequest.Lifetime.UNTIL_STDIN_ENDS)
@@ -74,7 +79,7 @@ public final class ClusterRun {
                 if (!startAll(plans, jvm, supervisor, progress)) return;
             }
             supervisor.allowRestarts(RestartBudget.DEFAULT);
-            SupervisorState ready = state(Phase.READY, folder, plans, supervisor.pids());
+            SupervisorState ready = state(Phase.READY, folder, plans, supervisor.pids(), supervisor);
             ready.write(folder);
             folder.rememberSize(plans.size());
             ClusterReport.print(folder, ready, console);
@@ -103,15 +108,13 @@ public final class ClusterRun {
                 ConfigSources.ofProcess().withFile(folder.conf()).withOverrides(request.overrides()));
     }
 
-    private Supervisor.Launch launch(ClusterFolder folder, JvmCommand jvm, NodePlan plan) {
+    private Supervisor.Launch launch(JvmCommand jvm, Installation installation, String node, RollingLog log) {
         List<String> arguments = new ArrayList<>(request.nodeArguments());
-        arguments.addAll(List.of("--config", folder.nodeConf(plan.name()).toString(), "--until-stdin-ends"));
+        arguments.addAll(List.of("--config", request.folder().nodeConf(node).toString(), "--until-stdin-ends"));
         for (String override : PerNodeSettings.without(request.overrides()))
             arguments.addAll(List.of("--set", override));
         return new Supervisor.Launch(
-                plan.name(),
-                jvm.running(request.nodeMain(), arguments),
-                new RollingLog(folder.nodeLog(plan.name()), RollingLog.MAX_FILE_BYTES));
+                node, jvm.nodeOf(installation).running(request.nodeMain(), arguments), log, installation.id(), "");
     }
 
     /** Starts the nodes, a few at a time, and waits until all have joined the cluster. Returns false if a stop was requested meanwhile. */
@@ -131,10 +134,15 @@ public final class ClusterRun {
             int due = Math.min(plans.size(), Math.max(keepers + 1, seen + Supervisor.STARTS_TOGETHER));
             if (due > launched) {
                 supervisor.start(order.subList(launched, due).stream()
-                        .map(plan -> launch(folder, jvm, plan))
+                        .map(plan -> launch(
+                                jvm,
+                                Installation.ofThisProcess(),
+                                plan.name(),
+                                new RollingLog(folder.nodeLog(plan.name()), RollingLog.MAX_FILE_BYTES)))
                         .toList());
                 launched = due;
-                state(Phase.STARTING, folder, plans, supervisor.pids()).write(folder);
+                state(Phase.STARTING, folder, plans, supervisor.pids(), supervisor)
+                        .write(folder);
             }
             switch (supervisor.pump(POLL_EVERY)) {
                 case STOPPED -> {
@@ -201,7 +209,8 @@ public final class ClusterRun {
                     Map<String, Long> now = new HashMap<>(known); // a node that waits for its restart stays listed
                     now.putAll(supervisor.pids());
                     now.keySet().removeAll(supervisor.ends().keySet());
-                    if (!now.equals(known) && wrote(state(Phase.READY, folder, plans, now), folder)) known = now;
+                    if (!now.equals(known) && wrote(state(Phase.READY, folder, plans, now, supervisor), folder))
+                        known = now;
                 }
             }
         }
@@ -219,7 +228,7 @@ public final class ClusterRun {
     }
 
     private static SupervisorState state(
-            Phase phase, ClusterFolder folder, List<NodePlan> plans, Map<String, Long> pids) {
+            Phase phase, ClusterFolder folder, List<NodePlan> plans, Map<String, Long> pids, Supervisor supervisor) {
         List<SupervisorState.Node> nodes = plans.stream()
                 .filter(plan -> pids.containsKey(plan.name()))
                 .map(plan -> new SupervisorState.Node(
@@ -228,7 +237,8 @@ public final class ClusterRun {
                         plan.share().cpus(),
                         plan.keepsControlLog(),
                         pids.get(plan.name()),
-                        folder.nodeLog(plan.name()).toString()))
+                        folder.nodeLog(plan.name()).toString(),
+                        supervisor.installation(plan.name())))
                 .toList();
         return new SupervisorState(
                 ProcessHandle.current().pid(), phase, plans.getFirst().address(), nodes);

@@ -89,6 +89,11 @@ public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, L
         return ofThisJava(classPath, Cache.COMMAND, List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     }
 
+    /** The command for a node with the same flags, from this installation. */
+    JvmCommand nodeOf(Installation other) {
+        return new JvmCommand(other.java(), other.classPath(), Cache.NODE.beside(other.classPath()), flags);
+    }
+
     /** The complete command line for a main class and its arguments. */
     public List<String> running(String mainClass, List<String> arguments) {
         List<String> command = new ArrayList<>();

@@ -84,6 +84,10 @@ final class RollingLog implements AutoCloseable {
         return up;
     }
 
+    synchronized void forgetUp() {
+        up = false;
+    }
+
     synchronized List<String> lastLines() {
         return List.copyOf(last);
     }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -22,7 +23,13 @@ public record SupervisorState(long pid, Phase phase, String address, List<Node> 
         READY
     }
 
-    public record Node(String name, String address, double cpus, boolean control, long pid, String log) {}
+    /** @param installation see {@link Installation#id}; empty if the supervisor's release cannot upgrade nodes */
+    public record Node(
+            String name, String address, double cpus, boolean control, long pid, String log, String installation) {
+        public Node {
+            installation = Objects.requireNonNullElse(installation, "");
+        }
+    }
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -49,6 +56,11 @@ public record SupervisorState(long pid, Phase phase, String address, List<Node> 
             throw new CommandFailed(
                     "Cannot delete %s: %s.".formatted(folder.state(), FileErrors.reason(failed)), failed);
         }
+    }
+
+    /** The state of the folder's supervisor; empty if none runs. Only its lock proves that, because the system reuses process ids. */
+    public static Optional<SupervisorState> ofRunning(ClusterFolder folder) {
+        return read(folder).filter(_ -> SupervisorLock.isHeld(folder));
     }
 
     public static Optional<SupervisorState> read(ClusterFolder folder) {

@@ -50,6 +50,12 @@ final class StatusPoller {
         addresses = all;
     }
 
+    /** The address of a node that has just answered. */
+    Target anyNode() {
+        var _ = status();
+        return target.at(addresses.getFirst());
+    }
+
     /** The address of another node, for requests while this one stops. */
     Target otherNode(String node) {
         return status().nodes().stream()

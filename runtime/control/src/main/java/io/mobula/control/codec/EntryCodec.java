@@ -22,12 +22,16 @@ public final class EntryCodec {
             case ControlEntry.ClusterCreated created ->
                 proto.setClusterCreated(
                         ControlEntryProto.ClusterCreated.newBuilder().setCluster(CommonProtos.id(created.cluster())));
-            case ControlEntry.NodeJoined joined ->
-                proto.setNodeJoined(ControlEntryProto.NodeJoined.newBuilder()
+            case ControlEntry.NodeJoined joined -> {
+                var inner = ControlEntryProto.NodeJoined.newBuilder()
                         .setRequest(CommonProtos.id(joined.request()))
                         .setNode(RecordCodec.description(joined.node()))
                         .setControl(joined.role() == NodeRole.CONTROL)
-                        .setMember(joined.member()));
+                        .setMember(joined.member());
+                RecordCodec.release(joined.release()).ifPresent(inner::setRelease);
+                proto.setNodeJoined(inner);
+            }
+            case ControlEntry.ProtocolRaised(int version) -> proto.setProtocolRaised(version);
             case ControlEntry.NodeDown down ->
                 proto.setNodeDown(ControlEntryProto.Down.newBuilder()
                         .setProcess(CommonProtos.process(down.node()))
@@ -75,8 +79,10 @@ public final class EntryCodec {
                         CommonProtos.id(joined.getRequest()),
                         RecordCodec.description(joined.getNode()),
                         joined.getControl() ? NodeRole.CONTROL : NodeRole.WORKER,
-                        joined.getMember());
+                        joined.getMember(),
+                        RecordCodec.release(joined.getRelease()));
             }
+            case PROTOCOL_RAISED -> new ControlEntry.ProtocolRaised(proto.getProtocolRaised());
             case NODE_DOWN -> {
                 var down = proto.getNodeDown();
                 yield new ControlEntry.NodeDown(

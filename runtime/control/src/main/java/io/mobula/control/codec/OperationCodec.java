@@ -57,6 +57,7 @@ public final class OperationCodec {
             case OperationAnswer.Reported reported -> {
                 var inner = OperationAnswerProto.Reported.newBuilder()
                         .setLeader(reported.leader())
+                        .setProtocol(reported.protocol())
                         .setTerm(reported.term());
                 for (OperationAnswer.Keeper keeper : reported.keepers())
                     inner.addKeepers(OperationAnswerProto.Keeper.newBuilder()
@@ -79,6 +80,7 @@ public final class OperationCodec {
                 new OperationAnswer.Reported(
                         proto.getReported().getLeader(),
                         proto.getReported().getTerm(),
+                        proto.getReported().getProtocol(),
                         proto.getReported().getKeepersList().stream()
                                 .map(OperationCodec::keeper)
                                 .toList());

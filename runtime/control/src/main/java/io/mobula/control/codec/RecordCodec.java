@@ -8,6 +8,7 @@ import io.mobula.control.proto.JobProto;
 import io.mobula.control.proto.ListedNodeProto;
 import io.mobula.control.proto.NodeDescriptionProto;
 import io.mobula.control.proto.PushIdProto;
+import io.mobula.control.proto.ReleaseProto;
 import io.mobula.control.proto.ViewProto;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
@@ -16,6 +17,7 @@ import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.Draining;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.NodeDescription;
+import io.mobula.core.control.Release;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
@@ -43,6 +45,22 @@ public final class RecordCodec {
         Demand capacity = CommonProtos.demand(proto.getCapacityList());
         return new NodeDescription(
                 proto.getName(), proto.getHost(), proto.getAddress(), proto.getUnixSocket(), capacity, proto.getPid());
+    }
+
+    /** Empty for {@link Release#EARLIEST}, whose records have no such field. */
+    public static Optional<ReleaseProto> release(Release release) {
+        if (release.equals(Release.EARLIEST)) return Optional.empty();
+        return Optional.of(ReleaseProto.newBuilder()
+                .setName(release.name())
+                .setOldestProtocol(release.oldestProtocol())
+                .setNewestProtocol(release.newestProtocol())
+                .build());
+    }
+
+    public static Release release(ReleaseProto proto) {
+        return proto.getNewestProtocol() == 0
+                ? Release.EARLIEST
+                : new Release(proto.getName(), proto.getOldestProtocol(), proto.getNewestProtocol());
     }
 
     public static ListedNodeProto listed(ClusterView.Node node) {

@@ -36,11 +36,14 @@ public final class SnapshotCodec {
                         .setName(name)
                         .setNumber(identity.number())
                         .setIncarnation(identity.incarnation())));
-        state.members()
-                .values()
-                .forEach(member -> proto.addMembers(ControlSnapshotProto.Member.newBuilder()
-                        .setNode(RecordCodec.listed(member.node()))
-                        .setMember(member.member())));
+        if (state.protocol() > ControlState.EMPTY.protocol()) proto.setProtocol(state.protocol());
+        for (Member member : state.members().values()) {
+            var inner = ControlSnapshotProto.Member.newBuilder()
+                    .setNode(RecordCodec.listed(member.node()))
+                    .setMember(member.member());
+            RecordCodec.release(member.release()).ifPresent(inner::setRelease);
+            proto.addMembers(inner);
+        }
         state.jobs().forEach((driver, job) -> proto.addDrivers(driver(driver, job)));
         state.lingering().forEach((driver, job) -> proto.addLingering(driver(driver, job)));
         DeathList deaths = state.published().deaths();
@@ -72,7 +75,7 @@ public final class SnapshotCodec {
         var members = new TreeMap<ProcessId, Member>();
         proto.getMembersList().forEach(member -> {
             ClusterView.Node node = RecordCodec.listed(member.getNode());
-            members.put(node.process(), new Member(node, member.getMember()));
+            members.put(node.process(), new Member(node, member.getMember(), RecordCodec.release(member.getRelease())));
         });
         var jobs = new TreeMap<ProcessId, Job>();
         proto.getDriversList()
@@ -98,6 +101,7 @@ public final class SnapshotCodec {
                 proto.hasCluster() ? Optional.of(CommonProtos.id(proto.getCluster())) : Optional.empty();
         var state = new ControlState(
                 cluster,
+                Math.max(proto.getProtocol(), ControlState.EMPTY.protocol()),
                 identities,
                 members,
                 jobs,

@@ -23,7 +23,16 @@ public sealed interface ControlEntry {
      * @param request identifies the request to join; repetitions have the same value
      * @param member the process's name in the Pekko membership; unique for each process
      */
-    record NodeJoined(UUID request, NodeDescription node, NodeRole role, String member) implements ControlEntry {}
+    record NodeJoined(UUID request, NodeDescription node, NodeRole role, String member, Release release)
+            implements ControlEntry {
+
+        public NodeJoined(UUID request, NodeDescription node, NodeRole role, String member) {
+            this(request, node, role, member, Release.EARLIEST);
+        }
+    }
+
+    /** Raises the cluster's protocol version. Has no effect if a living node does not speak it. */
+    record ProtocolRaised(int version) implements ControlEntry {}
 
     record NodeDown(ProcessId node, Cause cause, String detail) implements ControlEntry {}
 

@@ -10,6 +10,7 @@ import io.mobula.core.control.ControlEntry.NodeDown;
 import io.mobula.core.control.ControlEntry.NodeDraining;
 import io.mobula.core.control.ControlEntry.NodeJoined;
 import io.mobula.core.control.ControlEntry.NodeUndrained;
+import io.mobula.core.control.ControlEntry.ProtocolRaised;
 import io.mobula.core.control.ControlEntry.Settled;
 import io.mobula.core.control.ControlEntry.SettledUpTo;
 import io.mobula.core.control.ControlEvent.Cause;
@@ -34,6 +35,7 @@ import org.pcollections.TreePMap;
  * <p>Immutable, so that threads can share it. The entries of nodes copy the maps that they change. Jobs and the directory change far more often, and use persistent maps.
  *
  * @param cluster id of the cluster; empty before the first entry
+ * @param protocol the cluster's protocol version. Entries and fields of later versions must not be written yet
  * @param identities number and last incarnation of every node name that was ever used
  * @param members the living nodes
  * @param jobs jobs of the living drivers
@@ -43,6 +45,7 @@ import org.pcollections.TreePMap;
  */
 public record ControlState(
         Optional<UUID> cluster,
+        int protocol,
         SortedMap<String, NodeIdentity> identities,
         SortedMap<ProcessId, Member> members,
         SortedMap<ProcessId, Job> jobs,
@@ -54,6 +57,7 @@ public record ControlState(
         Directory directory) {
     public static final ControlState EMPTY = new ControlState(
             Optional.empty(),
+            Release.EARLIEST.newestProtocol(),
             new TreeMap<>(),
             new TreeMap<>(),
             TreePMap.empty(),
@@ -72,7 +76,7 @@ public record ControlState(
      *
      * @param member the process's name in the membership, see {@link NodeJoined}
      */
-    public record Member(ClusterView.Node node, String member) {}
+    public record Member(ClusterView.Node node, String member, Release release) {}
 
     public record Applied(ControlState state, EntryAnswer answer) {}
 
@@ -95,6 +99,7 @@ public record ControlState(
         return switch (entry) {
             case ClusterCreated created -> unanswered(created(created));
             case NodeJoined joined -> joined(joined);
+            case ProtocolRaised(int version) -> unanswered(raised(version));
             case NodeDown down -> unanswered(nodeDown(down));
             case NodeDraining(Draining draining) -> unanswered(draining(draining));
             case NodeUndrained(ProcessId node) -> unanswered(undrained(node));
@@ -166,25 +171,26 @@ public record ControlState(
         return new Applied(state, EntryAnswer.NONE);
     }
 
+    private ControlState with(Optional<UUID> id, int version, PublishedState news) {
+        return new ControlState(
+                id, version, identities, members, jobs, lingering, lastDriver, lastExecutor, news, requests, directory);
+    }
+
     private ControlState created(ClusterCreated entry) {
         if (cluster.isPresent()) return this;
-        return new ControlState(
-                Optional.of(entry.cluster()),
-                identities,
-                members,
-                jobs,
-                lingering,
-                lastDriver,
-                lastExecutor,
-                published,
-                requests,
-                directory);
+        return with(Optional.of(entry.cluster()), protocol, published);
+    }
+
+    private ControlState raised(int version) {
+        if (version <= protocol || version > ProtocolRules.newestCommon(this)) return this;
+        return with(cluster, version, published);
     }
 
     private Applied joined(NodeJoined entry) {
         Optional<ProcessId> earlier = requests.answer(entry.request());
         if (earlier.isPresent()) return new Applied(this, EntryAnswer.of(earlier.get()));
 
+        if (entry.release().newestProtocol() < protocol) return unanswered(this); // raised since it was admitted
         NodeDescription node = entry.node();
         NodeIdentity former = identities.getOrDefault(node.name(), new NodeIdentity(identities.size() + 1, 0));
         NodeIdentity identity = new NodeIdentity(former.number(), former.incarnation() + 1);
@@ -202,9 +208,10 @@ public record ControlState(
             after = after.died(before, story(before, detail));
         }
         ClusterView.Node listed = node.listedAs(process, entry.role());
-        newMembers.put(process, new Member(listed, entry.member()));
+        newMembers.put(process, new Member(listed, entry.member(), entry.release()));
         var state = new ControlState(
                 cluster,
+                protocol,
                 newIdentities,
                 newMembers,
                 jobs,
@@ -225,6 +232,7 @@ public record ControlState(
                 nodeDied(entry.node(), entry.cause(), entry.detail(), published).withNextView();
         return new ControlState(
                         cluster,
+                        protocol,
                         identities,
                         fewer,
                         jobs,
@@ -245,6 +253,7 @@ public record ControlState(
         var process = new ProcessId(ProcessId.Kind.NODE, node.number(), lastExecutor + 1, node.incarnation());
         var state = new ControlState(
                 cluster,
+                protocol,
                 identities,
                 members,
                 jobs,
@@ -263,6 +272,7 @@ public record ControlState(
         PublishedState news = published.withDeath(died).withNextView();
         return new ControlState(
                         cluster,
+                        protocol,
                         identities,
                         members,
                         jobs,
@@ -295,8 +305,7 @@ public record ControlState(
 
     private ControlState withDraining(List<Draining> draining) {
         PublishedState news = published.withDraining(draining);
-        return new ControlState(
-                cluster, identities, members, jobs, lingering, lastDriver, lastExecutor, news, requests, directory);
+        return with(cluster, protocol, news);
     }
 
     private Applied started(JobStarted entry) {
@@ -307,6 +316,7 @@ public record ControlState(
         RecentRequests answered = requests.with(entry.request(), driver);
         var state = new ControlState(
                 cluster,
+                protocol,
                 identities,
                 members,
                 more,
@@ -331,6 +341,7 @@ public record ControlState(
         }
         return new ControlState(
                         cluster,
+                        protocol,
                         identities,
                         members,
                         fewer,
@@ -367,6 +378,7 @@ public record ControlState(
         }
         return new ControlState(
                 cluster,
+                protocol,
                 identities,
                 members,
                 jobs,
@@ -381,8 +393,7 @@ public record ControlState(
     private ControlState settled(long index) {
         if (index > lastDeath() || index <= published.deaths().settled()) return this;
         PublishedState news = published.with(published.deaths().settledUpTo(index));
-        return new ControlState(
-                cluster, identities, members, jobs, lingering, lastDriver, lastExecutor, news, requests, directory);
+        return with(cluster, protocol, news);
     }
 
     /** Records the death of a node. The deaths of its executors come first, so every process hears of them before. */

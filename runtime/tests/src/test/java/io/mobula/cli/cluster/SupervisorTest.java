@@ -8,8 +8,10 @@ import io.mobula.cli.cluster.Supervisor.Launch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +35,30 @@ class SupervisorTest {
             assertEquals(Set.of("node-1"), supervisor.pids().keySet());
             assertEquals("node-2 ended with exit code 3; restart 1 of 1", said.getFirst());
             assertTrue(said.get(1).startsWith("Cannot start the process of node-2: "), said.toString());
+        } finally {
+            supervisor.stopAll();
+        }
+    }
+
+    @Test
+    void aNodeThatDoesNotComeUpFromItsNewInstallationReturnsToTheOldOne() throws Exception {
+        var said = new ArrayList<String>();
+        var supervisor = new Supervisor(RestartBudget.NONE, System::nanoTime, said::add);
+        var requests = new ArrayDeque<>(List.of("exit 1"));
+        supervisor.setUpgrades(old -> Optional.ofNullable(requests.poll())
+                .map(script -> new Launch(old.name(), List.of("/bin/sh", "-c", script), old.log(), "new", "")));
+        Path ran = dir.resolve("ran");
+        String restartsOnce =
+                "echo '%s'; [ -e %s ] && exit 0; touch %s; exit 75".formatted(ClusterRun.NODE_IS_UP, ran, ran);
+        try {
+            supervisor.start(List.of(launch("node-1", "/bin/sh", "-c", restartsOnce)));
+            while (supervisor.ends().isEmpty()) supervisor.pump(Duration.ofSeconds(60));
+
+            assertEquals("node-1 now runs from new", said.get(1));
+            assertTrue(
+                    said.get(2).contains("before it was up, and returns to its earlier installation"), said.toString());
+            assertEquals("node-1 was asked to stop and has stopped", said.get(3));
+            assertEquals("", supervisor.installation("node-1"));
         } finally {
             supervisor.stopAll();
         }

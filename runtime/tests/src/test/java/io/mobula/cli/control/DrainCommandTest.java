@@ -22,7 +22,7 @@ import picocli.CommandLine;
 class DrainCommandTest {
     /** Accepts every request and does nothing. */
     private static final ControlSource CONTROL = new ControlSource() {
-        private final ControlReport report = new ControlReport("left", 1, List.of());
+        private final ControlReport report = new ControlReport("left", 1, 2, List.of());
 
         @Override
         public ControlReport report(Target target) {
@@ -61,7 +61,7 @@ class DrainCommandTest {
 
     private static ClusterStatus.Node node(int incarnation, String leaving) {
         return new ClusterStatus.Node(
-                "right", 2, incarnation, "h:2", false, 0, 4, 0, 1, 0, 0, 0, 1_000, leaving, Optional.empty());
+                "right", 2, incarnation, "h:2", false, 0, 4, 0, 1, 0, 0, 0, 1_000, leaving, Optional.empty(), "0.1.0");
     }
 
     /** A drain command for a cluster whose status requests return these answers in turn. */

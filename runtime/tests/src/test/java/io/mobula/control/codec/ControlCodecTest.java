@@ -17,6 +17,7 @@ import io.mobula.core.control.Job;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.PublishedState;
+import io.mobula.core.control.Release;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
@@ -90,6 +91,27 @@ class ControlCodecTest {
                     golden.getKey().toString());
             assertEquals(golden.getKey(), EntryCodec.decodeEntry(bytes));
         }
+    }
+
+    @Test
+    void releasesAndTheProtocolVersionKeepTheirBytesAndSurviveASnapshot() throws Exception {
+        var node = new NodeDescription("a", "h", "h:1", "", Demand.NONE, 9);
+        var joined = new ControlEntry.NodeJoined(ID, node, NodeRole.WORKER, "m", new Release("0.2", 2, 3));
+        var raised = new ControlEntry.ProtocolRaised(3);
+        assertEquals(
+                joined,
+                EntryCodec.decodeEntry(
+                        HexFormat.of()
+                                .parseHex(
+                                        "12320a12090100000000000000110200000000000000120d0a01611201681a03683a31300922016db204090a03302e3210021803")));
+        assertEquals(raised, EntryCodec.decodeEntry(HexFormat.of().parseHex("b00403")));
+        assertEquals(joined, EntryCodec.decodeEntry(EntryCodec.encode(joined)));
+        assertEquals(raised, EntryCodec.decodeEntry(EntryCodec.encode(raised)));
+
+        ControlState state =
+                ControlState.EMPTY.apply(joined).state().apply(raised).state();
+        assertEquals(3, state.protocol());
+        assertEquals(state, SnapshotCodec.decode(SnapshotCodec.encode(state)));
     }
 
     @Test

@@ -1,0 +1,224 @@
+package io.mobula.compatibility;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.error.MobulaException;
+import io.mobula.boot.ControlService;
+import io.mobula.boot.StatusService;
+import io.mobula.cli.Main;
+import io.mobula.cli.NodeMain;
+import io.mobula.cli.cluster.JvmCommand;
+import io.mobula.cli.cluster.SupervisorState;
+import io.mobula.cli.job.Target;
+import io.mobula.cluster.TestCluster;
+import io.mobula.release.ThisRelease;
+import io.mobula.report.ClusterStatus;
+import io.mobula.serve.Serve;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Moves three control nodes to the {@link NextRelease} under load. This JVM stays a driver of the old release. */
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@EnabledIfSystemProperty(named = "tests.product", matches = ".+")
+class UpgradeProcessIT {
+    private static final String OLD = TestCluster.CLASS_PATH;
+    private static final String[] UPGRADE = {"cluster", "upgrade", "--deadline", "5m"};
+
+    @TempDir
+    private Path dir;
+
+    private final List<Process> started = new ArrayList<>();
+    private TestCluster cluster;
+    private Target target;
+
+    @AfterEach
+    void stop() throws IOException {
+        started.forEach(Process::destroyForcibly);
+        if (cluster != null) cluster.close();
+    }
+
+    @Test
+    @Timeout(value = 12, unit = TimeUnit.MINUTES)
+    void aClusterMovesToTheNextReleaseWithNothingLost() throws Exception {
+        String next = NextRelease.install(OLD, dir.resolve("next"), Set.of());
+        String broken = NextRelease.install(OLD, dir.resolve("broken"), Set.of("io/mobula/cli/NodeMain.class"));
+        // On a crowded machine, a false death would cost work that the upgrade does not.
+        cluster = TestCluster.start(
+                Files.createDirectory(folder()),
+                OLD,
+                3,
+                List.of("--control", "3"),
+                "executor.spares=0",
+                "api.port=off",
+                "control.node-timeout=20 s");
+        String addresses =
+                cluster.nodes().stream().map(SupervisorState.Node::address).collect(Collectors.joining(","));
+        target = new Target(
+                addresses, Files.readString(folder().resolve("token")).strip(), Optional.empty());
+
+        try (Mobula mobula = cluster.connect();
+                Serve serve = Serve.on(mobula)) {
+            var load = new MixedLoad(mobula, serve, dir);
+            aBrokenInstallationLeavesTheClusterAsItWas(broken);
+            aKilledCommandLeavesAMixedCluster(next);
+            theNextCommandWaitsForASubmittedJobAndFinishes(next);
+            load.finish();
+        }
+        theOldReleaseRunsProgramsButNoNode();
+    }
+
+    private void aBrokenInstallationLeavesTheClusterAsItWas(String broken) throws Exception {
+        assertEnds(1, "runs from its earlier installation again", mobula(broken, UPGRADE));
+        assertEquals(List.of(), upgraded());
+    }
+
+    private void aKilledCommandLeavesAMixedCluster(String next) throws Exception {
+        Process upgrade = mobula(next, UPGRADE);
+        Path jars = dir.resolve("next");
+        await(
+                upgrade,
+                () -> cluster.nodes().stream()
+                        .anyMatch(node -> node.installation().startsWith(jars.toString())));
+        upgrade.destroyForcibly().waitFor();
+        while (upgraded().isEmpty()) Thread.sleep(200);
+
+        assertEnds(
+                0,
+                NextRelease.NAME + ": " + upgraded().getFirst(),
+                mobula(OLD, "status", "--address", target.address()));
+        assertEquals(
+                ThisRelease.newestProtocol(),
+                new ControlService().report(target).protocol());
+    }
+
+    private void theNextCommandWaitsForASubmittedJobAndFinishes(String next) throws Exception {
+        String old = nodes(node -> node.uptimeMillis() > 0 && !node.release().equals(NextRelease.NAME))
+                .getFirst();
+        Path gate = dir.resolve("gate");
+        assertEnds(
+                0,
+                "",
+                mobula(
+                        OLD,
+                        "submit",
+                        "--detach",
+                        "--node",
+                        old,
+                        "--main",
+                        GatedJob.class.getName(),
+                        jobJar().toString(),
+                        "--",
+                        gate.toString()));
+
+        Process upgrade = mobula(next, UPGRADE);
+        await(
+                upgrade,
+                () -> !nodes(node -> node.leaving().contains("submitted job")).isEmpty());
+        assertFalse(upgraded().contains(old));
+        Files.createFile(gate);
+
+        assertEnds(0, "speaks protocol version " + NextRelease.PROTOCOL, upgrade);
+        assertEnds(0, "already run release " + NextRelease.NAME, mobula(next, UPGRADE));
+        assertEnds(0, "SUCCEEDED", mobula(next, "jobs", "--all", "--json"));
+    }
+
+    private void theOldReleaseRunsProgramsButNoNode() throws Exception {
+        try (Mobula mobula = cluster.connect()) {
+            assertEquals(7, mobula.submit(() -> 7).get());
+        }
+        assertEnds(1, "cannot go back", mobula(OLD, UPGRADE));
+        var arguments = new ArrayList<>(
+                List.of("--config", folder().resolve("nodes/node-1.conf").toString()));
+        for (String setting : List.of(
+                "node.name=late",
+                "node.data-dir=" + dir.resolve("late"),
+                "node.port=0",
+                "control.pekko-port=0",
+                "control.raft-port=0")) arguments.addAll(List.of("--set", setting));
+        assertEnds(1, "it is too old", start(OLD, NodeMain.class, arguments));
+    }
+
+    private Path folder() {
+        return dir.resolve("cluster");
+    }
+
+    private List<String> upgraded() {
+        return nodes(node -> node.release().equals(NextRelease.NAME));
+    }
+
+    /** The names of these nodes. Asks again if the node that is asked stops meanwhile. */
+    private List<String> nodes(Predicate<ClusterStatus.Node> wanted) {
+        while (true) {
+            try {
+                return new StatusService()
+                        .status(target).nodes().stream()
+                                .filter(wanted)
+                                .map(ClusterStatus.Node::name)
+                                .toList();
+            } catch (MobulaException stopping) {
+                if (Thread.currentThread().isInterrupted()) throw stopping;
+            }
+        }
+    }
+
+    private static void await(Process command, Callable<Boolean> condition) throws Exception {
+        while (!condition.call()) {
+            if (!command.isAlive()) throw new AssertionError("The command has ended:\n" + output(command));
+            Thread.sleep(200);
+        }
+    }
+
+    private Path jobJar() throws IOException {
+        Path jar = dir.resolve("job.jar");
+        try (var out = new JarOutputStream(Files.newOutputStream(jar));
+                InputStream code = GatedJob.class.getResourceAsStream("GatedJob.class")) {
+            out.putNextEntry(new JarEntry(GatedJob.class.getName().replace('.', '/') + ".class"));
+            code.transferTo(out);
+        }
+        return jar;
+    }
+
+    private Process mobula(String classPath, String... arguments) throws IOException {
+        return start(classPath, Main.class, List.of(arguments));
+    }
+
+    private Process start(String classPath, Class<?> main, List<String> arguments) throws IOException {
+        var builder = new ProcessBuilder(JvmCommand.small(classPath).running(main.getName(), arguments));
+        builder.environment().remove("MOBULA_ADDRESS");
+        builder.environment().put("MOBULA_DIR", folder().toString());
+        started.add(builder.redirectErrorStream(true).start());
+        return started.getLast();
+    }
+
+    private static void assertEnds(int exitCode, String text, Process command) throws Exception {
+        String output = output(command);
+        System.out.print(output);
+        assertEquals(exitCode, command.waitFor(), output);
+        assertTrue(output.contains(text), output);
+    }
+
+    private static String output(Process command) throws IOException {
+        return new String(command.getInputStream().readAllBytes(), UTF_8);
+    }
+}

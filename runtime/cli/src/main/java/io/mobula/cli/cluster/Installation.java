@@ -1,0 +1,60 @@
+package io.mobula.cli.cluster;
+
+import io.mobula.cli.text.FileErrors;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The Java and the jars from which a node runs.
+ *
+ * <p>{@code mobula cluster upgrade} names its own installation in a file for each node, which the supervisor of an earlier release reads. So the two lines of that file must keep their meaning.
+ */
+public record Installation(Path java, String classPath) {
+
+    public static Installation ofThisProcess() {
+        return new Installation(
+                Path.of(System.getProperty("java.home"), "bin", "java"),
+                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                        .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                        .collect(Collectors.joining(File.pathSeparator)));
+    }
+
+    /** The folder of the first jar, with a hash of all paths. */
+    public String id() {
+        Path first = Path.of(classPath.split(File.pathSeparator, 2)[0]);
+        return first.getParent() + "#" + Integer.toHexString((java + classPath).hashCode());
+    }
+
+    /** Asks the supervisor to run the node from this installation after its next end. */
+    public void request(ClusterFolder folder, String node) {
+        try {
+            ClusterFolder.replace(file(folder, node), java + "\n" + classPath + "\n");
+        } catch (IOException failed) {
+            throw new CommandFailed(
+                    "Cannot write %s: %s.".formatted(file(folder, node), FileErrors.reason(failed)), failed);
+        }
+    }
+
+    /** Removes the request for this node, and returns its installation; empty if there is no readable one. */
+    public static Optional<Installation> takeRequest(ClusterFolder folder, String node) {
+        try {
+            List<String> lines = Files.readAllLines(file(folder, node));
+            Files.delete(file(folder, node));
+            return lines.size() < 2
+                    ? Optional.empty()
+                    : Optional.of(new Installation(Path.of(lines.get(0)), lines.get(1)));
+        } catch (IOException none) {
+            return Optional.empty();
+        }
+    }
+
+    private static Path file(ClusterFolder folder, String node) {
+        return folder.nodes().resolve(node + ".upgrade");
+    }
+}

@@ -1,0 +1,194 @@
+package io.mobula.cli.control;
+
+import io.mobula.api.spi.PrintableText;
+import io.mobula.cli.FolderOption;
+import io.mobula.cli.StatusSource;
+import io.mobula.cli.cluster.ClusterFolder;
+import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.cli.cluster.Installation;
+import io.mobula.cli.cluster.SupervisorState;
+import io.mobula.cli.cluster.Tokens;
+import io.mobula.cli.job.ActorSource;
+import io.mobula.cli.job.Target;
+import io.mobula.cli.text.Console;
+import io.mobula.release.ThisRelease;
+import io.mobula.report.ClusterStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code mobula cluster upgrade}: restarts the nodes of {@code cluster up} one at a time, from the installation of this command. */
+@Command(
+        name = "upgrade",
+        description = {
+            "Move a running cluster of `cluster up` to this command's release, one node after another.",
+            "",
+            "Install the new release beside the old one, and run its `mobula`. Each node finishes or moves its work, and restarts from the new installation. "
+                    + "If it does not come up, it returns to the old one, and the command stops. Run the command again to continue, or run the old `mobula` to go back. "
+                    + "For a cluster on several machines, see docs/several-machines.md."
+        },
+        footer = {"", "Exit codes: 0 all nodes were upgraded, 1 a node was not upgraded, 2 wrong usage."})
+public final class UpgradeCommand implements Callable<Integer> {
+    /** Time for a node that is on its way back, and for the rise of the protocol version. */
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(30);
+
+    private final Supplier<ControlSource> control;
+    private final Supplier<StatusSource> status;
+    private final Supplier<ActorSource> actors;
+    private final Console console;
+
+    @Mixin
+    private FolderOption dir;
+
+    @Option(
+            names = "--deadline",
+            paramLabel = "TIME",
+            defaultValue = "60s",
+            converter = TimeOption.class,
+            description = "Longest time for each node to finish or move its work. Default: ${DEFAULT-VALUE}.")
+    private Duration deadline;
+
+    public UpgradeCommand(
+            Supplier<ControlSource> control,
+            Supplier<StatusSource> status,
+            Supplier<ActorSource> actors,
+            Console console) {
+        this.control = control;
+        this.status = status;
+        this.actors = actors;
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        ClusterFolder folder = dir.folder();
+        SupervisorState state = state();
+        if (state.nodes().stream().anyMatch(node -> node.installation().isEmpty()))
+            throw new CommandFailed(
+                    "The cluster was started by a release that cannot be upgraded while it runs. Run `mobula cluster down`, then `mobula cluster up`.");
+        String addresses =
+                state.nodes().stream().map(SupervisorState.Node::address).collect(Collectors.joining(","));
+        var target = new Target(addresses, Tokens.read(folder.token()), folder.ca());
+        var restart = new RollingRestart(control.get(), status.get(), actors.get(), target, console);
+        requireProtocol(restart.report());
+        requireNoOldDrivers(status.get().status(target));
+        List<ClusterStatus.Node> nodes = awaitWhole(state, restart);
+
+        Installation own = Installation.ofThisProcess();
+        List<String> due = nodes.stream()
+                .map(ClusterStatus.Node::name)
+                .filter(name -> supervised(state, name)
+                        .filter(node -> !node.installation().equals(own.id()))
+                        .isPresent())
+                .toList();
+        for (String name : due) {
+            restart.progress("Upgrading " + name);
+            upgrade(restart, name, own);
+            console.line("  %s runs release %s (%d of %d)"
+                    .formatted(name, ThisRelease.name(), due.indexOf(name) + 1, due.size()));
+        }
+        requireNoOthers(state, nodes);
+        console.line("All nodes %s release %s from this installation. The cluster speaks protocol version %d."
+                .formatted(due.isEmpty() ? "already run" : "run", ThisRelease.name(), awaitRise(restart)));
+        if (!due.isEmpty())
+            console.line(
+                    "Keep the installation that started the cluster until `mobula cluster down`: the supervisor runs from it.");
+        return 0;
+    }
+
+    private SupervisorState state() {
+        return SupervisorState.ofRunning(dir.folder())
+                .filter(state -> state.phase() == SupervisorState.Phase.READY)
+                .orElseThrow(() -> new CommandFailed(
+                        "No cluster of `mobula cluster up` runs from %s. A stopped cluster is upgraded by starting it with the new release. For several machines, see docs/several-machines.md."
+                                .formatted(dir.folder().dir())));
+    }
+
+    private static Optional<SupervisorState.Node> supervised(SupervisorState state, String name) {
+        return state.nodes().stream().filter(node -> node.name().equals(name)).findFirst();
+    }
+
+    static void requireProtocol(ControlReport report) {
+        if (report.protocol() > ThisRelease.newestProtocol())
+            throw new CommandFailed(
+                    "The cluster speaks protocol version %d, so it cannot go back to release %s, which speaks at most version %d. To go back, restore a backup from before its upgrade."
+                            .formatted(report.protocol(), ThisRelease.name(), ThisRelease.newestProtocol()));
+        if (report.protocol() < ThisRelease.oldestProtocol())
+            throw new CommandFailed(
+                    "The cluster speaks protocol version %d, and release %s needs at least version %d. First upgrade to a release in between, or run `mobula cluster down`, then `mobula cluster up`."
+                            .formatted(report.protocol(), ThisRelease.name(), ThisRelease.oldestProtocol()));
+    }
+
+    static void requireNoOldDrivers(ClusterStatus status) {
+        String old = status.drivers().stream()
+                .filter(driver -> driver.protocol() < ThisRelease.oldestProtocol())
+                .map(driver -> driver.name() + " (" + driver.id() + ")")
+                .collect(Collectors.joining(", "));
+        if (!old.isEmpty())
+            throw new CommandFailed(
+                    "These programs are too old for release %s and would lose their session, so no node was upgraded: %s. Restart them with the release of the nodes, then run the command again."
+                            .formatted(ThisRelease.name(), PrintableText.of(old)));
+    }
+
+    /** Waits until all nodes answer and all replicas are up to date, so that one node can be spared. Returns the nodes in order. */
+    private static List<ClusterStatus.Node> awaitWhole(SupervisorState state, RollingRestart restart)
+            throws InterruptedException {
+        long end = System.nanoTime() + WAIT_LIMIT.toNanos();
+        while (true) {
+            List<ClusterStatus.Node> nodes = restart.order();
+            Optional<String> missing = state.nodes().stream()
+                    .map(SupervisorState.Node::name)
+                    .filter(name -> nodes.stream().noneMatch(node -> node.name().equals(name)))
+                    .findFirst();
+            if (missing.isEmpty() && restart.report().isWhole()) return nodes;
+            if (System.nanoTime() - end > 0)
+                throw new CommandFailed(
+                        missing.map(name -> name + " does not answer")
+                                        .orElse("A replica of the control log is away or behind")
+                                + ", so no node was upgraded. Check `mobula status` and `mobula cluster control status`, then run the command again.");
+            StatusPoller.pause();
+        }
+    }
+
+    private void upgrade(RollingRestart restart, String name, Installation own) throws InterruptedException {
+        own.request(dir.folder(), name);
+        try {
+            var _ = restart.restart(name, deadline);
+        } finally {
+            var _ = Installation.takeRequest(dir.folder(), name);
+        }
+        Optional<SupervisorState.Node> now = supervised(state(), name);
+        if (now.isEmpty() || !now.get().installation().equals(own.id()))
+            throw new CommandFailed(
+                    "%s did not come up with release %s, and runs from its earlier installation again. No further node was upgraded. Its log in %s says why; fix that, then run the command again."
+                            .formatted(name, ThisRelease.name(), dir.folder().logs()));
+    }
+
+    /** Nodes that joined by themselves, such as those of the autoscaler, keep the cluster at their protocol version. */
+    private static void requireNoOthers(SupervisorState state, List<ClusterStatus.Node> nodes) {
+        String others = nodes.stream()
+                .filter(node -> supervised(state, node.name()).isEmpty()
+                        && !node.release().equals(ThisRelease.name()))
+                .map(ClusterStatus.Node::name)
+                .collect(Collectors.joining(", "));
+        if (!others.isEmpty())
+            throw new CommandFailed(
+                    "These nodes were not started by `mobula cluster up`, and still run another release: %s. Drain them, and start them with release %s."
+                            .formatted(PrintableText.of(others), ThisRelease.name()));
+    }
+
+    private static int awaitRise(RollingRestart restart) throws InterruptedException {
+        long end = System.nanoTime() + WAIT_LIMIT.toNanos();
+        while (true) {
+            int protocol = restart.report().protocol();
+            if (protocol >= ThisRelease.newestProtocol() || System.nanoTime() - end > 0) return protocol;
+            StatusPoller.pause();
+        }
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * The name and the protocol versions of this build.
+ *
+ * <p>Depends only on the JDK.
+ */
+@NullMarked
+package io.mobula.release;
+
+import org.jspecify.annotations.NullMarked;
