@@ -1,9 +1,11 @@
 package io.mobula.api.spi;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Durable storage for runs: named streams of records, changed by atomic transactions. The journal does not interpret
@@ -81,5 +83,19 @@ public interface Journal {
      */
     default Journal monotonic() {
         return this;
+    }
+
+    /** Passes each stream whose name begins with the prefix to the action, in the order of their names. */
+    default void forEach(String prefix, Consumer<Stream> action) {
+        for (var page = list(prefix, "");
+                !page.isEmpty();
+                page = list(prefix, page.getLast().name())) page.forEach(action);
+    }
+
+    /** All streams whose names begin with the prefix, in the order of their names. */
+    default List<Stream> listAll(String prefix) {
+        var all = new ArrayList<Stream>();
+        forEach(prefix, all::add);
+        return all;
     }
 }

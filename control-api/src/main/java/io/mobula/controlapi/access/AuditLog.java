@@ -40,7 +40,7 @@ public final class AuditLog {
     /** Blocks until the entry is on disk. */
     public void append(AuditEntry entry) {
         Journal streams = journal.get();
-        List<Journal.Stream> segments = Journals.list(streams, SEGMENTS);
+        List<Journal.Stream> segments = streams.listAll(SEGMENTS);
         var change = new Transaction();
         long number = segments.isEmpty()
                 ? 0
@@ -59,7 +59,7 @@ public final class AuditLog {
         Journal streams = journal.get();
         reading.lockInterruptibly();
         try {
-            List<Journal.Stream> segments = Journals.list(streams, SEGMENTS);
+            List<Journal.Stream> segments = streams.listAll(SEGMENTS);
             known.keySet().retainAll(segments.stream().map(Journal.Stream::name).toList());
             var all = new ArrayList<AuditEntry>();
             for (Journal.Stream segment : segments) {

@@ -53,7 +53,7 @@ public final class Auditor {
             return;
         }
         try {
-            Journals.inBackground(() -> append(entry)).get(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+            JournalCalls.inBackground(() -> append(entry)).get(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException failed) {
             warn(entry, failed.toString());
         } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package io.mobula.controlapi.access;
 
+import io.mobula.code.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -23,11 +24,7 @@ final class Digests {
 
     /** SHA-256. A random secret cannot be guessed, so it needs neither salt nor a slow hash. */
     static String hash(String secret) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes(secret)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Sha256.of(bytes(secret));
     }
 
     static String sign(String key, String message) {

@@ -75,7 +75,7 @@ final class TokenCache {
             Instant now = clock.instant();
             read = new Read(
                     System.nanoTime(),
-                    Journals.inBackground(() -> new Copy(now, store.list(), store.endedLogins()))
+                    JournalCalls.inBackground(() -> new Copy(now, store.list(), store.endedLogins()))
                             .thenAccept(fresh -> copy = Optional.of(fresh)));
         }
         return read;

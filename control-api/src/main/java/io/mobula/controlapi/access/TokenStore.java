@@ -70,7 +70,7 @@ public final class TokenStore {
 
     /** The tokens in the order of their names. */
     public List<StoredToken> list() {
-        return Journals.list(journal.get(), TOKENS).stream()
+        return journal.get().listAll(TOKENS).stream()
                 .map(stream -> ApiJson.MAPPER.readValue(stream.header(), StoredToken.class))
                 .toList();
     }
@@ -78,7 +78,7 @@ public final class TokenStore {
     /** Records that a login has ended, and deletes the records of logins that have expired since. */
     void endLogin(Login login) throws InterruptedException, ExecutionException {
         var change = new Transaction().setHeader(LOGOUTS + login.key(), new byte[0]);
-        List<Journal.Stream> known = Journals.list(journal.get(), LOGOUTS);
+        List<Journal.Stream> known = journal.get().listAll(LOGOUTS);
         String now = LOGOUTS + clock.instant().getEpochSecond();
         for (int i = 0; i < known.size(); i++) {
             String name = known.get(i).name();
@@ -89,7 +89,7 @@ public final class TokenStore {
 
     /** The {@link Login#key keys} of the logins that have ended. */
     Set<String> endedLogins() {
-        return Journals.list(journal.get(), LOGOUTS).stream()
+        return journal.get().listAll(LOGOUTS).stream()
                 .map(stream -> stream.name().substring(LOGOUTS.length()))
                 .collect(Collectors.toUnmodifiableSet());
     }

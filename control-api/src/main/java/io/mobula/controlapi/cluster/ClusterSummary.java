@@ -1,6 +1,7 @@
 package io.mobula.controlapi.cluster;
 
 import io.mobula.cli.job.JobList;
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.report.ClusterStatus;
 import io.mobula.report.ClusterUse;
 import io.mobula.report.NodeUse;
@@ -70,10 +71,7 @@ record ClusterSummary(
                         .toList(),
                 status.brokenLinks().stream()
                         .map(link -> new BrokenLink(
-                                link.from(),
-                                link.to(),
-                                link.address(),
-                                Optional.of(link.through()).filter(node -> !node.isEmpty())))
+                                link.from(), link.to(), link.address(), Texts.unlessEmpty(link.through())))
                         .toList(),
                 use.silent());
     }

@@ -30,8 +30,8 @@ record LogRequest(Optional<Map<String, Long>> offsets, int tail, Duration patien
     static LogRequest of(ApiRequest request, String marker) {
         return new LogRequest(
                 request.query("offset").map(LogOffsets::parse),
-                Integer.parseInt(request.query("tail").orElseThrow()),
-                Duration.ofMillis(Long.parseLong(request.query("waitMillis").orElseThrow())),
+                request.integer("tail"),
+                request.millis("waitMillis"),
                 new TextSearch(request),
                 marker);
     }

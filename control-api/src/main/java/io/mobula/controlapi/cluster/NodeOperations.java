@@ -141,10 +141,6 @@ public final class NodeOperations implements Operations {
         return reads.backend().services().control().get();
     }
 
-    private static Duration millis(ApiRequest request, String parameter) {
-        return Duration.ofMillis(Long.parseLong(request.query(parameter).orElseThrow()));
-    }
-
     private Reply drain(ApiRequest request) {
         String node = reads.node(request.path("name")).name();
         boolean restart = Boolean.parseBoolean(request.query("restart").orElseThrow());
@@ -153,7 +149,7 @@ public final class NodeOperations implements Operations {
                         reads.target(),
                         node,
                         restart ? ControlSource.Aim.RESTART : ControlSource.Aim.LEAVE,
-                        millis(request, "deadlineMillis"));
+                        request.millis("deadlineMillis"));
         reads.forget();
         return Reply.noContent();
     }
@@ -172,7 +168,7 @@ public final class NodeOperations implements Operations {
     }
 
     private Reply profile(ApiRequest request) {
-        Duration time = millis(request, "durationMillis");
+        Duration time = request.millis("durationMillis");
         var process = new ProcessChoice(request.path("name"), reads.driver(request));
         Inspected<Optional<ProfileFrame>> profile = reads.watch().profile(reads.target(), process, time);
         ProfileFrame root = profile.value()

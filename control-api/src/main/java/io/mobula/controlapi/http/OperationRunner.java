@@ -10,13 +10,14 @@ import io.mobula.controlapi.operation.Handler;
 import io.mobula.controlapi.operation.Reply;
 import io.mobula.controlapi.operation.Role;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /** Runs one operation: identifies the caller, checks the role and the request, calls the handler, audits, and replies. */
 final class OperationRunner {
-    /** Applies separately to callers with and without a token, so that the latter cannot lock the others out. */
+    /** Applies separately to each role and to callers without a token, so that nobody can lock a higher role out. */
     static final int MOST_CONCURRENT_REQUESTS = 256;
 
     private static final Duration HANDLER_LIMIT = Duration.ofMinutes(2);
@@ -27,7 +28,7 @@ final class OperationRunner {
     private final LoginCookie cookie;
     private final RequestValidator validator;
     private final WebSockets webSockets;
-    private final Semaphore loggedIn = new Semaphore(MOST_CONCURRENT_REQUESTS);
+    private final Map<Role, Semaphore> ofRoles = new EnumMap<>(Role.class);
     private final Semaphore anonymous = new Semaphore(MOST_CONCURRENT_REQUESTS);
 
     OperationRunner(Api api, BrowserRules rules, LoginCookie cookie, WebSockets webSockets) {
@@ -36,11 +37,14 @@ final class OperationRunner {
         this.cookie = cookie;
         this.validator = new RequestValidator(api.document().schemas());
         this.webSockets = webSockets;
+        for (Role role : Role.values()) ofRoles.put(role, new Semaphore(MOST_CONCURRENT_REQUESTS));
     }
 
     void run(Exchange exchange, Operation operation, Map<String, String> path) throws Exception {
         Optional<Caller> caller = identify(exchange);
-        Semaphore places = caller.filter(Caller::isLoggedIn).isPresent() ? loggedIn : anonymous;
+        Semaphore places = caller.filter(Caller::isLoggedIn)
+                .map(known -> ofRoles.get(known.role()))
+                .orElse(anonymous);
         if (!places.tryAcquire())
             throw ApiException.unavailable(
                     "The server is busy with " + MOST_CONCURRENT_REQUESTS + " requests. Try again in a moment.");

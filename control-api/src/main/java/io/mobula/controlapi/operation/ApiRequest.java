@@ -1,6 +1,7 @@
 package io.mobula.controlapi.operation;
 
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +12,16 @@ public interface ApiRequest {
 
     /** The value of a query parameter that the operation declares. Integers are in plain decimal form. */
     Optional<String> query(String name);
+
+    /** The value of an integer parameter that is required or has a default. */
+    default int integer(String name) {
+        return Integer.parseInt(query(name).orElseThrow());
+    }
+
+    /** The value of a parameter in milliseconds that is required or has a default. */
+    default Duration millis(String name) {
+        return Duration.ofMillis(Long.parseLong(query(name).orElseThrow()));
+    }
 
     /** The values of a query parameter of type array, given as {@code ?state=a&state=b}. */
     List<String> queries(String name);

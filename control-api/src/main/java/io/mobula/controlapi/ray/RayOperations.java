@@ -78,6 +78,7 @@ public final class RayOperations implements Operations, AutoCloseable {
 
     private Job submitted(ApiRequest request) {
         Job job = job(request);
+        request.setAuditSubject(job.id());
         if (job.wasSubmitted()) return job;
         throw ApiException.conflict("%s was started outside the cluster. This operation works only for submitted jobs."
                 .formatted(job.id()));

@@ -1,5 +1,6 @@
 package io.mobula.controlapi.runs;
 
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.log.Failure;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package io.mobula.controlapi.runs;
 
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.GraphLayout;
 import io.mobula.run.view.StepView.State;

@@ -1,5 +1,6 @@
 package io.mobula.controlapi.runs;
 
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;

@@ -1,6 +1,7 @@
 package io.mobula.controlapi.runs;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.controlapi.runs.StepSnapshot.Row;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunSummary;

@@ -4,6 +4,7 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Page;
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.ArtifactStatus;
 import io.mobula.workflow.Run;

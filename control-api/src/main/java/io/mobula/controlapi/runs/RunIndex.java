@@ -1,6 +1,7 @@
 package io.mobula.controlapi.runs;
 
 import io.mobula.api.spi.Journal;
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;

@@ -2,6 +2,7 @@ package io.mobula.controlapi.runs;
 
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Page;
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.SavedName;

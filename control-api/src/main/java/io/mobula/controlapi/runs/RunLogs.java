@@ -1,6 +1,7 @@
 package io.mobula.controlapi.runs;
 
 import io.mobula.controlapi.operation.ApiRequest;
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.controlapi.runs.IndexedStep.Records;
 import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.StepPaths;
@@ -31,9 +32,8 @@ record RunLogs(RunReader reader) {
     Part read(ApiRequest request) throws InterruptedException, ExecutionException {
         String id = request.path("id");
         String step = request.query("step").orElse("");
-        int offset = Integer.parseInt(request.query("offset").orElseThrow());
-        long waitMillis = Long.parseLong(request.query("waitMillis").orElseThrow());
-        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
+        int offset = request.integer("offset");
+        long endNanos = System.nanoTime() + request.millis("waitMillis").toNanos();
         String stream = Streams.EVENTS.of(id);
         while (true) {
             long version = reader.store().version(stream);

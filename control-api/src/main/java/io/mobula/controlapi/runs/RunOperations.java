@@ -123,7 +123,7 @@ public final class RunOperations implements Operations {
     private Reply graph(ApiRequest request) {
         RunReader runs = reader();
         String id = request.path("id");
-        int mostNodes = Integer.parseInt(request.query("mostNodes").orElseThrow());
+        int mostNodes = request.integer("mostNodes");
         return Reply.json(GraphJson.of(runs.handle(id).graph(), runs.steps(id), mostNodes));
     }
 

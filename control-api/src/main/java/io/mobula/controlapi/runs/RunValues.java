@@ -7,6 +7,7 @@ import io.mobula.api.spi.ValueOutline;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Reply;
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;

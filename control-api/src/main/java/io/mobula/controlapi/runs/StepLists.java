@@ -2,6 +2,7 @@ package io.mobula.controlapi.runs;
 
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Page;
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.controlapi.runs.IndexedStep.Attempt;
 import io.mobula.controlapi.runs.StepSnapshot.Row;
 import io.mobula.run.log.RunEvent;

@@ -76,8 +76,7 @@ public final class ServingOperations implements Operations {
 
     private Reply one(ApiRequest request) {
         String name = request.path("name");
-        Duration shown =
-                Duration.ofMinutes(Long.parseLong(request.query("minutes").orElseThrow()));
+        Duration shown = Duration.ofMinutes(request.integer("minutes"));
         return Reply.json(ServingViews.details(status(name), details(name), listeners(), shown));
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.controlapi.serving;
 
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.serve.ServeStatus;
 import io.mobula.serve.ServeStatus.DeploymentStatus;
 import io.mobula.serve.monitor.DeploymentDetails;
@@ -98,7 +99,7 @@ final class ServingViews {
                 version.type(),
                 version.replicas(),
                 Instant.ofEpochMilli(version.deployedMillis()),
-                Optional.of(version.problem()).filter(problem -> !problem.isEmpty()));
+                Texts.unlessEmpty(version.problem()));
     }
 
     private static Interval interval(DeploymentDetails.Interval interval) {

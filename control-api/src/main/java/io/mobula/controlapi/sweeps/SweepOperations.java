@@ -72,8 +72,8 @@ public final class SweepOperations implements Operations {
                 view -> view.curves(
                         filter,
                         request.query("metric").orElse(view.progress().setup().objective()),
-                        Integer.parseInt(request.query("trials").orElseThrow()),
-                        Integer.parseInt(request.query("points").orElseThrow()))));
+                        request.integer("trials"),
+                        request.integer("points"))));
     }
 
     private Reply importance(ApiRequest request) {

@@ -1,5 +1,6 @@
 package io.mobula.controlapi.sweeps;
 
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.controlapi.sweeps.ProgressCache.Recorded;
 import io.mobula.tune.TrialStatus;
 import io.mobula.tune.progress.SweepProgress;
@@ -61,7 +62,7 @@ record SweepView(Recorded<SweepProgress> recorded) {
                     row.attempts(),
                     row.nodes(),
                     row.computed().toMillis(),
-                    unlessEmpty(row.cause()),
+                    Texts.unlessEmpty(row.cause()),
                     row.config(),
                     row.metrics());
         }
@@ -85,7 +86,7 @@ record SweepView(Recorded<SweepProgress> recorded) {
                 recorded.run().id(),
                 setup.name(),
                 recorded.isSaved(),
-                unlessEmpty(setup.parent()),
+                Texts.unlessEmpty(setup.parent()),
                 setup.objective(),
                 setup.maximize() ? "maximize" : "minimize",
                 setup.trials(),
@@ -96,7 +97,7 @@ record SweepView(Recorded<SweepProgress> recorded) {
                 progress.best().map(this::shown).map(Trial::of),
                 Curve.of(setup.name(), progress.bestSoFar(), BEST_SO_FAR_POINTS),
                 progress.firstFailure()
-                        .map(first -> new Failure(first.trial(), first.cause(), unlessEmpty(first.stack()))),
+                        .map(first -> new Failure(first.trial(), first.cause(), Texts.unlessEmpty(first.stack()))),
                 names(trials, TrialRow::config),
                 names(trials, TrialRow::metrics),
                 progress.curveNames(),
@@ -143,9 +144,5 @@ record SweepView(Recorded<SweepProgress> recorded) {
         Set<String> names = new LinkedHashSet<>();
         trials.forEach(row -> names.addAll(part.apply(row).keySet()));
         return List.copyOf(names);
-    }
-
-    static Optional<String> unlessEmpty(String text) {
-        return Optional.of(text).filter(given -> !given.isEmpty());
     }
 }

@@ -1,7 +1,6 @@
 package io.mobula.controlapi.sweeps;
 
-import static io.mobula.controlapi.sweeps.SweepView.unlessEmpty;
-
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.controlapi.sweeps.ProgressCache.Recorded;
 import io.mobula.run.log.RunSummary;
 import io.mobula.train.progress.TimeShares;
@@ -53,7 +52,7 @@ record Training(
                 recorded.run().id(),
                 setup.name(),
                 recorded.isSaved(),
-                unlessEmpty(setup.parent()),
+                Texts.unlessEmpty(setup.parent()),
                 setup.ranks(),
                 progress.newest().map(TrainUpdate.Reached::step).orElse(0L),
                 progress.newest().map(reached -> Instant.ofEpochMilli(reached.atMillis())),
@@ -72,7 +71,7 @@ record Training(
                                 Instant.ofEpochMilli(commit.atMillis()),
                                 commit.sizeBytes(),
                                 commit.commitNanos() / NANOS_PER_MILLI,
-                                unlessEmpty(commit.problem())))
+                                Texts.unlessEmpty(commit.problem())))
                         .toList(),
                 setup.options());
     }
@@ -126,6 +125,6 @@ record Training(
                         .distinct()
                         .toList(),
                 attempt.failed().map(TrainUpdate.Failed::cause),
-                attempt.failed().flatMap(failed -> unlessEmpty(failed.stack())));
+                attempt.failed().flatMap(failed -> Texts.unlessEmpty(failed.stack())));
     }
 }

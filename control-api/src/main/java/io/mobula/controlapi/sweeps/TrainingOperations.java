@@ -29,7 +29,7 @@ public final class TrainingOperations implements Operations {
     }
 
     private Reply curves(ApiRequest request) {
-        int mostPoints = Integer.parseInt(request.query("points").orElseThrow());
+        int mostPoints = request.integer("points");
         return Reply.json(runs.read(
                 request.path("id"),
                 recorded -> new Curves(recorded.progress().curves().entrySet().stream()

@@ -153,9 +153,7 @@ public record RunStore(Journal journal) {
     }
 
     public void forEach(String prefix, Consumer<Journal.Stream> each) {
-        for (var page = journal.list(prefix, "");
-                !page.isEmpty();
-                page = journal.list(prefix, page.getLast().name())) page.forEach(each);
+        journal.forEach(prefix, each);
     }
 
     /** Reads a stream from this record on, and returns the index of the next record. */

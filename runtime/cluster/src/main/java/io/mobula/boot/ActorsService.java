@@ -5,7 +5,6 @@ import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.job.Target;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.directory.ActorRecord;
-import io.mobula.core.id.ProcessId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,7 @@ public final class ActorsService implements ActorSource {
                 Optional.of(actor.spec().name()).filter(name -> !name.isEmpty()),
                 simple(actor.spec().type()),
                 state(actor),
-                at(actor.state()).map(process -> view.nameOf(process)),
+                actor.host().map(view::nameOf),
                 Math.max(0, actor.epoch() - 1),
                 actor.spec().job().toString(),
                 remark(actor.state()));
@@ -41,14 +40,6 @@ public final class ActorsService implements ActorSource {
             case ActorRecord.Placed _ -> first ? State.STARTING : State.RESTARTING;
             case ActorRecord.Alive _ -> State.ALIVE;
             case ActorRecord.Dead _ -> State.DEAD;
-        };
-    }
-
-    private static Optional<ProcessId> at(ActorRecord.State state) {
-        return switch (state) {
-            case ActorRecord.Placed(ProcessId at) -> Optional.of(at);
-            case ActorRecord.Alive(ProcessId at) -> Optional.of(at);
-            case ActorRecord.Waiting _, ActorRecord.Dead _ -> Optional.empty();
         };
     }
 

@@ -1,4 +1,4 @@
-package io.mobula.controlapi.runs;
+package io.mobula.controlapi.operation;
 
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Converts values to the texts of the API. */
-final class Texts {
+public final class Texts {
     private Texts() {}
 
     /** The name of a constant in camel case: {@code timedOut}. */
-    static String word(Enum<?> constant) {
+    public static String word(Enum<?> constant) {
         String[] parts = constant.name().toLowerCase(Locale.ROOT).split("_", -1);
         var word = new StringBuilder(parts[0]);
         for (int i = 1; i < parts.length; i++)
@@ -18,17 +18,17 @@ final class Texts {
         return word.toString();
     }
 
-    static Map<String, Integer> byWord(Map<? extends Enum<?>, Integer> counts) {
+    public static Map<String, Integer> byWord(Map<? extends Enum<?>, Integer> counts) {
         var words = new LinkedHashMap<String, Integer>();
         counts.forEach((constant, count) -> words.put(word(constant), count));
         return words;
     }
 
-    static Optional<String> unlessEmpty(String text) {
+    public static Optional<String> unlessEmpty(String text) {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
-    static String shorten(String text, int mostChars) {
+    public static String shorten(String text, int mostChars) {
         if (text.length() <= mostChars) return text;
         boolean splitsPair = Character.isLowSurrogate(text.charAt(mostChars - 1));
         return text.substring(0, mostChars - (splitsPair ? 2 : 1)) + "…";
