@@ -1,8 +1,10 @@
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
 import io.mobula.serve.Serve;
 import io.mobula.train.Trainer;
+import io.mobula.tune.Display;
 import io.mobula.tune.SearchSpace;
 import io.mobula.tune.Tuner;
 import io.mobula.tune.Uniform;
@@ -28,6 +30,13 @@ public class Workload {
     private static final Workflow<String, String> FAILS =
             Workflow.durable("fails", String.class, (w, text) -> w.task("throw", () -> refuse(text)));
 
+    private static final Workflow<String, String> RETRIES = Workflow.durable(
+            "retries",
+            String.class,
+            (w, text) -> w.task("throw")
+                    .retry(Retry.times(2).backoff(Duration.ofDays(1), 1))
+                    .run(() -> refuse(text)));
+
     record Rate(@Uniform(min = 0, max = 1) double rate) {}
 
     record Loss(double loss) {}
@@ -46,6 +55,7 @@ public class Workload {
             Workflows.on(mobula).register(WAITS);
             Workflows.on(mobula).start(WAITS, MARKUP);
             Workflows.on(mobula).start(FAILS, MARKUP);
+            Workflows.on(mobula).start(RETRIES, MARKUP);
             var actor = mobula.actor().name(MARKUP).maxRestarts(-1).start(AtomicLong::new);
             actor.call(AtomicLong::incrementAndGet).get();
             var group = mobula.group().name(MARKUP).bundle(Resources.cpus(0.1)).reserve(Duration.ofMinutes(2));
@@ -58,7 +68,9 @@ public class Workload {
                     });
             object.get();
             tuneAndTrain(mobula);
-            serve.deployment("echo", Echo.class).post("/echo", Text.class, Echo::echo).deploy(Echo::new);
+            serve.deployment("echo", Echo.class)
+                    .post("/echo", Text.class, Echo::echo)
+                    .deploy(Echo::new);
 
             ObjectRef<Void> gate = mobula.task().name("gate").cpus(0.1).submit(() -> Thread.sleep(Duration.ofHours(1)));
             List<ObjectRef<Integer>> blocked = IntStream.range(0, 50_000)
@@ -81,6 +93,16 @@ public class Workload {
                 .trials(6)
                 .resume()
                 .fit(mobula, "rates", (config, trial) -> {
+                    System.out.println("output of " + trial.id() + ".");
+                    for (int step = 1; step <= 3; step++) trial.report(new Loss(config.rate() / step));
+                });
+        Tuner.over(SearchSpace.of(Rate.class))
+                .minimize(Loss::loss)
+                .trials(5_000)
+                .resources(Resources.cpus(0.1))
+                .concurrency(16)
+                .display(Display.NONE)
+                .fit(mobula, "large", (config, trial) -> {
                     for (int step = 1; step <= 3; step++) trial.report(new Loss(config.rate() / step));
                 });
         Trainer.workers(1).resume().fit(mobula, "line", worker -> {

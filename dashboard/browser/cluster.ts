@@ -75,7 +75,7 @@ export class Cluster {
     }
   }
 
-  private mobula(...words: string[]): string {
+  mobula(...words: string[]): string {
     return execFileSync(join(root, 'mobula'), words, { env: environment(this.dir), encoding: 'utf8', stdio: 'pipe' });
   }
 }

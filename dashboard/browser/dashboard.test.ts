@@ -1,9 +1,9 @@
 // The tests share one cluster and run in this order, because the last ones break it.
 import assert from 'node:assert/strict';
-import { after, afterEach, before, describe, test } from 'node:test';
+import { after, afterEach, before, describe, test, type TestContext } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
 import { Cluster } from './cluster';
-import { launchChromium, loaded, newVisitor } from './visitor';
+import { launchChromium, loaded, longestPauseMillis, newVisitor } from './visitor';
 
 const MARKUP = '<img src=x onerror=alert(1)>';
 
@@ -99,6 +99,25 @@ describe('the dashboard in Chromium', () => {
     await shows('Signal run');
   });
 
+  test('a step that waits for its next attempt runs now, and a cancel by a command is in the history', async () => {
+    await page.goto('/runs/retries-1');
+    await shows('waits for attempt 2 of 3');
+    await button('Run now').click();
+    await shows('waits for attempt 3 of 3');
+
+    cluster.mobula('runs', 'cancel', 'retries-1');
+    await page.getByRole('tab', { name: 'History' }).click();
+    await page.getByRole('table', { name: 'Requests' }).getByText('Cancel run').waitFor();
+  });
+
+  test("the list of actors leaves out Mobula's own until they are asked for", async () => {
+    await page.goto('/actors');
+    await shows(MARKUP);
+    assert.equal(await page.getByText(/^(steps|decider)-/).count(), 0);
+    await page.getByLabel("Show Mobula's own").check();
+    await shows(/^decider-/);
+  });
+
   test('a brush selects trials, a training run shows its ranks, and a route answers the form', async () => {
     await page.goto('/sweeps/sweep.rates-1');
     const rows = page.getByRole('table', { name: 'Trials' }).locator('tbody tr');
@@ -109,6 +128,10 @@ describe('the dashboard in Chromium', () => {
     await rows.nth(5).waitFor({ state: 'detached' });
     await rows.first().click();
     await page.getByRole('dialog').getByText('Last report').waitFor();
+    const trial = await page.getByRole('dialog').getByRole('heading').first().innerText();
+    const output = page.getByRole('dialog').getByRole('log');
+    await output.getByText(`output of ${trial}.`).waitFor();
+    assert.equal(await output.getByText('output of').count(), 1, 'the lines of other trials are left out');
 
     await page.goto('/training/train.line-1');
     await page.getByRole('table', { name: 'Ranks' }).getByRole('img').waitFor();
@@ -154,12 +177,35 @@ describe('the dashboard in Chromium', () => {
     }
   });
 
-  test('50,000 tasks are paged, and filters survive a reload', async () => {
+  /** The time itself depends on the machine, so it is only reported. A page that stays small cannot stall. */
+  async function checkPageStaysSmall(context: TestContext) {
+    context.diagnostic(`The longest pause of the page was ${await longestPauseMillis(page)} ms.`);
+    const elements = await page.locator('main *').count();
+    assert.ok(elements < 3000, `The page has ${elements} elements.`);
+  }
+
+  test('5,000 trials are drawn, sorted, paged and selected', async (context) => {
+    await page.goto('/sweeps');
+    await page.getByRole('link', { name: /^sweep\.large/ }).click();
+    await shows('1–15 of 5,000');
+    await loaded(page);
+    await button('Reports').click();
+    await button('Next').click();
+    await shows('16–30 of 5,000');
+    await page.getByLabel('Axis', { exact: true }).selectOption('config.rate');
+    await page.getByLabel('To', { exact: true }).fill('0.5');
+    await button('Select').click();
+    await shows(/^1–15 of 2,\d{3}$/);
+    await checkPageStaysSmall(context);
+  });
+
+  test('50,000 tasks are paged, and filters survive a reload', async (context) => {
     await page.goto('/tasks');
     await page.getByLabel('State', { exact: true }).selectOption('BLOCKED');
     await shows('1–50 of 50,000');
     await button('Next').click();
     await shows('51–100 of 50,000');
+    await checkPageStaysSmall(context);
     await page.reload();
     await shows('1–50 of 50,000');
   });
@@ -204,6 +250,21 @@ describe('the dashboard in Chromium', () => {
     await logIn(cluster.token);
     await page.goto('/audit?user=nightly-ci');
     await shows('Stop job');
+  });
+
+  test('a secret is stored without its value in any page, and commands are in the audit log', async () => {
+    await page.goto('/secrets');
+    await button('Set a secret').click();
+    await page.getByLabel('Name', { exact: true }).fill('db-password');
+    await page.getByLabel('Value').fill('correct horse');
+    await confirm('Set a secret');
+    await page.getByRole('table', { name: 'Secrets' }).getByText('db-password').waitFor();
+    assert.ok(!(await page.content()).includes('correct horse'));
+
+    cluster.mobula('secret', 'remove', 'db-password');
+    await page.goto('/audit?subject=db-password');
+    await shows('Set secret');
+    await shows('Remove secret');
   });
 
   test('an open page shows that a node was killed', async () => {

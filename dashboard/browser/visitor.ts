@@ -46,3 +46,12 @@ export async function loaded(page: Page): Promise<void> {
   await page.locator('main h1').waitFor();
   await page.locator('[aria-busy=true]').first().waitFor({ state: 'detached' });
 }
+
+/** The longest time since the page was loaded in which it could not react. Chromium reports pauses from 50 ms. */
+export function longestPauseMillis(page: Page): Promise<number> {
+  return page.evaluate(() => {
+    const observer = new PerformanceObserver(() => {});
+    observer.observe({ type: 'longtask', buffered: true });
+    return Math.max(0, ...observer.takeRecords().map((pause) => pause.duration));
+  });
+}

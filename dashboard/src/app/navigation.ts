@@ -1,4 +1,4 @@
-import { audit, tokens } from '../pages/access/areas';
+import { audit, secrets, tokens } from '../pages/access/areas';
 import { nodes } from '../pages/cluster/areas';
 import { actors, groups, jobs, objects, tasks } from '../pages/jobs/areas';
 import { events, logs } from '../pages/logs/areas';
@@ -15,5 +15,5 @@ export const navigation: AreaGroup[] = [
   { heading: 'Machine learning', areas: [sweeps, training, serving] },
   { heading: 'Programs', areas: [jobs, tasks, actors, objects, groups] },
   { heading: 'Cluster', areas: [nodes, logs, events] },
-  { heading: 'Access', areas: [tokens, audit] },
+  { heading: 'Access', areas: [tokens, secrets, audit] },
 ];

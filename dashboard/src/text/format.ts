@@ -9,6 +9,11 @@ export function formatCount(count: number | undefined): string {
   return count === undefined ? ABSENT : whole.format(count);
 }
 
+/** `2 of 5`, or `2` if the whole is not known. */
+export function formatShare(part: number, all: number | undefined): string {
+  return all === undefined ? formatCount(part) : `${formatCount(part)} of ${formatCount(all)}`;
+}
+
 /** `1 task`, `2 tasks` */
 export function plural(count: number, noun: string, many = `${noun}s`): string {
   return `${formatCount(count)} ${count === 1 ? noun : many}`;

@@ -28,7 +28,7 @@ export function AuditPage() {
         ]}
         empty={
           <Empty title="No entries">
-            Every change that is made through the dashboard or the control API appears here.
+            Every change that is made through the dashboard, the control API or the command line appears here.
           </Empty>
         }
       />

@@ -1,6 +1,7 @@
 import { route, type Area } from '../../app/area';
 import { AuditPage } from './AuditPage';
 import { TokensPage } from './TokensPage';
+import { SecretsPage } from './SecretsPage';
 
 export const tokens: Area = {
   label: 'Tokens',
@@ -8,6 +9,14 @@ export const tokens: Area = {
   key: 'k',
   needs: ['admin'],
   routes: [route('/tokens', () => <TokensPage />)],
+};
+
+export const secrets: Area = {
+  label: 'Secrets',
+  icon: 'lock',
+  key: 'c',
+  needs: ['admin'],
+  routes: [route('/secrets', () => <SecretsPage />)],
 };
 
 export const audit: Area = {

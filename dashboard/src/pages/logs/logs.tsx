@@ -71,3 +71,12 @@ export function TaskLog({ id }: { id: string }) {
     />
   );
 }
+
+/** The output of the tasks of one name, such as the attempts of a trial. */
+export function NamedTaskLog({ job, task }: { job: string; task: string }) {
+  async function read(query: LogRequest & { tail: number }, signal: AbortSignal) {
+    const part = await get('/api/v1/jobs/{id}/task-log', { path: { id: job }, query: { ...query, task } }, signal);
+    return { ...part, lines: part.lines.map((line) => line.replace(`(${task} `, '(')) };
+  }
+  return <ClusterLog source={JSON.stringify([job, task])} read={read} empty={<Empty title="Nothing was printed" />} />;
+}

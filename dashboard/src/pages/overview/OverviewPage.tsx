@@ -11,6 +11,7 @@ import { Capacity, ClusterProblems } from '../cluster/Capacity';
 import { LatestEvents } from '../logs/EventsPage';
 import { failuresOf, loadActiveRuns, MAX_SHOWN, runSubject, waitsOf, type ActiveRun } from './activity';
 import { History } from './History';
+import { barParts } from '../runs/run';
 
 export const overview: Area = {
   label: 'Overview',
@@ -112,18 +113,6 @@ function RunCounts() {
   );
 }
 
-const STEP_STATES: Schemas['StepState'][] = [
-  'succeeded',
-  'cached',
-  'skipped',
-  'failed',
-  'cancelled',
-  'running',
-  'retrying',
-  'waiting',
-  'queued',
-];
-
 interface RunningRow {
   name: string;
   kind: string;
@@ -138,9 +127,7 @@ function Running({ runs, jobs }: { runs: ActiveRun[]; jobs: Schemas['Job'][] }) 
     ...runs.map(({ run, progress }) => ({
       ...runSubject(run),
       since: run.startedAt,
-      steps: progress && (
-        <StateBar parts={STEP_STATES.map((state) => ({ state, count: progress.states[state] ?? 0 }))} />
-      ),
+      steps: progress && <StateBar parts={barParts(progress.states)} />,
     })),
     ...jobs.map(({ id, name, started }) => ({ name, kind: 'job', to: path`/jobs/${id}`, since: started })),
   ];

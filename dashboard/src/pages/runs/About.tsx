@@ -2,7 +2,7 @@ import type { Schemas } from '../../api/client';
 import { useGet } from '../../api/useGet';
 import { Link, path } from '../../app/router';
 import { useSession } from '../../app/session';
-import { Ago, Card, Empty, Facts, Icon, Section, StateBadge, Table, type Column } from '../../components';
+import { Ago, Card, Code, Empty, Facts, Icon, Section, StateBadge, Table, type Column } from '../../components';
 import { formatDateTime, formatWord } from '../../text/format';
 import { hasEnded, runLink, type RunDetails } from './run';
 import { runColumns } from './RunsPage';
@@ -44,8 +44,16 @@ export function About({ details }: { details: RunDetails }) {
               registeredBuild && (registeredBuild === build ? 'The same' : <code>{registeredBuild}</code>),
           }}
         />
+        {registeredBuild && registeredBuild !== build && (
+          <>
+            <p className="muted">
+              The run keeps its own build. This command tells whether the code of another one fits it:
+            </p>
+            <Code text={`mobula runs upgrade ${run.id} --dry-run --jar JAR --workflow CLASS.FIELD`} />
+          </>
+        )}
       </Card>
-      <Section title="Who did what" hint="Requests through the dashboard and the API" of={audit} flush>
+      <Section title="Who did what" hint="Through the dashboard, the API and the command line" of={audit} flush>
         {({ items }) => (
           <Table label="Requests" columns={auditColumns} rows={items} empty={<Empty title="No requests" />} />
         )}

@@ -1,8 +1,8 @@
 import type { Schemas } from '../../api/client';
 import { Ago, Code, Elapsed, Notice } from '../../components';
-import { formatCount, plural } from '../../text/format';
+import { formatCount, formatShare, plural } from '../../text/format';
 import { hasEnded, type RunDetails } from './run';
-import { SignalButton } from './RunActions';
+import { RunNowButton, SignalButton } from './RunActions';
 import { openSteps, StepLink } from './StepLink';
 
 type Failure = Schemas['RunFailure'];
@@ -81,7 +81,10 @@ function WaitNotice({ details: { run, actions }, wait }: { details: RunDetails; 
     signal: `for the signal ${wait.detail}`,
     timer: 'for a timer',
     pool: `for a slot in the pool ${wait.detail}`,
-    retry: 'for another attempt',
+    retry:
+      wait.steps === 1 && wait.attempts
+        ? `for attempt ${formatShare(wait.attempts + 1, wait.attemptLimit)}`
+        : 'for another attempt',
   }[wait.for];
   const title = (
     <>
@@ -90,8 +93,13 @@ function WaitNotice({ details: { run, actions }, wait }: { details: RunDetails; 
     </>
   );
   const answer = wait.for === 'signal' && actions.includes('signal') && <SignalButton id={run.id} name={wait.detail} />;
+  const runNow = wait.for === 'retry' && run.state === 'running' && <RunNowButton id={run.id} step={wait.name} />;
   return (
-    <Notice tone={wait.for === 'signal' || wait.for === 'retry' ? 'warn' : 'idle'} title={title} actions={answer}>
+    <Notice
+      tone={wait.for === 'signal' || wait.for === 'retry' ? 'warn' : 'idle'}
+      title={title}
+      actions={answer || runNow}
+    >
       <p className="wrap">
         {wait.steps > 1 && 'The oldest: '}
         <Elapsed from={wait.since} /> so far

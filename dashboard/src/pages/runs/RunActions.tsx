@@ -142,3 +142,14 @@ export function RetryFromButton({ id, step }: { id: string; step: string }) {
     />
   );
 }
+
+/** Ends the pause before the next attempt. `step` is a path, or the name of several steps. */
+export function RunNowButton({ id, step }: { id: string; step: string }) {
+  return (
+    <ActionButton
+      label="Run now"
+      role="runner"
+      action={() => confirmed(api.POST('/api/v1/runs/{id}/retry-now', { params: { path: { id }, query: { step } } }))}
+    />
+  );
+}

@@ -6,15 +6,17 @@ import {
   formatCount,
   formatDateTime,
   formatDuration,
+  formatShare,
   formatWord,
   toMillis,
 } from '../../text/format';
 import { FailureText } from './Notices';
 import { useRunPart, type RunDetails } from './run';
-import { RetryFromButton } from './RunActions';
+import { RetryFromButton, RunNowButton } from './RunActions';
 import { RunLog } from './RunLog';
 import { openStep } from './StepLink';
 import { Value } from './Value';
+import { formatResources } from '../cluster/resources';
 
 type Attempt = Schemas['StepAttempt'];
 
@@ -26,6 +28,7 @@ const attemptColumns: Column<Attempt>[] = [
   { header: 'Began', cell: (attempt) => formatClock(attempt.queuedAt), wideOnly: true },
   { header: 'Queued', cell: (attempt) => between(attempt.queuedAt, attempt.runningAt), numeric: true, wideOnly: true },
   { header: 'Time', cell: (attempt) => between(attempt.runningAt ?? attempt.queuedAt, attempt.endedAt), numeric: true },
+  { header: 'CPU', cell: ({ usage }) => usage && formatDuration(usage.cpuMillis), numeric: true, wideOnly: true },
   { header: 'Node', cell: (attempt) => attempt.node, wideOnly: true },
   {
     header: 'Code',
@@ -45,6 +48,17 @@ const inputColumns: Column<Schemas['Step']>[] = [
   { header: 'Result', cell: (step) => formatBytes(step.resultBytes), numeric: true },
 ];
 
+function usageFacts(attempt: Attempt | undefined) {
+  const usage = attempt?.usage;
+  return (
+    usage && {
+      Reserved: formatResources(usage.reserved),
+      'CPU time of its thread': formatDuration(usage.cpuMillis),
+      'Heap allocated': formatBytes(usage.allocatedBytes),
+    }
+  );
+}
+
 /** One step with its failure, result, inputs, attempts and log. */
 export function StepPanel({ details, path, onClose }: { details: RunDetails; path: string; onClose: () => void }) {
   const { run, actions } = details;
@@ -60,6 +74,7 @@ export function StepPanel({ details, path, onClose }: { details: RunDetails; pat
               <div className="row">
                 <StateBadge state={step.state} />
                 <span className="muted grow wrap">{!failure && step.note}</span>
+                {step.state === 'retrying' && run.state === 'running' && <RunNowButton id={run.id} step={step.path} />}
                 {actions.includes('retryFrom') && <RetryFromButton id={run.id} step={step.path} />}
               </div>
               {failure && (
@@ -72,7 +87,9 @@ export function StepPanel({ details, path, onClose }: { details: RunDetails; pat
                   Kind: formatWord(step.kind),
                   Began: formatDateTime(step.startedAt),
                   Time: formatDuration(step.durationMillis),
+                  Attempt: isTask && formatShare(step.attempts, step.attemptLimit),
                   Node: step.node,
+                  ...usageFacts(attempts.at(-1)),
                   [step.state === 'retrying' ? 'Next attempt' : 'Ends']: step.dueAt && <Ago time={step.dueAt} />,
                 }}
               />

@@ -1,13 +1,13 @@
 import type { Schemas } from '../../api/client';
 import { Empty, PagedTable, StateBadge, type Column } from '../../components';
-import { formatBytes, formatClock, formatDuration } from '../../text/format';
+import { formatBytes, formatClock, formatDuration, formatShare } from '../../text/format';
 import { hasEnded, STEP_STATES, type Run } from './run';
 import { openStep } from './StepLink';
 
 const columns: Column<Schemas['Step']>[] = [
   { header: 'Step', cell: (step) => <div className="step-name truncate">{step.path}</div> },
   { header: 'State', cell: (step) => <StateBadge state={step.state} /> },
-  { header: 'Attempts', cell: (step) => step.attempts, numeric: true, wideOnly: true },
+  { header: 'Attempts', cell: (step) => formatShare(step.attempts, step.attemptLimit), numeric: true, wideOnly: true },
   { header: 'Began', cell: (step) => formatClock(step.startedAt), wideOnly: true },
   { header: 'Time', cell: (step) => formatDuration(step.durationMillis), numeric: true },
   { header: 'Node', cell: (step) => step.node, wideOnly: true },

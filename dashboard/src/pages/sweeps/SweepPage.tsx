@@ -1,6 +1,6 @@
 import type { Schemas } from '../../api/client';
 import { useGet } from '../../api/useGet';
-import { useQueryParam } from '../../app/router';
+import { setQuery, useQueryParam } from '../../app/router';
 import { Loaded, Notice, Stat, StateBar, Stats } from '../../components';
 import { formatCount, formatNumber } from '../../text/format';
 import { FailureText } from '../runs/Notices';
@@ -104,7 +104,9 @@ function SweepParts({ sweep, everyMillis }: { sweep: Schemas['Sweep']; everyMill
       <ParameterCard id={id} everyMillis={slowly} where={where} />
       <TrialTable sweep={sweep} filters={filters} everyMillis={everyMillis} onPick={openTrial} />
       <OptionCard of={sweep} />
-      {trial && <TrialDialog sweep={sweep} trial={trial} onClose={() => openTrial(undefined)} />}
+      {trial && (
+        <TrialDialog sweep={sweep} trial={trial} onClose={() => setQuery({ trial: undefined, find: undefined })} />
+      )}
     </>
   );
 }

@@ -16,6 +16,7 @@ import {
 } from '../../components';
 import { formatDuration, formatNumber } from '../../text/format';
 import { formatAll, valueOf } from './values';
+import { NamedTaskLog } from '../logs/logs';
 
 type Trial = Schemas['Trial'];
 
@@ -158,6 +159,12 @@ export function TrialDialog({
                     x="iteration"
                     series={curves.map(({ curve }) => ({ label: sweep.objective, x: curve.steps, y: curve.values }))}
                   />
+                </>
+              )}
+              {sweep.job && (
+                <>
+                  <h3>Output</h3>
+                  <NamedTaskLog job={sweep.job} task={`${sweep.name}/${name}`} />
                 </>
               )}
             </div>

@@ -3,6 +3,7 @@ import { Card, Facts, Notice, useNow } from '../../components';
 import { formatWord, toMillis } from '../../text/format';
 import { RUN_STATES, type Run } from '../runs/run';
 import { formatValue, type NamedValues } from './values';
+import { Link, path } from '../../app/router';
 
 export const listFilters = [
   { name: 'text' as const, label: 'Search by name' },
@@ -30,16 +31,16 @@ export function RunNote({ run: { state, note } }: { run: Run }) {
 }
 
 interface OptionCardProps {
-  of: { name: string; saved: boolean; options: NamedValues };
+  of: { name: string; saved: boolean; job?: string; options: NamedValues };
 }
 
 const LONGEST_FACT = 40;
 
-export function OptionCard({ of: { name, saved, options } }: OptionCardProps) {
+export function OptionCard({ of: { name, saved, job, options } }: OptionCardProps) {
   const all = Object.entries(options).map(([label, value]) => [formatWord(label), formatValue(value) ?? ''] as const);
   const short = all.filter(([, text]) => text.length <= LONGEST_FACT);
   return (
-    <Card title="Options">
+    <Card title="Options" actions={job && <Link to={path`/logs?job=${job}`}>Output of its job</Link>}>
       <Facts facts={{ Name: name, 'Can be resumed': saved ? 'yes' : 'no', ...Object.fromEntries(short) }} />
       {all
         .filter((option) => !short.includes(option))

@@ -6,7 +6,6 @@ export interface Where {
   conditions: string[];
   /** Replaces the conditions on one column. */
   set: (column: string, conditions: string[]) => void;
-  clear: () => void;
 }
 
 /** The conditions that select trials for all parts of a sweep's page. They are kept in the URL, one on each line. */
@@ -16,6 +15,5 @@ export function useWhere(): Where {
   return {
     conditions,
     set: (column, next) => setText([...conditions.filter((old) => columnOf(old) !== column), ...next].join('\n')),
-    clear: () => setText(undefined),
   };
 }

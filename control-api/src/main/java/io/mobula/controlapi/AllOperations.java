@@ -24,10 +24,11 @@ final class AllOperations {
     private AllOperations() {}
 
     /** Creates the groups. Their constructors must not call the cluster: the server also starts while it is down. */
-    static List<Operations> of(Backend backend) {
+    static List<Operations> of(ClusterReads cluster) {
+        Backend backend = cluster.backend();
         var groups = new ArrayList<Operations>();
         // The cluster and its jobs
-        var cluster = new ClusterReads(backend);
+
         groups.add(new NodeOperations(cluster));
         groups.add(new WorkOperations(cluster));
         groups.add(new JobOperations(cluster));

@@ -2,10 +2,15 @@ package io.mobula.controlapi;
 
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.cli.ClusterTerminal;
+import io.mobula.cli.Services;
 import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.cli.watch.WatchSource.Event;
 import io.mobula.controlapi.access.AuditEntry;
+import io.mobula.controlapi.access.AuditHistory;
 import io.mobula.controlapi.access.AuditLog;
 import io.mobula.controlapi.operation.ApiJson;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +39,7 @@ public final class AuditCommand implements CommandProvider {
 
     @Override
     public String summary() {
-        return "Show who changed what through the control API and the dashboard.";
+        return "Show who changed what through the dashboard, the control API and the command line.";
     }
 
     @Override
@@ -67,18 +72,28 @@ public final class AuditCommand implements CommandProvider {
 
     private static List<AuditEntry> read(Terminal terminal) {
         try {
-            return new AuditLog(() -> CommandOptions.journal(terminal)).read();
+            return new AuditHistory(new AuditLog(() -> CommandOptions.journal(terminal)), () -> events(terminal))
+                    .read();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailed("The command was interrupted.", e);
         }
     }
 
+    private static List<Event> events(Terminal terminal) {
+        if (!terminal.hasCluster()) return List.of();
+        return Services.installed()
+                .watch()
+                .get()
+                .events(((ClusterTerminal) terminal).target(), Instant.EPOCH)
+                .next();
+    }
+
     private static List<String> row(AuditEntry entry) {
         return List.of(
                 entry.time().truncatedTo(ChronoUnit.SECONDS).toString(),
                 entry.user(),
-                entry.from().orElse("-"),
+                entry.from().map(PrintableText::of).orElse("-"),
                 entry.operation(),
                 entry.subject().map(PrintableText::of).orElse("-"),
                 Integer.toString(entry.status()));

@@ -3,11 +3,13 @@ package io.mobula.controlapi;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
 import io.mobula.controlapi.access.AccessOperations;
+import io.mobula.controlapi.access.AuditHistory;
 import io.mobula.controlapi.access.AuditLog;
 import io.mobula.controlapi.access.Auditor;
 import io.mobula.controlapi.access.Authenticator;
 import io.mobula.controlapi.access.Caller;
 import io.mobula.controlapi.access.TokenStore;
+import io.mobula.controlapi.cluster.ClusterReads;
 import io.mobula.controlapi.http.Api;
 import io.mobula.controlapi.http.HttpServer;
 import io.mobula.controlapi.http.ServerSettings;
@@ -57,9 +59,10 @@ final class ControlApi implements AutoCloseable {
         var authenticator = new Authenticator(adminToken, tokens, clock);
         var facts = new AccessOperations.Server(
                 settings.tokenNeeded(), backend.cluster().isEmpty(), operationsOfRunners(document));
-        groups.add(new AccessOperations(authenticator, tokens, audit, facts));
+        var cluster = new ClusterReads(backend);
+        groups.add(new AccessOperations(authenticator, tokens, new AuditHistory(audit, cluster::commandEvents), facts));
         groups.add(() -> Map.of("getOpenApi", _ -> Reply.json(document.json())));
-        groups.addAll(AllOperations.of(backend));
+        groups.addAll(AllOperations.of(cluster));
         metrics = groups.stream()
                 .filter(MetricOperations.class::isInstance)
                 .map(MetricOperations.class::cast)

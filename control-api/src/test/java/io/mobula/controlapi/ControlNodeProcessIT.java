@@ -94,6 +94,7 @@ class ControlNodeProcessIT {
             first.destroyForcibly();
             first.onExit().get();
             assertEquals(200, sendUntilAnswered(https, audit).statusCode(), "the login outlives the server");
+            assertFalse(mobula("events").contains("the job of"), "the end of the server's session is no event");
             ProcessHandle second = server().orElseThrow();
             assertNotEquals(first.pid(), second.pid());
 

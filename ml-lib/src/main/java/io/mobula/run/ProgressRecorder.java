@@ -91,7 +91,7 @@ public final class ProgressRecorder {
             try {
                 var store = new RunStore(storage.journal());
                 if (cleansUp) Threads.start(() -> deleteOld(store));
-                record(new ProgressWriter(store, target, source));
+                record(new ProgressWriter(store, target, source, storage.job()));
             } catch (RuntimeException failure) {
                 LOG.debug("Could not open the journal to record progress", failure);
             } finally {

@@ -46,6 +46,7 @@ final class ProgressWriter {
 
     private final RunStore store;
     private final ProgressSource source;
+    private final Optional<String> job;
     private final long writer = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
     private Target target;
 
@@ -60,7 +61,8 @@ final class ProgressWriter {
     private long roomBytes;
     private long writtenNanos;
 
-    ProgressWriter(RunStore store, Target target, ProgressSource source) {
+    ProgressWriter(RunStore store, Target target, ProgressSource source, Optional<String> job) {
+        this.job = job;
         this.store = store;
         this.target = target;
         this.source = source;
@@ -132,7 +134,8 @@ final class ProgressWriter {
             var edition = new ProgressHeader.Edition(writer, rewrites);
             boolean unsaved = target instanceof Target.Unsaved;
             change.setHeader(
-                    log, new ProgressHeader(edition, unsaved, System.currentTimeMillis(), sum.headline()).toBytes());
+                    log,
+                    new ProgressHeader(edition, unsaved, System.currentTimeMillis(), sum.headline(), job).toBytes());
             boolean changesRun = unsaved && (runVersion == Journal.ABSENT || end.isPresent());
             if (changesRun) setSummary(change, ((Target.Unsaved) target).identity, end);
             OptionalLong version = store.commit(change);

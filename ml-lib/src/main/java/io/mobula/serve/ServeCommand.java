@@ -53,9 +53,9 @@ public final class ServeCommand implements CommandProvider {
         if (verb.equals("promote") && arguments.size() == 4 && arguments.get(2).equals("--percent"))
             return share(arguments.get(1), arguments.get(3), terminal);
         return switch (arguments.size() == 2 ? verb : "") {
-            case "promote" -> change(arguments.get(1), Serve::promote, "Promoted", terminal);
-            case "rollback" -> change(arguments.get(1), Serve::rollback, "Rolled back", terminal);
-            case "remove" -> change(arguments.get(1), Serve::remove, "Removed", terminal);
+            case "promote" -> change(arguments.get(1), Serve::promote, Verb.PROMOTE, terminal);
+            case "rollback" -> change(arguments.get(1), Serve::rollback, Verb.ROLL_BACK, terminal);
+            case "remove" -> change(arguments.get(1), Serve::remove, Verb.REMOVE, terminal);
             default ->
                 throw new IllegalArgumentException(
                         "Use: mobula serve status [--json], deploy FILE [NAME...], check FILE, promote NAME [--percent N], rollback NAME or remove NAME");
@@ -85,7 +85,7 @@ public final class ServeCommand implements CommandProvider {
     private static int share(String name, String percent, Terminal terminal) {
         if (!percent.matches("100|[1-9][0-9]?"))
             throw new IllegalArgumentException("--percent is " + percent + ": it must be a whole number from 1 to 100");
-        return change(name, (serve, _) -> serve.promote(name, Integer.parseInt(percent)), "Promoted", terminal);
+        return change(name, (serve, _) -> serve.promote(name, Integer.parseInt(percent)), Verb.PROMOTE, terminal);
     }
 
     private static Optional<RolloutDetails> rollout(String name, Terminal terminal) {
@@ -131,8 +131,14 @@ public final class ServeCommand implements CommandProvider {
         return 0;
     }
 
-    /** @param done the verb of the message after the change */
-    private static int change(String name, BiConsumer<Serve, String> change, String done, Terminal terminal) {
+    /** The names of a change: in the audit log, and in the message after it. */
+    private record Verb(String operation, String done) {
+        static final Verb PROMOTE = new Verb("promoteDeployment", "Promoted");
+        static final Verb ROLL_BACK = new Verb("rollBackDeployment", "Rolled back");
+        static final Verb REMOVE = new Verb("removeDeployment", "Removed");
+    }
+
+    private static int change(String name, BiConsumer<Serve, String> change, Verb verb, Terminal terminal) {
         List<String> names = Serve.status(terminal.mobula()).stream()
                 .flatMap(status -> status.deployments().stream())
                 .map(ServeStatus.DeploymentStatus::name)
@@ -149,7 +155,8 @@ public final class ServeCommand implements CommandProvider {
         try (Serve serve = Serve.on(terminal.mobula())) {
             change.accept(serve, name);
         }
-        terminal.out().println(done + " " + name + ".");
+        terminal.recordChange(verb.operation, name);
+        terminal.out().println(verb.done + " " + name + ".");
         terminal.out().flush();
         return 0;
     }

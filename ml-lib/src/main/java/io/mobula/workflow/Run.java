@@ -15,11 +15,13 @@ import io.mobula.run.log.RunHistory;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunStore.Stored;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.view.RunView;
+import io.mobula.run.view.StepLog;
 import io.mobula.run.view.StepView;
 import io.mobula.workflow.WorkflowException.Code;
 import java.io.IOException;
@@ -27,6 +29,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,6 +58,7 @@ import org.slf4j.LoggerFactory;
 public final class Run<O extends @Nullable Object> {
     private static final Duration NOTE_INTERVAL = Duration.ofMinutes(5);
     private static final int MOST_ID_CHARS = 200;
+    private static final int MOST_RETRIED_AT_ONCE = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(Run.class);
 
     private final RunClient client;
@@ -192,6 +196,33 @@ public final class Run<O extends @Nullable Object> {
                     "Run %s has no step '%s' that can run again.%s `mobula runs show %s` lists the steps; a finished round of a loop can run again only with its loop"
                             .formatted(id, PrintableText.of(step), suggestPath(step), id));
         restart(List.of(step));
+    }
+
+    /**
+     * Starts the next attempt at once, for the tasks at or within this step that wait for one. It counts as one of
+     * their retries. If more than 10,000 wait, the first 10,000 start.
+     *
+     * <p>Failure: {@code RUN_IN_OTHER_STATE} if no such task waits.
+     *
+     * @param step a path, such as {@code fit[2]/train}, or one without the numbers of items
+     */
+    public void retryNow(String step) {
+        change(run -> {
+            if (run.summary().state().hasEnded()) throw refusal(run, "start an attempt", "");
+            var attempts = new LinkedHashMap<String, Integer>();
+            for (StepHistory task : store.stepsInOrder(id))
+                if (!task.isOpen()
+                        && !task.hasEnded()
+                        && StepLog.isSelected(task.path(), step)
+                        && attempts.size() < MOST_RETRIED_AT_ONCE)
+                    attempts.put(task.path(), task.began().attempt());
+            if (attempts.isEmpty())
+                throw new WorkflowException(
+                        Code.RUN_IN_OTHER_STATE,
+                        "No task of step '%s' of run %s waits for its next attempt. `mobula runs show %2$s` lists the steps"
+                                .formatted(PrintableText.of(step), id));
+            return new Change(run.summary(), List.of(new RunCommand.SkipPause(attempts)));
+        });
     }
 
     /** A sentence with the path of the first inner step of this name; empty if there is none. */

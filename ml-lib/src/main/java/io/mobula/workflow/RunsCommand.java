@@ -48,6 +48,7 @@ public final class RunsCommand implements CommandProvider {
                   cancel RUN                      interrupt tasks, undo and clean up
                   kill RUN                        interrupt tasks, and run nothing more
                   retry RUN [--from STEP]         continue an ended run
+                  retry-now RUN STEP              end the pause before the next attempt
                   delete RUN                      delete an ended run with its results
                   export RUN FILE                 write the run's records to a new file
                   upgrade RUN --dry-run --jar JAR --workflow CLASS.FIELD
@@ -137,19 +138,30 @@ public final class RunsCommand implements CommandProvider {
                 String workflow = words.require("WORKFLOW");
                 yield reports -> {
                     new RegisteredWorkflows(reports.client()).unregister(workflow);
+                    terminal.recordChange("unregisterWorkflow", workflow);
                     reports.print("Workflow " + workflow + " is no longer registered.");
                 };
             }
             case "signal" -> signal(words);
-            case "pause" -> request(words, Run::pause, "starts no more tasks");
-            case "resume" -> request(words, Run::resume, "may start tasks");
-            case "cancel" -> request(words, Run::cancel, "is being cancelled");
-            case "kill" -> request(words, Run::kill, "is being killed");
+            case "pause" -> request(words, "pauseRun", Run::pause, "starts no more tasks");
+            case "resume" -> request(words, "resumeRun", Run::resume, "may start tasks");
+            case "cancel" -> request(words, "cancelRun", Run::cancel, "is being cancelled");
+            case "kill" -> request(words, "killRun", Run::kill, "is being killed");
             case "retry" -> {
                 Optional<String> from = words.option("--from");
-                yield request(words, run -> from.ifPresentOrElse(run::retryFrom, run::retry), "is being retried");
+                yield request(
+                        words, "retryRun", run -> from.ifPresentOrElse(run::retryFrom, run::retry), "is being retried");
             }
-            case "delete" -> request(words, Run::delete, "is deleted");
+            case "retry-now" -> {
+                String id = words.require("RUN");
+                String step = words.require("STEP");
+                yield onRun(id, (reports, run) -> {
+                    run.retryNow(step);
+                    terminal.recordChange("retryStepNow", id);
+                    reports.confirm(run, "starts the next attempt");
+                });
+            }
+            case "delete" -> request(words, "deleteRun", Run::delete, "is deleted");
             default -> throw new IllegalArgumentException("Unknown action '" + PrintableText.of(action) + "'");
         };
     }
@@ -163,9 +175,11 @@ public final class RunsCommand implements CommandProvider {
         return reports -> action.accept(reports, reports.find(id));
     }
 
-    private static Consumer<RunReports> request(RunsArguments words, Consumer<Run<?>> request, String effect) {
+    private static Consumer<RunReports> request(
+            RunsArguments words, String operation, Consumer<Run<?>> request, String effect) {
         return onRun(words.require("RUN"), (reports, run) -> {
             request.accept(run);
+            reports.terminal().recordChange(operation, run.id());
             reports.confirm(run, effect);
         });
     }
@@ -176,6 +190,7 @@ public final class RunsCommand implements CommandProvider {
         Optional<String> key = words.option("--key");
         return reports -> {
             RegisteredWorkflows.Started run = new RegisteredWorkflows(reports.client()).start(workflow, json, key);
+            reports.terminal().recordChange("startRun", run.id());
             reports.print("Run %1$s %2$s. `mobula runs show %1$s` shows its state."
                     .formatted(run.id(), run.isNew() ? "has started" : "has this key already"));
         };
@@ -187,7 +202,11 @@ public final class RunsCommand implements CommandProvider {
         String json = checkJson("payload", words.require("JSON"));
         var signal = new JsonSignal(
                 name, words.option("--id").orElseGet(() -> UUID.randomUUID().toString()), json);
-        return onRun(id, (reports, run) -> reports.confirm(run, signal.send(reports.client(), id, run::send)));
+        return onRun(id, (reports, run) -> {
+            String effect = signal.send(reports.client(), id, run::send);
+            reports.terminal().recordChange("signalRun", id);
+            reports.confirm(run, effect);
+        });
     }
 
     private static String checkJson(String what, String json) {

@@ -67,6 +67,7 @@ class LibraryArchitectureTest {
                         "io.mobula.workflow..",
                         "java..",
                         "javax.crypto..",
+                        "com.sun.management..",
                         "org.jspecify..",
                         "org.slf4j..",
                         "tools.jackson..",

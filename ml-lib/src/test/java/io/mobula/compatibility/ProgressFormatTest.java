@@ -78,7 +78,8 @@ class ProgressFormatTest {
 
     @Test
     void theHeaderStaysAndUnknownEntriesAreSkipped() {
-        var header = new ProgressHeader(new ProgressHeader.Edition(2, 3), true, 4, new Headline(5, 6, Map.of()));
+        var header = new ProgressHeader(
+                new ProgressHeader.Edition(2, 3), true, 4, new Headline(5, 6, Map.of()), Optional.empty());
         assertEquals("0102030104050600", HexFormat.of().formatHex(header.toBytes()));
         byte[] unknown = new RecordWriter().number(99).toBytes();
         assertEquals(Optional.empty(), SweepUpdate.decode(new RecordReader(unknown)));

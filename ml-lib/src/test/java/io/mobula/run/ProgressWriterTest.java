@@ -89,7 +89,10 @@ class ProgressWriterTest {
 
     private ProgressWriter writer(Journal journal, int points) {
         return new ProgressWriter(
-                new RunStore(journal), new Target.Unsaved(run, () -> cancelled.set(true)), new Counter(points));
+                new RunStore(journal),
+                new Target.Unsaved(run, () -> cancelled.set(true)),
+                new Counter(points),
+                Optional.empty());
     }
 
     private Series curve(ProgressReader<TrainProgress> reader) {
@@ -164,11 +167,11 @@ class ProgressWriterTest {
                 .orElseThrow()
                 .data()
                 .id();
-        var older = new ProgressWriter(store, new Target.Saved(id), new Counter(3));
+        var older = new ProgressWriter(store, new Target.Saved(id), new Counter(3), Optional.empty());
         assertTrue(older.write(GOES_ON));
         var later = new Counter(2);
         later.step = 3;
-        assertTrue(new ProgressWriter(store, new Target.Saved(id), later).write(GOES_ON));
+        assertTrue(new ProgressWriter(store, new Target.Saved(id), later, Optional.empty()).write(GOES_ON));
         assertFalse(older.write(GOES_ON));
         assertEquals(5, curve(new ProgressReader<>(id, TrainProgress::new)).size());
     }
@@ -209,8 +212,8 @@ class ProgressWriterTest {
 
     private static Transaction recorded(Transaction change, RunSummary.Identity run, long writtenMillis) {
         RunStore.setSummary(change, UnsavedRuns.running(run));
-        var header =
-                new ProgressHeader(new ProgressHeader.Edition(1, 1), true, writtenMillis, new Headline(0, 0, Map.of()));
+        var header = new ProgressHeader(
+                new ProgressHeader.Edition(1, 1), true, writtenMillis, new Headline(0, 0, Map.of()), Optional.empty());
         return change.setHeader(Streams.PROGRESS.of(run.id()), header.toBytes());
     }
 }

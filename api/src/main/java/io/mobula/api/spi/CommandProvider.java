@@ -48,6 +48,13 @@ public interface CommandProvider {
         /** A session with the selected cluster. The first call connects; the tool closes the session at the end. */
         Mobula mobula();
 
+        /**
+         * Adds a change that the command has made to the cluster's audit log. Does nothing for an embedded session.
+         *
+         * @param operation the id of the same operation in the control API, such as {@code cancelRun}
+         */
+        default void recordChange(String operation, String subject) {}
+
         /** Whether a cluster is selected: by an address, or because one runs from the folder. */
         default boolean hasCluster() {
             return true;

@@ -3,6 +3,7 @@ package io.mobula.api.spi;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,11 @@ public interface RunStorage {
      * of one build has the same name. Each embedded session has a name of its own.
      */
     String program();
+
+    /** The id of this job's driver, by which the nodes keep the output of its tasks; empty for an embedded program. */
+    default Optional<String> job() {
+        return Optional.empty();
+    }
 
     /** Embedded only: whether the session with this {@link #program} name is still open, in any process. */
     boolean isOpen(String program);

@@ -36,10 +36,10 @@ public final class AccessOperations implements Operations {
 
     private final Authenticator authenticator;
     private final TokenStore tokens;
-    private final AuditLog audit;
+    private final AuditHistory audit;
     private final Server server;
 
-    public AccessOperations(Authenticator authenticator, TokenStore tokens, AuditLog audit, Server server) {
+    public AccessOperations(Authenticator authenticator, TokenStore tokens, AuditHistory audit, Server server) {
         this.authenticator = authenticator;
         this.tokens = tokens;
         this.audit = audit;

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param operation its id in the OpenAPI document
  * @param subject the run, job, node or other thing that the call was about
- * @param from the caller's IP address; empty for a command
+ * @param from the caller's IP address, or the account that ran a command; empty for {@code mobula token}
  * @param status the HTTP status of the answer
  */
 public record AuditEntry(

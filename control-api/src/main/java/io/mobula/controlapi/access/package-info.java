@@ -2,7 +2,7 @@
  * Tokens, browser logins and the audit log. They are stored in the journal under {@code access/}, so that all control
  * nodes share them.
  *
- * <p>Uses only {@code operation}. Thread safety: any thread.
+ * <p>Of this module, uses only {@code operation}. Thread safety: any thread.
  */
 @NullMarked
 package io.mobula.controlapi.access;

@@ -26,6 +26,7 @@ import java.util.function.Function;
 public final class ClusterReads {
     private final Backend backend;
     private final SharedAnswers answers = new SharedAnswers(System::nanoTime);
+    private final EventCache events = new EventCache();
 
     public ClusterReads(Backend backend) {
         this.backend = backend;
@@ -72,6 +73,15 @@ public final class ClusterReads {
 
     public List<Actor> actors() {
         return shared(target -> backend.services().actors().get().actors(target), "actors");
+    }
+
+    EventCache.Events events() {
+        return shared(target -> events.refresh(watch(), target), "events");
+    }
+
+    /** The events about changes that were made with the command line. There are none without a cluster. */
+    public List<WatchSource.Event> commandEvents() {
+        return backend.cluster().isEmpty() ? List.of() : events().ofCommands();
     }
 
     /** Finds a job by its id, its driver's id or its name. Asks again before it gives up, because the job may be new. */

@@ -1,5 +1,6 @@
 package io.mobula.controlapi.cluster;
 
+import io.mobula.api.spi.PrintableText;
 import io.mobula.cli.job.ActorChoice;
 import io.mobula.cli.job.JobList;
 import io.mobula.cli.job.JobService.Source;
@@ -69,8 +70,10 @@ public final class LogOperations implements Operations {
         // The output of an attached job stays on the nodes after the job has left the list.
         if (job.isEmpty() && ProcessId.parseDriver(word).isEmpty()) throw reads.noJob(word);
         String id = job.map(found -> found.driver().orElse(found.id())).orElse(word);
-        var wanted =
-                LogRequest.of(request, request.query("actor").map(this::marker).orElse(""));
+        Optional<String> marker = request.query("actor")
+                .map(this::marker)
+                .or(() -> request.query("task").map(name -> "(" + PrintableText.of(name) + " "));
+        var wanted = LogRequest.of(request, marker.orElse(""));
         var nodes = new TreeMap<String, Target>();
         for (JobList.Node node : request.query("node")
                 .map(name -> List.of(node(name)))

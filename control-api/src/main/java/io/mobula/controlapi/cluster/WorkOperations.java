@@ -129,7 +129,11 @@ public final class WorkOperations implements Operations {
 
     private Reply actors(ApiRequest request) {
         Query query = reads.query(request, Integer.MAX_VALUE);
-        List<Actor> matching = reads.actors().stream().filter(query::matches).toList();
+        Optional<Boolean> internal = request.query("internal").map(Boolean::parseBoolean);
+        List<Actor> matching = reads.actors().stream()
+                .filter(query::matches)
+                .filter(actor -> internal.isEmpty() || internal.get() == InternalActors.contains(actor))
+                .toList();
         return Reply.json(Page.of(matching, request.paging()));
     }
 

@@ -1,69 +1,76 @@
 package io.mobula.controlapi.ray;
 
+import io.mobula.api.error.ObjectLostException;
+import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.Transaction;
 import io.mobula.controlapi.cluster.ScratchFolder;
 import io.mobula.controlapi.operation.ApiException;
+import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.Value;
 import io.mobula.submit.WorkingDirectory;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.Semaphore;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /**
- * Keeps uploaded working directories on this server's disk until a job uses them. When they take too much space, those
- * that were not asked for the longest are deleted; the client then uploads them again.
+ * Keeps uploaded working directories in the cluster, so that a submission finds its upload on any control node. Each is
+ * the stream {@code ray/packages/NAME}, with a saved value for each part of its zip file. When they take too much space,
+ * those that were not asked for the longest are deleted; the client then uploads them again.
  *
  * <p>Thread safety: any thread.
  */
-final class Packages implements AutoCloseable {
+final class Packages {
+    private static final String STREAMS = "ray/packages/";
     private static final int MOST_PACKAGES = 1_000;
     private static final int MOST_UPLOADS = 4;
 
-    private record Stored(Path file, long bytes) {}
+    /** Each upload and each submission holds one part in the heap. */
+    static final int PART_BYTES = 4 << 20;
 
+    private final Supplier<RunStorage> storage;
     private final long mostBytes;
     private final Semaphore uploads = new Semaphore(MOST_UPLOADS, true);
 
-    // Guarded by this.
-    private final LinkedHashMap<String, Stored> leastRecentFirst = new LinkedHashMap<>();
-    private @Nullable ScratchFolder folder;
-
-    Packages(long mostBytes) {
+    Packages(Supplier<RunStorage> storage, long mostBytes) {
+        this.storage = storage;
         this.mostBytes = mostBytes;
     }
 
-    synchronized Optional<Path> find(String name) {
-        Stored stored = leastRecentFirst.remove(name);
-        // The system may have cleaned its temporary folder.
-        if (stored == null || Files.notExists(stored.file)) return Optional.empty();
-        leastRecentFirst.put(name, stored);
-        return Optional.of(stored.file);
+    /** Whether the package exists. If so, it becomes the last one to be deleted. */
+    boolean renew(String name) {
+        Journal journal = storage.get().journal();
+        while (true) {
+            Optional<Journal.Stream> found = journal.find(STREAMS + name);
+            if (found.isEmpty()) return false;
+            var touch = new Transaction()
+                    .expect(STREAMS + name, found.get().version())
+                    .setHeader(STREAMS + name, new byte[0]);
+            if (journal.write(touch).join().isPresent()) return true;
+        }
     }
 
     void put(String name, InputStream zip) throws IOException, InterruptedException {
         uploads.acquire();
-        try {
-            Path file = newFile();
-            try {
-                Files.copy(zip, file);
-                check(name, file);
-                add(name, new Stored(file, Files.size(file)));
-            } catch (IOException | RuntimeException failed) {
-                Files.deleteIfExists(file);
-                throw failed;
-            }
+        try (var folder = ScratchFolder.create()) {
+            Path file = folder.path().resolve("upload.zip");
+            Files.copy(zip, file);
+            check(name, file);
+            save(name, file);
+            deleteOldest();
         } finally {
             uploads.release();
         }
-    }
-
-    private synchronized Path newFile() throws IOException {
-        if (folder == null || Files.notExists(folder.path())) folder = ScratchFolder.create();
-        return folder.path().resolve(UUID.randomUUID() + ".zip");
     }
 
     private static void check(String name, Path file) {
@@ -76,24 +83,56 @@ final class Packages implements AutoCloseable {
         }
     }
 
-    private synchronized void add(String name, Stored stored) throws IOException {
-        if (find(name).isPresent()) { // the name is a hash of the content, and a job may be reading the first copy
-            Files.delete(stored.file);
-            return;
+    /** Keeps an earlier upload of this name, because the name is a hash of the content. */
+    private void save(String name, Path file) throws IOException {
+        RunStorage values = storage.get();
+        var change = new Transaction().expect(STREAMS + name, Journal.ABSENT);
+        try (InputStream in = Files.newInputStream(file)) {
+            for (byte[] bytes = in.readNBytes(PART_BYTES); bytes.length > 0; bytes = in.readNBytes(PART_BYTES)) {
+                var part = new Value(values.save(bytes, "the working directory " + name), false);
+                change.append(STREAMS + name, new RecordWriter().value(part).toBytes())
+                        .keep(STREAMS + name, part.saved().files());
+            }
         }
-        while (!leastRecentFirst.isEmpty()
-                && (leastRecentFirst.size() >= MOST_PACKAGES
-                        || stored.bytes
-                                        + leastRecentFirst.values().stream()
-                                                .mapToLong(Stored::bytes)
-                                                .sum()
-                                > mostBytes))
-            Files.deleteIfExists(leastRecentFirst.pollFirstEntry().getValue().file);
-        leastRecentFirst.put(name, stored);
+        values.journal().write(change).join();
     }
 
-    @Override
-    public synchronized void close() throws IOException {
-        if (folder != null && Files.exists(folder.path())) folder.close();
+    private void deleteOldest() {
+        Journal journal = storage.get().journal();
+        var newestFirst = new ArrayList<>(journal.listAll(STREAMS));
+        newestFirst.sort(Comparator.comparingLong(Journal.Stream::version).reversed());
+        var change = new Transaction();
+        long bytes = 0;
+        for (int i = 0; i < newestFirst.size(); i++) {
+            bytes += newestFirst.get(i).sizeBytes();
+            if (i >= MOST_PACKAGES || (i > 0 && bytes > mostBytes))
+                change.delete(newestFirst.get(i).name());
+        }
+        if (!change.parts().isEmpty()) journal.write(change).join();
+    }
+
+    /** Writes the package to a file in this folder. Empty if the cluster does not have it, or has lost a part of it. */
+    Optional<Path> copyTo(Path folder, String name) {
+        RunStorage values = storage.get();
+        Journal journal = values.journal();
+        Optional<Journal.Stream> found = journal.find(STREAMS + name);
+        if (found.isEmpty()) return Optional.empty();
+        Path file = folder.resolve("working-directory.zip");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            for (long next = 0; next < found.get().records(); ) {
+                List<byte[]> parts = journal.read(STREAMS + name, next);
+                if (parts.isEmpty()) return Optional.empty(); // deleted meanwhile
+                for (byte[] part : parts)
+                    out.write((byte[])
+                            values.load(new RecordReader(part).value().saved(), ClassLoader.getPlatformClassLoader()));
+                next += parts.size();
+            }
+            return Optional.of(file);
+        } catch (ObjectLostException lost) {
+            journal.write(new Transaction().delete(STREAMS + name)).join(); // so that the client uploads it again
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

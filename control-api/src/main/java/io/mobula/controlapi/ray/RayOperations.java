@@ -1,11 +1,13 @@
 package io.mobula.controlapi.ray;
 
+import io.mobula.api.spi.RunStorage;
 import io.mobula.cli.job.JobList;
 import io.mobula.cli.job.JobService.Source;
 import io.mobula.cli.job.LogLines;
 import io.mobula.cli.job.ShellRequest;
 import io.mobula.controlapi.cluster.ClusterReads;
 import io.mobula.controlapi.cluster.JobOperations;
+import io.mobula.controlapi.cluster.ScratchFolder;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Handler;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Answers Ray's job client. */
-public final class RayOperations implements Operations, AutoCloseable {
+public final class RayOperations implements Operations {
     /** The protocol's version, and the release of Ray with which it was checked. Clients compare both with minimums. */
     private static final Map<String, String> VERSION =
             Map.of("version", "4", "ray_version", "2.60.0", "ray_commit", "", "session_name", "mobula");
@@ -33,10 +35,11 @@ public final class RayOperations implements Operations, AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final ClusterReads reads;
-    private final Packages packages = new Packages(MOST_PACKAGE_BYTES);
+    private final Packages packages;
 
     public RayOperations(ClusterReads reads) {
         this.reads = reads;
+        this.packages = new Packages(this::storage, MOST_PACKAGE_BYTES);
     }
 
     @Override
@@ -54,9 +57,13 @@ public final class RayOperations implements Operations, AutoCloseable {
                 "rayFollowLog", this::followLog);
     }
 
+    private RunStorage storage() {
+        return RunStorage.of(reads.backend().session());
+    }
+
     private Reply hasPackage(ApiRequest request) {
-        if (packages.find(request.path("name")).isEmpty())
-            throw ApiException.notFound("This server does not have the package. Upload it.");
+        if (!packages.renew(request.path("name")))
+            throw ApiException.notFound("The cluster does not have the package. Upload it.");
         return new Reply.Empty(200);
     }
 
@@ -84,8 +91,15 @@ public final class RayOperations implements Operations, AutoCloseable {
                 .formatted(job.id()));
     }
 
-    private Reply submit(ApiRequest request) {
-        ShellRequest shell = RaySubmission.read(request.body(JsonNode.class), packages::find);
+    private Reply submit(ApiRequest request) throws IOException {
+        try (var folder = ScratchFolder.create()) {
+            return submit(
+                    request,
+                    RaySubmission.read(request.body(JsonNode.class), name -> packages.copyTo(folder.path(), name)));
+        }
+    }
+
+    private Reply submit(ApiRequest request, ShellRequest shell) {
         Optional<String> id = shell.submissionId();
         if (id.isPresent() && jobs().anyMatch(job -> RayJob.hasId(job, id.get())))
             throw ApiException.conflict(
@@ -158,10 +172,5 @@ public final class RayOperations implements Operations, AutoCloseable {
             lines.append(line.get()).append('\n');
         }
         return lines.toString();
-    }
-
-    @Override
-    public void close() throws IOException {
-        packages.close();
     }
 }

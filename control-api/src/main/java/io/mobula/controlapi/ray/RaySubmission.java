@@ -75,7 +75,7 @@ final class RaySubmission {
                     "Mobula does not download a working_dir, and does not read one from a node. Pass a folder or a zip file on your machine, which the client then uploads.");
         return packages.apply(uri.substring(UPLOADED.length()))
                 .orElseThrow(() -> ApiException.badRequest(
-                        "This server does not have the working directory %s. Submit again. The upload and the submission must reach the same control node."
+                        "The cluster does not have the working directory %s. Submit again, so that the client uploads it."
                                 .formatted(uri)));
     }
 

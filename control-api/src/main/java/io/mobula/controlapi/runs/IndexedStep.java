@@ -7,6 +7,8 @@ import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * A step without its result, its stack traces and its output. Those are read from the journal's records when needed.
@@ -15,8 +17,15 @@ import java.util.List;
  * @param attempts the latest ones, also those before a retry of the run; never empty
  * @param records the records in which the step's events lie
  * @param resultBytes the size of the result, if the step has succeeded
+ * @param attemptLimit known once an attempt has failed, unless the step may be retried without limit
  */
-record IndexedStep(String name, StepHistory history, List<Attempt> attempts, Records records, long resultBytes) {
+record IndexedStep(
+        String name,
+        StepHistory history,
+        List<Attempt> attempts,
+        Records records,
+        long resultBytes,
+        OptionalInt attemptLimit) {
     static final int MOST_ATTEMPTS = 100;
     /** Stands for a time that has not come, or was not recorded. */
     static final long NEVER = Long.MAX_VALUE;
@@ -28,9 +37,19 @@ record IndexedStep(String name, StepHistory history, List<Attempt> attempts, Rec
 
     /** @param endRecord the record with the attempt's result or failure, if it has ended */
     record Attempt(
-            RunEvent.Began began, String node, long runningMillis, long endedMillis, boolean failed, int endRecord) {
+            RunEvent.Began began,
+            String node,
+            long runningMillis,
+            long endedMillis,
+            boolean failed,
+            int endRecord,
+            Optional<RunEvent.Usage> usage) {
         static Attempt of(RunEvent.Began began) {
-            return new Attempt(began, "", NEVER, NEVER, false, 0);
+            return new Attempt(began, "", NEVER, NEVER, false, 0, Optional.empty());
+        }
+
+        Attempt with(RunEvent.Usage used) {
+            return new Attempt(began, node, runningMillis, endedMillis, failed, endRecord, Optional.of(used));
         }
 
         boolean hasEnded() {
@@ -39,7 +58,13 @@ record IndexedStep(String name, StepHistory history, List<Attempt> attempts, Rec
     }
 
     static IndexedStep of(String name, RunEvent.Began began, int record) {
-        return new IndexedStep(name, StepHistory.of(began), List.of(Attempt.of(began)), new Records(record, record), 0);
+        return new IndexedStep(
+                name,
+                StepHistory.of(began),
+                List.of(Attempt.of(began)),
+                new Records(record, record),
+                0,
+                OptionalInt.empty());
     }
 
     String path() {
@@ -50,6 +75,7 @@ record IndexedStep(String name, StepHistory history, List<Attempt> attempts, Rec
         Attempt open = attempts.getLast();
         var all = new ArrayList<>(attempts);
         long bytes = resultBytes;
+        OptionalInt limit = attemptLimit;
         switch (event) {
             case RunEvent.Began began -> {
                 all.add(Attempt.of(began));
@@ -59,7 +85,16 @@ record IndexedStep(String name, StepHistory history, List<Attempt> attempts, Rec
             when history.isOpen() ->
                 all.set(
                         all.size() - 1,
-                        new Attempt(open.began(), running.node().intern(), running.atMillis(), NEVER, false, 0));
+                        new Attempt(
+                                open.began(),
+                                running.node().intern(),
+                                running.atMillis(),
+                                NEVER,
+                                false,
+                                0,
+                                Optional.empty()));
+            case RunEvent.Usage usage -> all.set(all.size() - 1, open.with(usage));
+            case RunEvent.AttemptLimit most -> limit = OptionalInt.of(most.attempts());
             case RunEvent.Succeeded end -> {
                 all.set(all.size() - 1, ended(open, end.atMillis(), false, record));
                 bytes = end.value().sizeBytes();
@@ -77,7 +112,8 @@ record IndexedStep(String name, StepHistory history, List<Attempt> attempts, Rec
                 history.after(withoutValues(event, path())),
                 List.copyOf(all),
                 new Records(records.first(), record),
-                bytes);
+                bytes,
+                limit);
     }
 
     /** @param path equal to the event's path; the events of a step then share one string */
@@ -96,6 +132,6 @@ record IndexedStep(String name, StepHistory history, List<Attempt> attempts, Rec
     }
 
     private static Attempt ended(Attempt open, long atMillis, boolean failed, int record) {
-        return new Attempt(open.began(), open.node(), open.runningMillis(), atMillis, failed, record);
+        return new Attempt(open.began(), open.node(), open.runningMillis(), atMillis, failed, record, open.usage());
     }
 }

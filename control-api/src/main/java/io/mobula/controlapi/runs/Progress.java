@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
@@ -49,10 +50,21 @@ record Progress(
             String step,
             int steps,
             Instant since,
-            Optional<Instant> dueAt) {
+            Optional<Instant> dueAt,
+            int attempts,
+            OptionalInt attemptLimit) {
         Wait and(Wait other) {
             Wait longer = other.since.isBefore(since) ? other : this;
-            return new Wait(awaited, longer.detail, name, longer.step, steps + other.steps, longer.since, longer.dueAt);
+            return new Wait(
+                    awaited,
+                    longer.detail,
+                    name,
+                    longer.step,
+                    steps + other.steps,
+                    longer.since,
+                    longer.dueAt,
+                    longer.attempts,
+                    longer.attemptLimit);
         }
     }
 
@@ -186,7 +198,9 @@ record Progress(
                 step.path(),
                 1,
                 Instant.ofEpochMilli(step.sinceMillis()),
-                row.dueAt());
+                row.dueAt(),
+                step.attempts(),
+                row.step().attemptLimit());
     }
 
     private static int sum(Map<State, Integer> states) {

@@ -53,6 +53,7 @@ public final class RunOperations implements Operations {
         all.put("cancelRun", steer(Run::cancel, "is being cancelled"));
         all.put("killRun", steer(Run::kill, "is being killed"));
         all.put("retryRun", this::retry);
+        all.put("retryStepNow", this::retryNow);
         all.put("deleteRun", request -> {
             reader().handle(request.path("id")).delete();
             return Reply.noContent();
@@ -136,6 +137,11 @@ public final class RunOperations implements Operations {
     private Reply retry(ApiRequest request) {
         Consumer<Run<?>> retry = run -> request.query("from").ifPresentOrElse(run::retryFrom, run::retry);
         return new RunRequests(reader()).steer(request, retry, "is being retried");
+    }
+
+    private Reply retryNow(ApiRequest request) {
+        String step = request.query("step").orElseThrow();
+        return new RunRequests(reader()).steer(request, run -> run.retryNow(step), "starts the next attempt");
     }
 
     private Handler steer(Consumer<Run<?>> action, String effect) {

@@ -18,7 +18,9 @@ import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -34,6 +36,7 @@ record StepLists(RunReader reader, StepSnapshot run) {
             String kind,
             String state,
             int attempts,
+            OptionalInt attemptLimit,
             Instant startedAt,
             Instant since,
             long durationMillis,
@@ -50,7 +53,10 @@ record StepLists(RunReader reader, StepSnapshot run) {
             Optional<Instant> endedAt,
             Optional<String> node,
             Optional<String> codeHash,
+            Optional<UsageJson> usage,
             Optional<FailureJson> failure) {}
+
+    record UsageJson(Map<String, Double> reserved, long cpuMillis, long allocatedBytes) {}
 
     record Details(StepJson step, List<AttemptJson> attempts, List<StepJson> inputs, int inputCount) {}
 
@@ -149,6 +155,7 @@ record StepLists(RunReader reader, StepSnapshot run) {
                 Texts.word(history.kind()),
                 Texts.word(step.state()),
                 step.attempts(),
+                row.step().attemptLimit(),
                 Instant.ofEpochMilli(step.startedMillis()),
                 Instant.ofEpochMilli(step.sinceMillis()),
                 Math.max(0, end - step.startedMillis()),
@@ -172,6 +179,7 @@ record StepLists(RunReader reader, StepSnapshot run) {
                 began.step().kind().runsOnHost()
                         ? Optional.of(HexFormat.of().toHexDigits(began.step().codeHash()))
                         : Optional.empty(),
+                attempt.usage().map(used -> new UsageJson(used.reserved(), used.cpuMillis(), used.allocatedBytes())),
                 failure);
     }
 

@@ -10,6 +10,7 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.ProgressReader;
 import java.util.LinkedHashMap;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -21,8 +22,9 @@ final class ProgressCache<M extends ProgressModel> {
      * A run with its progress.
      *
      * @param isExecuted false if the run has ended, or its program is gone
+     * @param job the driver of the job that has executed it last, on a cluster
      */
-    record Recorded<M>(RunSummary run, boolean isExecuted, M progress) {
+    record Recorded<M>(RunSummary run, boolean isExecuted, Optional<String> job, M progress) {
         boolean isSaved() {
             return !UnsavedRuns.isUnsaved(run);
         }
@@ -60,7 +62,7 @@ final class ProgressCache<M extends ProgressModel> {
             M progress = reader.refresh(runs.store().journal())
                     .orElseThrow(() -> ApiException.notFound("The " + noun + " " + id
                             + " has recorded no progress. It is still starting, or an earlier release has run it."));
-            return view.apply(new Recorded<>(run, isExecuted, progress));
+            return view.apply(new Recorded<>(run, isExecuted, reader.job(), progress));
         }
     }
 

@@ -206,7 +206,7 @@ components:
         user: { type: string }
         operation: { type: string, description: The `operationId`. }
         subject: { type: string, description: "The run, job, node or other thing that the call was about." }
-        from: { type: string, description: The caller's IP address. }
+        from: { type: string, description: "The caller's IP address, or the account that ran a command." }
         status: { type: integer, description: The HTTP status of the answer. }
     AuditPage:
       type: object

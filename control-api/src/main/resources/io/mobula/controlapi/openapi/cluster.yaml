@@ -248,6 +248,10 @@ paths:
           in: query
           description: Only the lines of the actor with this id or name.
           schema: { type: string, minLength: 1, maxLength: 200 }
+        - name: task
+          in: query
+          description: Only the lines of the tasks with this name. The task of a trial is named SWEEP/TRIAL.
+          schema: { type: string, minLength: 1, maxLength: 500 }
         - $ref: "#/components/parameters/LogTail"
         - $ref: "#/components/parameters/LogOffset"
         - $ref: "#/components/parameters/LogWait"
@@ -295,6 +299,10 @@ paths:
       summary: List actors, the living ones first
       parameters:
         - { name: state, in: query, schema: { $ref: "#/components/schemas/ActorState" } }
+        - name: internal
+          in: query
+          description: With true, only the actors that Mobula's libraries start for themselves; with false, only the others.
+          schema: { type: boolean }
         - $ref: "#/components/parameters/OfJob"
         - $ref: "#/components/parameters/OnNode"
         - $ref: "#/components/parameters/NamePart"

@@ -331,6 +331,21 @@ paths:
           schema: { type: string, minLength: 1, maxLength: 4000 }
       responses:
         "200": { $ref: "#/components/responses/RunRequestStored" }
+  /api/v1/runs/{id}/retry-now:
+    post:
+      operationId: retryStepNow
+      tags: [runs]
+      summary: End the pause before the next attempt of a step
+      x-role: runner
+      parameters:
+        - $ref: "#/components/parameters/RunId"
+        - name: step
+          in: query
+          required: true
+          description: A path, or a name for all steps of that name. The steps within it are included.
+          schema: { type: string, minLength: 1, maxLength: 4000 }
+      responses:
+        "200": { $ref: "#/components/responses/RunRequestStored" }
   /api/v1/workflows:
     get:
       operationId: listWorkflows
@@ -492,6 +507,7 @@ components:
         kind: { type: string, enum: [task, undo, sleep, signal, limit, pool, skipped] }
         state: { $ref: "#/components/schemas/StepState" }
         attempts: { type: integer }
+        attemptLimit: { type: integer, description: "The most attempts that its retry rule allows, once one has failed." }
         startedAt: { type: string, format: date-time }
         since: { type: string, format: date-time, description: When the step entered its state. }
         durationMillis: { type: integer, format: int64, description: From the first attempt until the end or now. }
@@ -531,6 +547,14 @@ components:
         endedAt: { type: string, format: date-time }
         node: { type: string }
         codeHash: { type: string, description: A hash of the code that the body reaches. }
+        usage:
+          type: object
+          description: Recorded at the end of a body that has run longer than about 300 ms.
+          required: [reserved, cpuMillis, allocatedBytes]
+          properties:
+            reserved: { type: object, additionalProperties: { type: number } }
+            cpuMillis: { type: integer, format: int64, description: The CPU time of the body's own thread. }
+            allocatedBytes: { type: integer, format: int64, description: "The heap that this thread has allocated, including garbage." }
         failure: { $ref: "#/components/schemas/RunFailure" }
     StepCounts:
       type: object
@@ -574,6 +598,8 @@ components:
         steps: { type: integer, description: The number of steps of this name that wait in this way. }
         since: { type: string, format: date-time }
         dueAt: { type: string, format: date-time }
+        attempts: { type: integer, description: The attempts of that step so far. }
+        attemptLimit: { type: integer, description: The most attempts that its retry rule allows. }
     RunTimeline:
       type: object
       description: "`fromMillis` and `toMillis` are positions on an axis. Until the first break they are the time since `startedAt`."

@@ -258,6 +258,7 @@ components:
         name: { type: string }
         saved: { type: boolean, description: Whether it was started with `resume()` or `detached()`. }
         parent: { type: string, description: The run whose step has started the sweep. }
+        job: { type: string, description: "On a cluster, the job that has executed it last. Its task-log has the output." }
         objective: { type: string, description: The name of the metric. }
         direction: { type: string, enum: [maximize, minimize] }
         trials: { type: integer }
@@ -357,6 +358,7 @@ components:
         name: { type: string }
         saved: { type: boolean, description: Whether it was started with `resume()` or `detached()`. }
         parent: { type: string, description: The run whose step has started this one. }
+        job: { type: string, description: "On a cluster, the job that has executed it last. Its task-log has the output." }
         size: { type: integer, description: The number of ranks. }
         step: { type: integer, format: int64, description: The newest step; 0 before the first report. }
         reportedAt: { type: string, format: date-time }

@@ -22,9 +22,11 @@ import io.mobula.workflow.Artifact;
 import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Signal;
+import io.mobula.workflow.StepStatus;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
+import java.io.File;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -32,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -230,10 +233,59 @@ class RunOperationsTest {
                 2, api.get("/api/v1/run-counts").ok().at("/states/cancelled").asInt());
     }
 
-    private static void awaitStep(Run<?> run) {
+    @Test
+    void aStepThatWaitsForItsNextAttemptRunsNowAndShowsItsUsage() {
+        String file = folder.resolve("second-attempt").toString();
+        Workflow<Void, Boolean> workflow = Workflow.durable(
+                "paused",
+                Void.class,
+                (w, _) -> w.task("flaky")
+                        .retry(Retry.times(4).backoff(Duration.ofDays(1), 1))
+                        .run(() -> {
+                            if (new File(file).createNewFile()) throw new IOException("first attempt");
+                            return awaitAnnouncement();
+                        }));
+        Run<Boolean> run = workflows.start(workflow, null);
+        awaitStep(run, StepStatus.State.RETRYING);
+        JsonNode wait = get("/paused-1/progress").at("/waits/0");
+        assertEquals("1 of 5", wait.get("attempts") + " of " + wait.get("attemptLimit"));
+        assertEquals(
+                "409 RUN_IN_OTHER_STATE",
+                api.post(RUNS + "/paused-1/retry-now?step=other").problem());
+
+        assertEquals(200, api.post(RUNS + "/paused-1/retry-now?step=flaky").status());
+
+        assertTrue(run.result(LIMIT));
+        JsonNode usage = get("/paused-1/step?path=flaky").at("/attempts/1/usage");
+        assertEquals(1.0, usage.at("/reserved/cpu").asDouble());
+        assertTrue(usage.get("allocatedBytes").asLong() > 0, usage.toString());
+    }
+
+    /** Returns when the journal says that the second attempt runs. Shorter bodies have no recorded usage. */
+    private static boolean awaitAnnouncement() {
+        Run<?> run = workflows.find("paused-1").orElseThrow();
+        awaitSteps(
+                run,
+                steps -> steps.getFirst().attempts() == 2 && steps.getFirst().state() == StepStatus.State.RUNNING);
+        return true;
+    }
+
+    private static void awaitStep(Run<?> run, StepStatus.State state) {
+        awaitSteps(run, steps -> !steps.isEmpty() && steps.getFirst().state() == state);
+    }
+
+    private static void awaitSteps(Run<?> run, Predicate<List<StepStatus>> condition) {
         Journal journal = RunStorage.of(api.session()).journal();
-        while (run.steps().isEmpty())
-            journal.changed("events/" + run.id(), Journal.ABSENT).join();
+        String events = "events/" + run.id();
+        while (true) {
+            long version = journal.find(events).map(Journal.Stream::version).orElse(Journal.ABSENT);
+            if (condition.test(run.steps())) return;
+            journal.changed(events, version).join();
+        }
+    }
+
+    private static void awaitStep(Run<?> run) {
+        awaitSteps(run, steps -> !steps.isEmpty());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.spi.Transaction;
 import io.mobula.controlapi.operation.Paging;
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.journal.FolderJournal;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RecordWriter;

@@ -42,6 +42,7 @@ public final class LiveRun {
     final RunWriter writer;
     final Optional<RunTrace> trace;
     final SignalInbox signals;
+    final RetryPauses retryPauses = new RetryPauses();
     /** Cancelled when the run ends here in any way. Only this cancels cleanup steps. */
     final Cancellation life = new Cancellation();
     /** Attempts that the hosts know and whose ends are not yet in the journal. */
@@ -166,6 +167,7 @@ public final class LiveRun {
     private void apply(RunCommand command) {
         switch (command) {
             case RunCommand.Send signal -> signals.add(signal);
+            case RunCommand.SkipPause skip -> retryPauses.skip(skip);
             case RunCommand.Control.PAUSE -> {
                 if (cancellation.isCancelled() || !unpaused.isDone()) return;
                 unpaused = new CompletableFuture<>();

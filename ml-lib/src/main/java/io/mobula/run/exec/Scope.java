@@ -325,7 +325,11 @@ public final class Scope {
 
     /** Waits until the given time. Returns false if the scope is cancelled first. */
     boolean awaitTime(long atMillis) {
-        CompletableFuture<Boolean> timer = run.services.timers().at(atMillis);
+        return awaitTimer(run.services.timers().at(atMillis));
+    }
+
+    /** Waits for the timer, and then removes it. Returns false if the scope is cancelled first. */
+    boolean awaitTimer(CompletableFuture<Boolean> timer) {
         try {
             return await(timer);
         } finally {

@@ -118,8 +118,9 @@ public final class TaskStep {
 
     private StepHistory retry(StepHistory step) {
         long dueMillis = ((RunEvent.Failed) step.last()).retryAtMillis().orElseThrow();
-        if (!scope.awaitTime(dueMillis) || !scope.await(run.unpaused()))
-            throw scope.fail(Failure.cancelled(scope.path()));
+        CompletableFuture<Boolean> timer = run.services.timers().at(dueMillis);
+        run.retryPauses.add(scope.path(), step.began().attempt(), timer);
+        if (!scope.awaitTimer(timer) || !scope.await(run.unpaused())) throw scope.fail(Failure.cancelled(scope.path()));
         return launch(step.after(new RunEvent.Began(
                 scope.path(), identity, run.generation, step.began().attempt() + 1, run.now())));
     }
@@ -152,6 +153,9 @@ public final class TaskStep {
         Result result = scope.cancellation.listening(() -> run.cancel(attempt), () -> scope.join(pending));
         StepHistory step = progress.step;
         progress.printed(result.output());
+        result.usage()
+                .ifPresent(used -> run.writer.append(new RunEvent.Usage(
+                        scope.path(), scope.options.demand().amounts(), used.cpuMillis(), used.allocatedBytes())));
         RunEvent end = switch (result.ending()) {
             case Ending.Succeeded(Value value) -> {
                 var entry = new StepCache.Entry(value, result.artifacts());
@@ -172,6 +176,9 @@ public final class TaskStep {
         Retry rule = policy.retry().orElse(scope.options.atMostOnce() ? Retry.none() : DEFAULT_RETRY);
         Duration elapsed = Duration.ofMillis(run.now() - step.firstMillis());
         int failures = step.began().attempt() - step.losses().all();
+        long limit = 1L + rule.times() + step.losses().all();
+        if (rule.times() > 0 && limit < Integer.MAX_VALUE)
+            run.writer.append(new RunEvent.AttemptLimit(scope.path(), (int) limit));
         return failure(
                 failure,
                 Retries.pause(

@@ -36,6 +36,7 @@ final class HostedStep {
     private OptionalLong beganMillis = OptionalLong.empty();
     private boolean announced;
     private volatile List<ArtifactUse> artifacts = List.of();
+    private volatile Optional<ThreadUsage> usage = Optional.empty();
     /** The reason for the interrupt; null until the body is stopped. */
     private volatile @Nullable Failure stopped;
 
@@ -62,6 +63,7 @@ final class HostedStep {
     void run(RunStorage storage, Tracer tracer, Consumer<Ending> ended) {
         var values = Values.waitingForNodes(storage, work.program().getClassLoader());
         var tracker = new ArtifactTracker(id, values);
+        Optional<ThreadUsage> before = ThreadUsage.soFar();
         try {
             var masked = new MaskedStream(output);
             Object value = OutputTap.call(masked, () -> {
@@ -74,6 +76,7 @@ final class HostedStep {
                 } catch (Throwable other) {
                     throw new ExecutionException(other);
                 } finally {
+                    usage = before.flatMap(start -> ThreadUsage.soFar().map(end -> end.since(start)));
                     Thread.interrupted(); // an interrupt must not keep the result from being saved
                 }
             });
@@ -129,6 +132,10 @@ final class HostedStep {
     Result result(Ending ending) {
         boolean counts =
                 stopped == null || (ending instanceof Ending.Succeeded && stopped.reason() == Failure.Reason.CANCELLED);
-        return new Result(counts ? ending : new Ending.Failed(stopped), output.takeRest(), artifacts);
+        return new Result(
+                counts ? ending : new Ending.Failed(stopped),
+                output.takeRest(),
+                artifacts,
+                usage.filter(_ -> announced));
     }
 }

@@ -4,14 +4,16 @@ import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The end of an attempt.
  *
  * @param output the part of the body's output that was not reported while it ran
+ * @param usage empty for a short body
  */
-public record Result(Ending ending, String output, List<ArtifactUse> artifacts) {
+public record Result(Ending ending, String output, List<ArtifactUse> artifacts, Optional<ThreadUsage> usage) {
     static Result of(Failure failure) {
-        return new Result(new Ending.Failed(failure), "", List.of());
+        return new Result(new Ending.Failed(failure), "", List.of(), Optional.empty());
     }
 }

@@ -59,7 +59,7 @@ public final class RecordReader {
         return list(_ -> new SavedValue.File(text(), number()));
     }
 
-    boolean hasMore() {
+    public boolean hasMore() {
         return bytes.hasRemaining();
     }
 

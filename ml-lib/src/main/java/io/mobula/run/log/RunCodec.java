@@ -16,9 +16,12 @@ import io.mobula.run.log.RunEvent.SignalTaken;
 import io.mobula.run.log.RunEvent.Step;
 import io.mobula.run.log.RunEvent.Succeeded;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Converts events, commands, summaries and endings to bytes and back. The numbers of their kinds never change. */
 public final class RunCodec {
@@ -50,6 +53,15 @@ public final class RunCodec {
             case Kept kept -> out.number(8).files(kept.files());
             case RunEvent.Used used -> ArtifactUse.write(out.number(9), used.artifact());
             case RunEvent.Items items -> out.number(10).number(items.count());
+            case RunEvent.Usage usage -> {
+                out.number(11)
+                        .list(
+                                new TreeMap<>(usage.reserved()).entrySet(),
+                                (_, amount) ->
+                                        out.text(amount.getKey()).number(Double.doubleToLongBits(amount.getValue())));
+                out.number(usage.cpuMillis()).number(usage.allocatedBytes());
+            }
+            case RunEvent.AttemptLimit limit -> out.number(12).number(limit.attempts());
         }
     }
 
@@ -79,6 +91,10 @@ public final class RunCodec {
             case 8 -> new Kept(path, in.files());
             case 9 -> new RunEvent.Used(path, ArtifactUse.read(in));
             case 10 -> new RunEvent.Items(path, in.smallNumber());
+            case 11 ->
+                new RunEvent.Usage(
+                        path, byName(in, () -> Double.longBitsToDouble(in.number())), in.number(), in.number());
+            case 12 -> new RunEvent.AttemptLimit(path, in.smallNumber());
             default -> throw RecordReader.unreadable("it has an event of the unknown kind " + kind);
         };
     }
@@ -99,6 +115,11 @@ public final class RunCodec {
             case Restart(List<String> causes, List<String> from) ->
                 out.number(4).list(causes, RecordWriter::text).list(from, RecordWriter::text);
             case Control control -> out.number(5).constant(control);
+            case RunCommand.SkipPause skip ->
+                out.number(7)
+                        .list(
+                                skip.failedAttempts().entrySet(),
+                                (_, step) -> out.text(step.getKey()).number(step.getValue()));
         }
         return out.toBytes();
     }
@@ -113,6 +134,7 @@ public final class RunCodec {
             case 4 -> new Restart(in.list(RecordReader::text), in.list(RecordReader::text));
             case 5 -> in.constant(Control.values());
             case 6 -> new Start(in.value(), in.number(), in.text(), traceParent(in));
+            case 7 -> new RunCommand.SkipPause(byName(in, in::smallNumber));
             default -> throw RecordReader.unreadable("it is a command of the unknown kind " + kind);
         };
     }
@@ -166,5 +188,11 @@ public final class RunCodec {
                 in.constant(Failure.Reason.values()),
                 in.text(),
                 new Failure.Thrown(in.list(RecordReader::text), in.text(), in.value()));
+    }
+
+    private static <T> Map<String, T> byName(RecordReader in, Supplier<T> nextValue) {
+        var values = new TreeMap<String, T>();
+        for (int left = in.smallNumber(); left > 0; left--) values.put(in.text(), nextValue.get());
+        return values;
     }
 }

@@ -2,6 +2,7 @@ package io.mobula.run.log;
 
 import io.mobula.api.spi.TraceContext;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A request from a user to a run. It is on disk before it is acknowledged, and the decider reads it from there. */
@@ -76,6 +77,13 @@ public sealed interface RunCommand {
      * @param from all steps within these paths run again
      */
     record Restart(List<String> causes, List<String> from) implements RunCommand {}
+
+    /**
+     * Ends the pause before the next attempt of some steps. It has no effect on later pauses.
+     *
+     * @param failedAttempts for the path of each step, the number of the attempt that has failed
+     */
+    record SkipPause(Map<String, Integer> failedAttempts) implements RunCommand {}
 
     enum Control implements RunCommand {
         PAUSE,

@@ -2,6 +2,7 @@ package io.mobula.run.log;
 
 import io.mobula.api.spi.SavedValue;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /** A fact about one step that the decider has written to the run's log. */
@@ -73,6 +74,17 @@ public sealed interface RunEvent {
 
     /** The attempt has saved or read an artifact. After a crash the event may be written twice. */
     record Used(String path, ArtifactUse artifact) implements RunEvent {}
+
+    /**
+     * The resources of the attempt that ends next. Written for people only, and not for short bodies.
+     *
+     * @param cpuMillis the CPU time of the body's own thread
+     * @param allocatedBytes the heap that this thread has allocated in all, including garbage
+     */
+    record Usage(String path, Map<String, Double> reserved, long cpuMillis, long allocatedBytes) implements RunEvent {}
+
+    /** The largest number of attempts that the step's retry rule allows. Written for people only, when an attempt fails. */
+    record AttemptLimit(String path, int attempts) implements RunEvent {}
 
     /** A map has this many items. Written for people only, perhaps more than once. */
     record Items(String path, int count) implements RunEvent {}

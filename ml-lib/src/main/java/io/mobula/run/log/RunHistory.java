@@ -26,7 +26,12 @@ public final class RunHistory {
                 steps.computeIfPresent(event.path(), (_, step) -> step.after(event));
             case RunEvent.Rounds rounds -> loops.put(rounds.path(), rounds);
             case RunEvent.SignalTaken taken -> signalsTaken.merge(taken.name(), taken.number() + 1, Math::max);
-            case RunEvent.Printed _, RunEvent.Kept _, RunEvent.Used _, RunEvent.Items _ -> {}
+            case RunEvent.Printed _,
+                    RunEvent.Kept _,
+                    RunEvent.Used _,
+                    RunEvent.Items _,
+                    RunEvent.Usage _,
+                    RunEvent.AttemptLimit _ -> {}
         }
     }
 

@@ -42,7 +42,9 @@ public record StepHistory(RunEvent.Began began, RunEvent last, long firstMillis,
                     RunEvent.Rounds _,
                     RunEvent.Kept _,
                     RunEvent.Used _,
-                    RunEvent.Items _ -> this;
+                    RunEvent.Items _,
+                    RunEvent.Usage _,
+                    RunEvent.AttemptLimit _ -> this;
         };
     }
 

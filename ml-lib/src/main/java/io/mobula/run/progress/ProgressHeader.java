@@ -11,8 +11,10 @@ import java.util.Optional;
  *
  * @param unsaved whether the run exists only for viewers, because it was started without {@code resume()}
  * @param writtenMillis the time of the write, by the writer's clock
+ * @param job the driver of the job that has written the log; empty for an embedded program
  */
-public record ProgressHeader(Edition edition, boolean unsaved, long writtenMillis, Headline headline) {
+public record ProgressHeader(
+        Edition edition, boolean unsaved, long writtenMillis, Headline headline, Optional<String> job) {
     /**
      * Identifies the entries of a log. Within one edition, entries are only added.
      *
@@ -31,7 +33,8 @@ public record ProgressHeader(Edition edition, boolean unsaved, long writtenMilli
                 new Edition(in.number(), in.number()),
                 in.flag(),
                 in.number(),
-                new Headline(in.number(), in.number(), PlainValues.read(in)));
+                new Headline(in.number(), in.number(), PlainValues.read(in)),
+                in.hasMore() ? Optional.of(in.text()) : Optional.empty());
     }
 
     public byte[] toBytes() {
@@ -43,6 +46,7 @@ public record ProgressHeader(Edition edition, boolean unsaved, long writtenMilli
                 .number(headline.done())
                 .number(headline.size());
         PlainValues.write(out, headline.metrics());
+        job.ifPresent(out::text);
         return out.toBytes();
     }
 }

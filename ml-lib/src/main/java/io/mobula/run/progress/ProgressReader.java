@@ -15,6 +15,7 @@ public final class ProgressReader<M extends ProgressModel> {
     private M model;
     private ProgressHeader.@Nullable Edition edition;
     private long entriesRead;
+    private Optional<String> job = Optional.empty();
 
     public ProgressReader(String run, Supplier<M> empty) {
         this.stream = Streams.PROGRESS.of(run);
@@ -22,12 +23,19 @@ public final class ProgressReader<M extends ProgressModel> {
         this.model = empty.get();
     }
 
+    /** The {@link ProgressHeader#job} as of the last {@link #refresh}. */
+    public Optional<String> job() {
+        return job;
+    }
+
     /** Returns the model with all entries so far; empty if the run has no progress log. */
     public Optional<M> refresh(Journal journal) {
         for (boolean first = true; ; first = false) {
             Optional<Journal.Stream> log = journal.find(stream);
             if (log.isEmpty()) return Optional.empty();
-            ProgressHeader.Edition present = ProgressHeader.of(log.get()).edition();
+            ProgressHeader header = ProgressHeader.of(log.get());
+            job = header.job();
+            ProgressHeader.Edition present = header.edition();
             if (!present.equals(edition)) {
                 edition = present;
                 model = empty.get();

@@ -47,14 +47,24 @@ class RunCodecTest {
                                         "a",
                                         new ArtifactUse("n", "h", 2, "l", new ArtifactUse.Origin("r", "s"), VALUE)),
                                 "09 016e 0168 02 016c 0172 0173" + VALUE_BYTES)
-                .forEach((event, fields) -> {
-                    var out = new RecordWriter();
-                    RunCodec.write(out, event);
-                    assertArrayEquals(bytes("0161" + fields), out.toBytes(), fields);
-                    var read = new ArrayList<RunEvent>();
-                    RunCodec.readEvents(out.toBytes(), read::add);
-                    assertEquals(List.of(event), read);
-                });
+                .forEach(RunCodecTest::assertBytes);
+    }
+
+    @Test
+    void eventsForPeopleKeepTheirBytes() {
+        Map.<RunEvent, String>of(
+                        new RunEvent.Usage("a", Map.of("c", 2.0), 3, 300), "0b 01 0163 808080808080808040 03 ac02",
+                        new RunEvent.AttemptLimit("a", 4), "0c 04")
+                .forEach(RunCodecTest::assertBytes);
+    }
+
+    private static void assertBytes(RunEvent event, String fields) {
+        var out = new RecordWriter();
+        RunCodec.write(out, event);
+        assertArrayEquals(bytes("0161" + fields), out.toBytes(), fields);
+        var read = new ArrayList<RunEvent>();
+        RunCodec.readEvents(out.toBytes(), read::add);
+        assertEquals(List.of(event), read);
     }
 
     @Test
@@ -74,7 +84,9 @@ class RunCodecTest {
                         new RunCommand.Restart(List.of("a"), List.of()),
                         "04 01 0161 00",
                         RunCommand.Control.KILL,
-                        "05 03")
+                        "05 03",
+                        new RunCommand.SkipPause(Map.of("a", 2)),
+                        "07 01 0161 02")
                 .forEach((command, fields) -> {
                     assertArrayEquals(bytes(fields), RunCodec.bytes(command), fields);
                     assertEquals(command, RunCodec.command(bytes(fields)));

@@ -1,6 +1,7 @@
 package io.mobula.cli;
 
 import io.mobula.cli.control.ControlCommand;
+import io.mobula.cli.control.ControlSource;
 import io.mobula.cli.control.DrainCommand;
 import io.mobula.cli.control.RestartCommand;
 import io.mobula.cli.control.UpgradeCommand;
@@ -14,6 +15,9 @@ final class CommandFactory implements CommandLine.IFactory {
     private final Map<Class<?>, Supplier<?>> commands;
 
     CommandFactory(Services services, Console console) {
+        var changes = new ChangeRecorder(services, console);
+        Supplier<ControlSource> control =
+                () -> new RecordedControl(services.control().get(), changes);
         commands = Map.ofEntries(
                 entry(ClusterInit.class, () -> new ClusterInit(console)),
                 entry(ClusterCert.class, () -> new ClusterCert(console)),
@@ -21,17 +25,17 @@ final class CommandFactory implements CommandLine.IFactory {
                 entry(ClusterStop.class, () -> new ClusterStop(console)),
                 entry(ClusterBackup.class, () -> new ClusterBackup(console)),
                 entry(ClusterRestore.class, () -> new ClusterRestore(console)),
-                entry(ControlCommand.Status.class, () -> new ControlCommand.Status(services.control(), console)),
-                entry(ControlCommand.Add.class, () -> new ControlCommand.Add(services.control(), console)),
-                entry(ControlCommand.Remove.class, () -> new ControlCommand.Remove(services.control(), console)),
-                entry(ControlCommand.Transfer.class, () -> new ControlCommand.Transfer(services.control(), console)),
-                entry(DrainCommand.class, () -> new DrainCommand(services.control(), services.status(), console)),
+                entry(ControlCommand.Status.class, () -> new ControlCommand.Status(control, console)),
+                entry(ControlCommand.Add.class, () -> new ControlCommand.Add(control, console)),
+                entry(ControlCommand.Remove.class, () -> new ControlCommand.Remove(control, console)),
+                entry(ControlCommand.Transfer.class, () -> new ControlCommand.Transfer(control, console)),
+                entry(DrainCommand.class, () -> new DrainCommand(control, services.status(), console)),
                 entry(
                         RestartCommand.class,
-                        () -> new RestartCommand(services.control(), services.status(), services.actors(), console)),
+                        () -> new RestartCommand(control, services.status(), services.actors(), console)),
                 entry(
                         UpgradeCommand.class,
-                        () -> new UpgradeCommand(services.control(), services.status(), services.actors(), console)),
+                        () -> new UpgradeCommand(control, services.status(), services.actors(), console)),
                 entry(AutoscaleCommand.class, () -> new AutoscaleCommand(services, console)),
                 entry(NodeCommand.class, () -> new NodeCommand(services, console)),
                 entry(StatusCommand.class, () -> new StatusCommand(services, console)),
@@ -46,10 +50,10 @@ final class CommandFactory implements CommandLine.IFactory {
                 entry(TimelineCommand.class, () -> new TimelineCommand(services, console)),
                 entry(MemoryCommand.class, () -> new MemoryCommand(services, console)),
                 entry(StackCommand.class, () -> new StackCommand(services, console)),
-                entry(SecretCommand.Set.class, () -> new SecretCommand.Set(console)),
+                entry(SecretCommand.Set.class, () -> new SecretCommand.Set(changes, console)),
                 entry(SecretCommand.ListNames.class, () -> new SecretCommand.ListNames(console)),
-                entry(SecretCommand.Remove.class, () -> new SecretCommand.Remove(console)),
-                entry(SecretCommand.Rekey.class, () -> new SecretCommand.Rekey(console)),
+                entry(SecretCommand.Remove.class, () -> new SecretCommand.Remove(changes, console)),
+                entry(SecretCommand.Rekey.class, () -> new SecretCommand.Rekey(changes, console)),
                 entry(SimCommand.class, () -> new SimCommand(services, console)),
                 entry(VersionCommand.class, () -> new VersionCommand(console)));
     }

@@ -38,7 +38,8 @@ public final class Main {
         List<Class<?>> commands = RootCommand.commandsFor(arguments);
         commands.forEach(line::addSubcommand);
         if (commands.size() > 1)
-            for (CommandProvider provider : services.provided().get()) ProvidedCommand.add(provider, line, console);
+            for (CommandProvider provider : services.provided().get())
+                ProvidedCommand.add(provider, line, services, console);
         line.setOut(console.out())
                 .setErr(console.err())
                 .setColorScheme(CommandLine.Help.defaultColorScheme(

@@ -25,6 +25,7 @@ import picocli.CommandLine.Unmatched;
 @Command
 final class ProvidedCommand implements Callable<Integer> {
     private final CommandProvider provider;
+    private final ChangeRecorder changes;
     private final Console console;
 
     @Mixin
@@ -36,15 +37,16 @@ final class ProvidedCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    private ProvidedCommand(CommandProvider provider, Console console) {
+    private ProvidedCommand(CommandProvider provider, ChangeRecorder changes, Console console) {
+        this.changes = changes;
         this.provider = provider;
         this.console = console;
     }
 
     /** Adds the provider's command to {@code mobula}, unless a built-in command has the same name. */
-    static void add(CommandProvider provider, CommandLine tool, Console console) {
+    static void add(CommandProvider provider, CommandLine tool, Services services, Console console) {
         if (tool.getSubcommands().containsKey(provider.name())) return;
-        var line = new CommandLine(new ProvidedCommand(provider, console));
+        var line = new CommandLine(new ProvidedCommand(provider, new ChangeRecorder(services, console), console));
         line.getCommandSpec()
                 .usageMessage()
                 .description(provider.summary())
@@ -63,6 +65,7 @@ final class ProvidedCommand implements Callable<Integer> {
 
     private final class ProvidedTerminal implements ClusterTerminal, AutoCloseable {
         private Optional<Mobula> session = Optional.empty();
+        private boolean isEmbedded;
 
         @Override
         public PrintWriter out() {
@@ -104,6 +107,11 @@ final class ProvidedCommand implements Callable<Integer> {
         }
 
         @Override
+        public void recordChange(String operation, String subject) {
+            if (!isEmbedded) changes.record(cluster.target(), operation, subject);
+        }
+
+        @Override
         public Target target() {
             return cluster.target();
         }
@@ -120,6 +128,7 @@ final class ProvidedCommand implements Callable<Integer> {
 
         @Override
         public Mobula embedded() {
+            isEmbedded = true;
             if (session.isEmpty()) session = Optional.of(Mobula.connect(cluster.embedded()));
             return session.get();
         }

@@ -70,6 +70,10 @@ final class SecretCommand implements Runnable {
                     : "the cluster at " + cluster.target();
         }
 
+        void recordChange(ChangeRecorder changes, String operation, String subject) {
+            if (!isLocal()) changes.record(cluster.target(), operation, subject);
+        }
+
         void use(Consumer<SecretStore> action) {
             try (Mobula mobula = Mobula.connect(isLocal() ? cluster.embedded() : cluster.connectOptions())) {
                 action.accept(RunStorage.of(mobula).secrets());
@@ -88,6 +92,7 @@ final class SecretCommand implements Runnable {
                         + " One line break at its end is removed."
             })
     static final class Set implements Runnable {
+        private final ChangeRecorder changes;
         private final Console console;
 
         @Mixin
@@ -106,7 +111,8 @@ final class SecretCommand implements Runnable {
         @Spec
         private CommandSpec spec;
 
-        Set(Console console) {
+        Set(ChangeRecorder changes, Console console) {
+            this.changes = changes;
             this.console = console;
         }
 
@@ -119,6 +125,7 @@ final class SecretCommand implements Runnable {
                                 + " show it: type it at the prompt, or use standard input or --file.");
             String value = file.map(SecretInput::fromFile).orElseGet(() -> SecretInput.fromStandardInput(name));
             store.use(secrets -> secrets.set(name, value));
+            store.recordChange(changes, "setSecret", name);
             console.line("Stored %s for %s.".formatted(name, store.owner()));
         }
     }
@@ -165,6 +172,7 @@ final class SecretCommand implements Runnable {
 
     @Command(name = "remove", description = "Remove a secret. Programs that have read it keep its value.")
     static final class Remove implements Runnable {
+        private final ChangeRecorder changes;
         private final Console console;
 
         @Mixin
@@ -173,7 +181,8 @@ final class SecretCommand implements Runnable {
         @Parameters(paramLabel = "NAME", description = "Name of the secret.")
         private String name;
 
-        Remove(Console console) {
+        Remove(ChangeRecorder changes, Console console) {
+            this.changes = changes;
             this.console = console;
         }
 
@@ -184,12 +193,14 @@ final class SecretCommand implements Runnable {
                     throw new CommandFailed("There is no secret %s for %s. `mobula secret list` shows the names."
                             .formatted(name, store.owner()));
             });
+            store.recordChange(changes, "removeSecret", name);
             console.line("Removed %s from %s.".formatted(name, store.owner()));
         }
     }
 
     @Command(name = "rekey", description = "Encrypt the secrets again, after the cluster's token was replaced.")
     static final class Rekey implements Runnable {
+        private final ChangeRecorder changes;
         private final Console console;
 
         @Mixin
@@ -200,7 +211,8 @@ final class SecretCommand implements Runnable {
                 description = "File with the earlier token; for embedded programs, the earlier secrets.key.")
         private Path file;
 
-        Rekey(Console console) {
+        Rekey(ChangeRecorder changes, Console console) {
+            this.changes = changes;
             this.console = console;
         }
 
@@ -209,6 +221,7 @@ final class SecretCommand implements Runnable {
             String earlier = SecretInput.fromFile(file).strip();
             store.use(secrets -> {
                 secrets.reencrypt(earlier).forEach(name -> console.line("Encrypted %s again.".formatted(name)));
+                store.recordChange(changes, "rekeySecrets", "");
                 List<String> left = secrets.list().stream()
                         .filter(entry -> !entry.readable())
                         .map(Secrets.Entry::name)

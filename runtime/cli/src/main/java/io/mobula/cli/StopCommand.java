@@ -61,6 +61,7 @@ final class StopCommand implements Callable<Integer> {
             return Main.OK;
         }
         Job now = jobs.stop(node, job.id());
+        new ChangeRecorder(services, console).record(target, "stopJob", job.id());
         long end = System.nanoTime() + LIMIT.toNanos();
         while (!now.hasEnded()) {
             if (System.nanoTime() > end)

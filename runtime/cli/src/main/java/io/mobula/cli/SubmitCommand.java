@@ -127,6 +127,7 @@ final class SubmitCommand implements Callable<Integer> {
         JobService jobs = services.jobs().get();
         Target target = cluster.target();
         Job job = jobs.submit(target, request);
+        new ChangeRecorder(services, console).record(target, "submitJob", job.id());
         if (detach) {
             console.line(job.id());
             console.err().println(job.name() + " runs on " + job.node() + ". " + nextCommands(job));

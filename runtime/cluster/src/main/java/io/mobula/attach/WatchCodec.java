@@ -49,6 +49,9 @@ final class WatchCodec {
             case WatchAsk.Clock _ -> proto.setClock(true);
             case WatchAsk.Usage _ -> proto.setUsage(true);
             case WatchAsk.Stacks _ -> proto.setStacks(true);
+            case WatchAsk.AddChange(String key, String text) ->
+                proto.setAddChange(
+                        WatchAskProto.AddChange.newBuilder().setKey(key).setText(text));
             case WatchAsk.Profile(Duration time) -> proto.setProfileMillis(Math.toIntExact(time.toMillis()));
         }
         return proto.build();
@@ -68,6 +71,9 @@ final class WatchCodec {
             case CLOCK -> new WatchAsk.Clock();
             case USAGE -> new WatchAsk.Usage();
             case STACKS -> new WatchAsk.Stacks();
+            case ADD_CHANGE ->
+                new WatchAsk.AddChange(
+                        proto.getAddChange().getKey(), proto.getAddChange().getText());
             case PROFILE_MILLIS -> new WatchAsk.Profile(Duration.ofMillis(Math.max(0, proto.getProfileMillis())));
             case ASK_NOT_SET -> throw new IllegalArgumentException("a question about a node of an unknown kind");
         };

@@ -4,6 +4,7 @@ import io.mobula.cli.job.Target;
 import io.mobula.cli.watch.WatchSource.Event;
 import io.mobula.cli.watch.WatchSource.EventReader;
 import io.mobula.core.control.ClusterView;
+import io.mobula.watch.ClusterNews;
 import io.mobula.watch.NodeEvent;
 import io.mobula.watch.WatchAnswer;
 import io.mobula.watch.WatchAsk;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,7 @@ final class ClusterEvents implements EventReader {
     private final Map<String, Long> heard = new HashMap<>();
 
     private final Set<String> keys = new LinkedHashSet<>();
+    private final Set<String> serverSessions = new HashSet<>();
     private List<String> silent = List.of();
 
     ClusterEvents(Target target, Instant since) {
@@ -45,7 +48,7 @@ final class ClusterEvents implements EventReader {
         List<ClusterView.Node> nodes = WatchService.view(target).processes();
         EachNode.Answers<WatchAnswer> answers = new EachNode(nodes, Accesses.of(target))
                 .each((node, client) -> client.ask(new WatchAsk.Events(
-                        heard.getOrDefault(source(node), 0L), since.toEpochMilli(), WatchAsk.MOST)));
+                        heard.getOrDefault(source(node), 0L), since.toEpochMilli(), WatchAsk.MOST_EVENTS)));
         silent = answers.silent();
         var events = new ArrayList<NodeEvent>();
         for (EachNode.Answer<WatchAnswer> answer : answers.given()) {
@@ -56,7 +59,11 @@ final class ClusterEvents implements EventReader {
         events.sort(Comparator.comparingLong(NodeEvent::epochMillis)
                 .thenComparing(NodeEvent::source)
                 .thenComparingLong(NodeEvent::sequence));
+        for (NodeEvent event : events)
+            if (event.subject().equals(ClusterNews.SERVER_SESSION)) serverSessions.add(event.text());
         return events.stream()
+                .filter(event -> !event.subject().equals(ClusterNews.SERVER_SESSION)
+                        && !serverSessions.contains(event.subject()))
                 .filter(event -> event.key().isEmpty() || isNew(event.key()))
                 .map(event -> new Event(
                         event.epochMillis(), event.severity().name(), event.source(), event.subject(), event.text()))

@@ -14,6 +14,7 @@ import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.id.ProcessId;
 import io.mobula.driver.ConnectTarget;
 import io.mobula.report.ClusterUse;
+import io.mobula.report.CommandChange;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.ProfileFrame;
 import io.mobula.report.TaskCount;
@@ -30,6 +31,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Carries out {@code mobula list}, {@code events}, {@code timeline} and {@code stack}. */
@@ -199,6 +201,14 @@ public final class WatchService implements WatchSource {
     @Override
     public EventReader events(Target target, Instant since) {
         return new ClusterEvents(target, since);
+    }
+
+    @Override
+    public boolean addChange(Target target, CommandChange change) {
+        List<ClusterView.Node> control =
+                view(target).nodes().stream().filter(ClusterView.Node::control).toList();
+        var ask = new WatchAsk.AddChange("change " + UUID.randomUUID(), change.text());
+        return !new EachNode(control, Accesses.of(target)).ask(ask).given().isEmpty();
     }
 
     @Override

@@ -162,8 +162,8 @@ final class NodeAttachHost implements AttachHost {
 
     @Override
     public void begun(HomeDriver driver) {
-        if (driver.isControlApi()) return;
         node.records().begun(driver);
+        if (driver.isControlApi()) return;
         node.executors().ifPresent(jobs -> jobs.jobBegan(driver.process()));
     }
 

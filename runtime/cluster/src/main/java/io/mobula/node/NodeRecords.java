@@ -148,6 +148,11 @@ final class NodeRecords implements AutoCloseable {
     }
 
     void begun(HomeDriver driver) {
+        if (driver.isControlApi()) {
+            events.add(
+                    Severity.INFO, ClusterNews.SERVER_SESSION, driver.process().toString());
+            return;
+        }
         events.add(
                 Severity.INFO,
                 driver.process().toString(),

@@ -10,6 +10,7 @@ import io.mobula.session.JobRuntime;
 import io.mobula.session.value.SavedValueCodec;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The part of {@link RunStorage} that is the same for embedded programs and on clusters. */
@@ -46,6 +47,11 @@ abstract class JobRunStorage implements RunStorage {
     @Override
     public final boolean isEmbedded() {
         return runtime.isEmbedded();
+    }
+
+    @Override
+    public final Optional<String> job() {
+        return isEmbedded() ? Optional.empty() : Optional.of(runtime.job().toString());
     }
 
     @Override

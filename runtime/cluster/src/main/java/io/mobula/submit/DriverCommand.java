@@ -31,7 +31,7 @@ record DriverCommand(List<String> command, Map<String, String> environment) {
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Za-z_]\\w*)}");
 
-    /** The jars of the control API and of the libraries that only it uses. */
+    /** The jars of the control API and of the libraries that only it uses. {@code DriverLibrariesTest} finds missing ones. */
     private static final Pattern CONTROL_API_JAR =
             Pattern.compile("(.*/)?(mobula-control-api|(jetty|micrometer|prometheus|opentelemetry)-[a-z-]+|HdrHistogram"
                     + "|json-schema-validator|itu|jackson-dataformat-yaml|snakeyaml-engine)-\\d[^/]*\\.jar");

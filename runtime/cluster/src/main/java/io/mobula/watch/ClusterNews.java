@@ -26,6 +26,12 @@ import java.util.Set;
  */
 public final class ClusterNews {
     /**
+     * The subject of an event whose text is the driver of a control API's server. Only that driver's home knows what it
+     * is, while all nodes report its end, so readers use this event to leave the end out.
+     */
+    public static final String SERVER_SESSION = "session of the control API";
+
+    /**
      * An event of the cluster in words for users.
      *
      * @param key identifies the event; the same on every node

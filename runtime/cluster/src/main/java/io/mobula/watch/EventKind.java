@@ -1,5 +1,6 @@
 package io.mobula.watch;
 
+import io.mobula.report.CommandChange;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -18,11 +19,14 @@ enum EventKind {
     ACTORS,
 
     /** Warnings and errors of actors and placement groups. */
-    ACTOR_FAULTS;
+    ACTOR_FAULTS,
+    /** Changes that were made with the command line. */
+    COMMANDS;
 
     static EventKind of(NodeEvent event) {
         boolean routine = event.severity() == Severity.INFO;
         String subject = event.subject();
+        if (subject.equals(CommandChange.EVENT_SUBJECT)) return COMMANDS;
         if (subject.startsWith("actor-") || subject.startsWith("group-")) return routine ? ACTORS : ACTOR_FAULTS;
         if (subject.startsWith("driver-") || subject.startsWith("job-") || isExecutor(subject))
             return routine ? JOBS : JOB_FAULTS;

@@ -1,6 +1,7 @@
 package io.mobula.watch;
 
 import io.mobula.process.LocalProcess;
+import io.mobula.report.CommandChange;
 import io.mobula.report.MachineUse;
 import io.mobula.report.ProcessUse;
 import io.mobula.report.Span;
@@ -32,7 +33,11 @@ public record NodeWatch(
                         TaskRows.objects(node, store.largest(Math.min(most, WatchAsk.MOST))),
                         store.stats().objects());
             case WatchAsk.Events(long after, long since, int most) ->
-                new WatchAnswer.Events(events.after(after, since, Math.min(most, WatchAsk.MOST)), events.last());
+                new WatchAnswer.Events(events.after(after, since, Math.min(most, WatchAsk.MOST_EVENTS)), events.last());
+            case WatchAsk.AddChange(String key, String text) -> {
+                events.add(Severity.INFO, CommandChange.EVENT_SUBJECT, text, key);
+                yield new WatchAnswer.Events(List.of(), events.last());
+            }
             case WatchAsk.Spans(int most) -> spans(most);
             case WatchAsk.ResourceUsers _ ->
                 new WatchAnswer.ResourceUsers(process.reports().resourceUsers());

@@ -10,6 +10,9 @@ public sealed interface WatchAsk {
     /** The largest number of items in an answer, which must fit into one message. */
     int MOST = 10_000;
 
+    /** The same limit for events: all that a node keeps. */
+    int MOST_EVENTS = 12_000;
+
     /** The same limit for spans, which are smaller. */
     int MOST_SPANS = 65_536;
 
@@ -67,4 +70,10 @@ public sealed interface WatchAsk {
 
     /** Samples the running threads for this time. Then answered by {@link WatchAnswer.Profile}. */
     record Profile(Duration time) implements WatchAsk {}
+
+    /**
+     * Adds the event of a {@code CommandChange}. A repeated key is ignored. Answered by {@link WatchAnswer.Events}
+     * without events.
+     */
+    record AddChange(String key, String text) implements WatchAsk {}
 }

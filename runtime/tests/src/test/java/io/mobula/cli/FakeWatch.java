@@ -3,6 +3,7 @@ package io.mobula.cli;
 import io.mobula.cli.job.Target;
 import io.mobula.cli.watch.WatchSource;
 import io.mobula.report.ClusterUse;
+import io.mobula.report.CommandChange;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.ProfileFrame;
 import io.mobula.report.Span;
@@ -93,5 +94,10 @@ final class FakeWatch implements WatchSource {
         var span = new Span(Span.Kind.TASK, Span.Ending.FINISHED, 0, 250_500, 31, "fit", "aa", 7, 1, 0);
         return new Trace(
                 List.of(new NodeSpans("left", 12, 1_000, List.of(span), Map.of(31L, "reader-1"), 5)), List.of());
+    }
+
+    @Override
+    public boolean addChange(Target target, CommandChange change) {
+        return true;
     }
 }

@@ -61,7 +61,7 @@ class EventLogTest {
             for (int i = 1; i <= 3 * EventLog.KEPT; i++) log.add(Severity.INFO, "actor-" + i, flood);
         }
         try (EventLog log = EventLog.open(folder, "left")) {
-            List<NodeEvent> kept = log.after(0, 0, WatchAsk.MOST);
+            List<NodeEvent> kept = log.after(0, 0, WatchAsk.MOST_EVENTS);
             assertEquals(important, kept.stream().limit(4).map(NodeEvent::text).toList());
             assertEquals(4 + EventLog.KEPT, kept.size());
             assertEquals(4 + 3 * EventLog.KEPT, log.last());
@@ -85,7 +85,7 @@ class EventLogTest {
 
     @Test
     void allKindsFitIntoOneAnswer() {
-        assertTrue(EventKind.values().length * EventLog.KEPT <= WatchAsk.MOST);
+        assertTrue(EventKind.values().length * EventLog.KEPT <= WatchAsk.MOST_EVENTS);
     }
 
     @Test

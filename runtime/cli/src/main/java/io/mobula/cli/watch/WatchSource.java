@@ -3,6 +3,7 @@ package io.mobula.cli.watch;
 import io.mobula.cli.job.ActorSource.Actor;
 import io.mobula.cli.job.Target;
 import io.mobula.report.ClusterUse;
+import io.mobula.report.CommandChange;
 import io.mobula.report.Job;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.ProfileFrame;
@@ -97,6 +98,9 @@ public interface WatchSource {
 
     /** Opens a reader of the events since this time. */
     EventReader events(Target target, Instant since);
+
+    /** Adds the change to the events of every control node. Returns false if none has answered. */
+    boolean addChange(Target target, CommandChange change);
 
     /** Asks every node for its latest tasks, actor calls and object transfers, with their times. */
     Trace trace(Target target);

@@ -1,0 +1,38 @@
+package io.mobula.controlapi.access;
+
+import io.mobula.cli.watch.WatchSource.Event;
+import io.mobula.controlapi.operation.Texts;
+import io.mobula.report.CommandChange;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Merges the two parts of the audit log. Requests are in the journal. Commands are in the events of the control nodes,
+ * because most commands have no session, and a drain must also work while the journal does not.
+ *
+ * @param events the events of the cluster; none if there is no cluster
+ */
+public record AuditHistory(AuditLog requests, Supplier<List<Event>> events) {
+    /** All entries, newest first. */
+    public List<AuditEntry> read() throws InterruptedException {
+        return Stream.concat(requests.read().stream(), events.get().stream().flatMap(event -> entry(event).stream()))
+                .sorted(Comparator.comparing(AuditEntry::time).reversed())
+                .toList();
+    }
+
+    private static Optional<AuditEntry> entry(Event event) {
+        if (!event.subject().equals(CommandChange.EVENT_SUBJECT)) return Optional.empty();
+        return CommandChange.parse(event.text())
+                .map(change -> new AuditEntry(
+                        Instant.ofEpochMilli(event.epochMillis()),
+                        Caller.CLUSTER.user(),
+                        change.operation(),
+                        Texts.unlessEmpty(change.subject()),
+                        Optional.of("command of " + change.account()),
+                        200));
+    }
+}

@@ -1,0 +1,19 @@
+package io.mobula.controlapi.cluster;
+
+import io.mobula.cli.job.ActorSource.Actor;
+import java.util.regex.Pattern;
+
+/** Recognizes the actors that Mobula's libraries start for themselves. Replicas and ranks run users' code, and are not among them. */
+final class InternalActors {
+    /** A type and, for those that have one, the name. Both are compared, because a program may use the same type name. */
+    private static final Pattern TYPE_AND_NAME = Pattern.compile(
+            "StepHost steps-.+|Decider decider-.+|AttachedRuns\\$Holder run-holder-.+|ReportInbox |Starter starter .+");
+
+    private InternalActors() {}
+
+    static boolean contains(Actor actor) {
+        return TYPE_AND_NAME
+                .matcher(actor.type() + " " + actor.name().orElse(""))
+                .matches();
+    }
+}

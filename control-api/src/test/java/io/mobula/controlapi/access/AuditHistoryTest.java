@@ -1,0 +1,45 @@
+package io.mobula.controlapi.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.cli.watch.WatchSource.Event;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AuditHistoryTest {
+    @Test
+    void commandsAndRequestsAreMergedByTime(@TempDir Path folder) throws InterruptedException {
+        try (Mobula session = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
+            var requests = new AuditLog(() -> RunStorage.of(session).journal());
+            AuditEntry request = entry(2, "ci", "stopJob", Optional.of("job-1"), "127.0.0.1");
+            requests.append(request);
+            List<Event> events = List.of(
+                    new Event(1, "INFO", "node-1", "command line", "ada ran changeControl add [a, b], remove []"),
+                    new Event(3, "INFO", "node-1", "command line", "ada ran rekeySecrets"),
+                    new Event(4, "INFO", "node-1", "actor-1", "Counter ran out"));
+
+            assertEquals(
+                    List.of(
+                            entry(3, "cluster", "rekeySecrets", Optional.empty(), "command of ada"),
+                            request,
+                            entry(
+                                    1,
+                                    "cluster",
+                                    "changeControl",
+                                    Optional.of("add [a, b], remove []"),
+                                    "command of ada")),
+                    new AuditHistory(requests, () -> events).read());
+        }
+    }
+
+    private static AuditEntry entry(long millis, String user, String operation, Optional<String> subject, String from) {
+        return new AuditEntry(Instant.ofEpochMilli(millis), user, operation, subject, Optional.of(from), 200);
+    }
+}
