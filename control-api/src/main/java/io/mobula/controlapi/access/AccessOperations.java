@@ -133,6 +133,8 @@ public final class AccessOperations implements Operations {
 
     private static ApiException invalidCode() {
         return new ApiException(
-                401, "TOKEN_INVALID", "The login code was used before, or has expired. Run `mobula ui` for a new one.");
+                401,
+                "TOKEN_INVALID",
+                "The login code was used before, has expired, or was made by another control node. Run `mobula ui` for a new one.");
     }
 }
