@@ -4,8 +4,8 @@ import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Opaque;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Updates actors and groups after the death of a process or the end of a job. */
@@ -21,13 +21,14 @@ final class DeathSteps {
      * @param spares selects the actors that use up no restart
      */
     static void executorDied(DirectoryUpdate update, ProcessId node, String why, Predicate<ActorId> spares) {
-        ended(update, actor -> isOf(actor.owner(), node), group -> isOf(group.owner(), node), why);
-        for (ActorRecord actor : List.copyOf(update.view().actors().values())) {
+        Set<Subject> affected = update.base().dependents().of(node);
+        ended(update, affected, actor -> isOf(actor.owner(), node), group -> isOf(group.owner(), node), why);
+        for (ActorRecord actor : update.actors(affected)) {
             Optional<ActorRecord> now = update.living(actor.id(), actor.epoch());
             if (now.isEmpty() || !isAt(now.get(), node)) continue;
             update.endLife(spares.test(actor.id()) ? now.get().spared() : now.get(), ActorEnd.NODE_DIED, why);
         }
-        for (GroupRecord group : List.copyOf(update.view().groups().values())) {
+        for (GroupRecord group : update.groups(affected)) {
             Optional<GroupRecord> now = update.livingGroup(group.id(), group.epoch());
             if (now.isEmpty()) continue;
             Reservation reservation = update.reservation(group.id());
@@ -43,6 +44,7 @@ final class DeathSteps {
     static void driverDied(DirectoryUpdate update, ProcessId driver, String why) {
         ended(
                 update,
+                update.base().dependents().of(driver),
                 actor -> actor.owner().equals(driver),
                 group -> group.owner().equals(driver),
                 why);
@@ -50,16 +52,25 @@ final class DeathSteps {
     }
 
     static void jobEnded(DirectoryUpdate update, ProcessId job, String why) {
-        ended(update, actor -> actor.job().equals(job), group -> group.job().equals(job), why);
+        ended(
+                update,
+                update.base().dependents().of(job),
+                actor -> actor.job().equals(job),
+                group -> group.job().equals(job),
+                why);
     }
 
     private static void ended(
-            DirectoryUpdate update, Predicate<ActorSpec> actors, Predicate<GroupSpec> groups, String why) {
-        for (GroupRecord group : List.copyOf(update.view().groups().values())) {
+            DirectoryUpdate update,
+            Set<Subject> among,
+            Predicate<ActorSpec> actors,
+            Predicate<GroupSpec> groups,
+            String why) {
+        for (GroupRecord group : update.groups(among)) {
             if (groups.test(group.spec()))
                 update.livingGroup(group.id(), group.epoch()).ifPresent(now -> GroupSteps.remove(update, now, why));
         }
-        for (ActorRecord actor : List.copyOf(update.view().actors().values())) {
+        for (ActorRecord actor : update.actors(among)) {
             if (actor.spec().detached() || !actors.test(actor.spec())) continue;
             update.living(actor.id(), actor.epoch())
                     .ifPresent(now -> update.endForGood(now, ActorEnd.OWNER_ENDED, why, Opaque.EMPTY));

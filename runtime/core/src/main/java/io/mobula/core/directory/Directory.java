@@ -11,9 +11,9 @@ import org.pcollections.TreePMap;
 /**
  * The state of all actors and placement groups. It results from the entries and deaths in the control log, so it is the same on every replica.
  *
- * <p>Immutable and based on persistent maps. An entry costs O(log n), which allows hundreds of entries per second with ten thousand actors. A death costs O(n).
+ * <p>Immutable and based on persistent maps. An entry costs O(log n), which allows hundreds of entries per second with ten thousand actors. A death costs that for each actor and group that it affects.
  *
- * <p>Source: the life cycle of an actor follows Ray (restarts, detached actors, one node for all calls). That every process receives the state of every actor is our own design.
+ * <p>Source: the life cycle of an actor follows Ray (restarts, detached actors, one node for all calls).
  *
  * @param creations data of the living actors
  * @param reservations bundles of the existing groups
@@ -31,7 +31,8 @@ public record Directory(
         Ledger ledger,
         TreePMap<ProcessId, Integer> detached,
         TreePMap<ProcessId, Boolean> lingering,
-        Refusals refusals) {
+        Refusals refusals,
+        Dependents dependents) {
     /** Maximum size of a factory with its captured values; larger values are captured as refs. */
     public static final int MAX_FACTORY_BYTES = 1 << 20;
 
@@ -51,7 +52,8 @@ public record Directory(
             Ledger.EMPTY,
             TreePMap.empty(),
             TreePMap.empty(),
-            Refusals.NONE);
+            Refusals.NONE,
+            Dependents.NONE);
 
     /** Restores a directory from a snapshot and rebuilds the other fields. */
     public static Directory of(

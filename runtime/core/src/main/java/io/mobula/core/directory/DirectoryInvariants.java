@@ -49,6 +49,10 @@ public final class DirectoryInvariants {
         require(names.equals(directory.names()), "DIR-1", directory.names());
         require(waiting.equals(directory.waiting()), "DIR-5", directory.waiting());
         require(detached.equals(directory.detached()), "DIR-10", directory.detached());
+        require(
+                Dependents.of(directory.view(), directory.reservations()).equals(directory.dependents()),
+                "DIR-7",
+                directory.dependents());
         for (ProcessId driver : directory.lingering().keySet())
             require(detached.containsKey(driver) && !cluster.lives(driver), "DIR-10", driver);
     }

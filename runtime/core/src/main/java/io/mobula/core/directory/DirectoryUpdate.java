@@ -8,6 +8,8 @@ import io.mobula.core.message.Opaque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.pcollections.TreePMap;
 
 /** A directory while one entry or death is applied to it, with all consequences. Keeps the indexes consistent with the records. Used for one entry only. */
@@ -22,6 +24,9 @@ final class DirectoryUpdate {
     private TreePMap<ProcessId, Integer> detached;
     private TreePMap<ProcessId, Boolean> lingering;
     private Refusals refusals;
+
+    /** The actors and groups whose records have changed. */
+    private final Set<Subject> changed = new TreeSet<>();
 
     DirectoryUpdate(Directory base) {
         this.base = base;
@@ -42,7 +47,29 @@ final class DirectoryUpdate {
     }
 
     Directory build() {
-        return new Directory(view, creations, reservations, names, waiting, ledger, detached, lingering, refusals);
+        Dependents dependents = base.dependents();
+        for (Subject subject : changed)
+            dependents = dependents.changed(
+                    subject,
+                    Dependents.Needs.of(subject, base.view(), base.reservations()),
+                    Dependents.Needs.of(subject, view, reservations));
+        return new Directory(
+                view, creations, reservations, names, waiting, ledger, detached, lingering, refusals, dependents);
+    }
+
+    /** The present records of the actors among these, unless they are forgotten. */
+    List<ActorRecord> actors(Set<Subject> among) {
+        var actors = new ArrayList<ActorRecord>();
+        for (Subject subject : among)
+            if (subject instanceof Subject.OfActor(ActorId id)) view.actor(id).ifPresent(actors::add);
+        return actors;
+    }
+
+    List<GroupRecord> groups(Set<Subject> among) {
+        var groups = new ArrayList<GroupRecord>();
+        for (Subject subject : among)
+            if (subject instanceof Subject.OfGroup(GroupId id)) view.group(id).ifPresent(groups::add);
+        return groups;
     }
 
     DirectoryView view() {
@@ -101,6 +128,7 @@ final class DirectoryUpdate {
     ActorRecord add(ActorSpec spec, Opaque factory, String why) {
         var record = new ActorRecord(spec, nextVersion(), 1, new ActorRecord.Waiting(why));
         view = view.with(record);
+        changed.add(new Subject.OfActor(spec.id()));
         creations = creations.plus(spec.id(), new Creation(factory, 0, Opaque.EMPTY, record.version()));
         waiting = waiting.plus(record.version(), new Subject.OfActor(spec.id()));
         if (!spec.name().isEmpty()) names = names.plus(new ActorName(spec.namespace(), spec.name()), spec.id());
@@ -177,11 +205,13 @@ final class DirectoryUpdate {
 
     private void put(ActorRecord actor, int epoch, ActorRecord.State state) {
         view = view.with(actor.next(nextVersion(), epoch, state));
+        changed.add(new Subject.OfActor(actor.id()));
     }
 
     GroupRecord add(GroupSpec spec, String why) {
         var record = new GroupRecord(spec, nextVersion(), 1, new GroupRecord.Waiting(why));
         view = view.with(record);
+        changed.add(new Subject.OfGroup(spec.id()));
         reservations =
                 reservations.plus(spec.id(), Reservation.none(spec.bundles().size(), record.version()));
         waiting = waiting.plus(record.version(), new Subject.OfGroup(spec.id()));
@@ -246,6 +276,7 @@ final class DirectoryUpdate {
 
     private void put(GroupRecord group, int epoch, GroupRecord.State state) {
         view = view.with(group.next(nextVersion(), epoch, state));
+        changed.add(new Subject.OfGroup(group.id()));
     }
 
     private long nextVersion() {

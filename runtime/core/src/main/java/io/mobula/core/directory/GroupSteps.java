@@ -9,7 +9,6 @@ import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Opaque;
-import java.util.List;
 import java.util.Optional;
 
 /** Handles requests about single placement groups. */
@@ -81,16 +80,11 @@ final class GroupSteps {
 
     /** Removes the group. Its actors end first, because they use resources of its bundles. */
     static void remove(DirectoryUpdate update, GroupRecord group, String why) {
-        for (ActorRecord actor : List.copyOf(update.view().actors().values())) {
-            boolean inside = actor.spec()
-                    .bundle()
-                    .filter(bundle -> bundle.group().equals(group.id()))
-                    .isPresent();
+        for (ActorRecord actor : update.actors(update.base().dependents().of(group.id()))) {
             // Look the actor up again, because the end of another one may have ended it.
-            if (inside)
-                update.living(actor.id(), actor.epoch())
-                        .ifPresent(now -> update.endForGood(
-                                now, ActorEnd.GROUP_REMOVED, group.id() + " was removed: " + why, Opaque.EMPTY));
+            update.living(actor.id(), actor.epoch())
+                    .ifPresent(now -> update.endForGood(
+                            now, ActorEnd.GROUP_REMOVED, group.id() + " was removed: " + why, Opaque.EMPTY));
         }
         if (update.livingGroup(group.id(), group.epoch()).isPresent()) update.remove(group, why);
     }

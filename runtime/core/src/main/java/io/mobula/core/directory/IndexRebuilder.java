@@ -25,7 +25,17 @@ final class IndexRebuilder {
     }
 
     Directory directory(TreePMap<ProcessId, Boolean> lingering, Refusals refusals) {
-        return new Directory(view, creations, reservations, names, waiting, ledger, detached, lingering, refusals);
+        return new Directory(
+                view,
+                creations,
+                reservations,
+                names,
+                waiting,
+                ledger,
+                detached,
+                lingering,
+                refusals,
+                Dependents.of(view, reservations));
     }
 
     private void index(ActorRecord actor) {

@@ -1,5 +1,6 @@
 package io.mobula.core.directory;
 
+import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
@@ -51,7 +52,9 @@ final class JobCapacities {
     /** Resources that the job's actors and bundles use on each node. Computed only for jobs with a quota. */
     private Map<ProcessId, Demand> taken(ProcessId job) {
         var taken = new TreeMap<ProcessId, Demand>();
-        for (ActorRecord actor : directory.view().actors().values()) {
+        for (Subject subject : directory.dependents().of(job)) {
+            if (!(subject instanceof Subject.OfActor(ActorId id))) continue;
+            ActorRecord actor = directory.view().actors().get(id);
             if (!actor.spec().job().equals(job) || actor.spec().bundle().isPresent()) continue;
             switch (actor.state()) {
                 case ActorRecord.Placed(ProcessId at) ->
