@@ -1,27 +1,45 @@
 package io.mobula.core.id;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * The processes that a part of this process knows to be dead. None is ever removed (REF-6), but the memory does not grow with their number, see {@link ProcessSet}.
+ *
+ * <p>Cost: an addition to a {@link ProcessSet} copies it, and it is large in a large cluster. So new deaths are collected in a small set first.
  *
  * <p>Thread safety: one thread at a time adds; any thread may read.
  */
 public final class DeadProcesses {
-    private volatile ProcessSet all = ProcessSet.EMPTY;
+    private static final int MOST_RECENT = 128;
+
+    private record Sets(ProcessSet earlier, ProcessSet recent) {}
+
+    private volatile Sets sets = new Sets(ProcessSet.EMPTY, ProcessSet.EMPTY);
+
+    /** The members of the recent set. */
+    private final List<ProcessId> added = new ArrayList<>();
 
     /** Sets the processes that died before this one started. */
     public void startWith(ProcessSet earlier) {
-        all = earlier;
+        added.clear();
+        sets = new Sets(earlier, ProcessSet.EMPTY);
     }
 
     public void add(ProcessId process) {
-        all = all.with(process);
+        added.add(process);
+        Sets now = sets;
+        if (added.size() < MOST_RECENT) sets = new Sets(now.earlier, now.recent.with(process));
+        else startWith(now.earlier.withAll(added));
     }
 
     public boolean contains(ProcessId process) {
-        return all.contains(process);
+        Sets now = sets;
+        return now.recent.contains(process) || now.earlier.contains(process);
     }
 
     public boolean isEmpty() {
-        return all.isEmpty();
+        Sets now = sets;
+        return now.recent.isEmpty() && now.earlier.isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package io.mobula.core.object;
 
 import io.mobula.core.InvariantViolation;
+import io.mobula.core.id.DeadProcesses;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.ProcessSet;
 import java.util.LinkedHashSet;
@@ -8,7 +9,7 @@ import java.util.LinkedHashSet;
 /** The process deaths that this process has handled (REF-6), their confirmation to the control log (REF-7), and their settlement (REF-8). */
 final class HandledDeaths {
     /** All dead processes. None is removed, because messages and refs of a dead process may arrive at any time. */
-    private ProcessSet dead = ProcessSet.EMPTY;
+    private final DeadProcesses dead = new DeadProcesses();
 
     /** The processes of the last deaths, whose borrows and pins are still kept; oldest first. */
     private final LinkedHashSet<ProcessId> unsettled = new LinkedHashSet<>();
@@ -40,7 +41,7 @@ final class HandledDeaths {
         if (handled > 0)
             throw new InvariantViolation("REF-6", "deaths " + (handled + 1) + " to " + last + " were skipped");
         handled = last;
-        dead = earlier;
+        dead.startWith(earlier);
     }
 
     void handle(long index, ProcessId process) {
@@ -48,7 +49,7 @@ final class HandledDeaths {
             throw new InvariantViolation("REF-6", "death " + index + " of " + process + " came after death " + handled);
         }
         handled = index;
-        dead = dead.with(process);
+        dead.add(process);
         unsettled.add(process);
     }
 

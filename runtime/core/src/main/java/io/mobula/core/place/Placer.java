@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -236,8 +237,7 @@ public final class Placer {
         }
         unstarted.viewed(view);
         hosts.keySet()
-                .removeIf(id ->
-                        view.nodes().stream().noneMatch(node -> node.process().equals(id)));
+                .retainAll(view.nodes().stream().map(ClusterView.Node::process).collect(Collectors.toSet()));
         views++;
     }
 
