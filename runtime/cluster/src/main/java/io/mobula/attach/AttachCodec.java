@@ -50,6 +50,11 @@ final class AttachCodec {
             case ToNode.AskDirectory ask -> proto.setDirectory(DirectoryCodec.encode(ask.request()));
             case ToNode.ListDirectory _ -> proto.setList(true);
             case ToNode.Status _ -> proto.setStatus(true);
+            case ToNode.WholeStatus _ -> proto.setWholeStatus(true);
+            case ToNode.Follow(var processes) ->
+                proto.setFollow(ToNodeProto.Follow.newBuilder()
+                        .addAllProcesses(
+                                processes.stream().map(CommonProtos::process).toList()));
             case ToNode.Stop _ -> proto.setStop(true);
             case ToNode.Operate(var operation) -> proto.setOperate(OperationCodec.encode(operation));
             case ToNode.Memory(int top) -> proto.setMemory(top);
@@ -91,6 +96,11 @@ final class AttachCodec {
                 case DIRECTORY -> new ToNode.AskDirectory(DirectoryCodec.decode(proto.getDirectory()));
                 case LIST -> new ToNode.ListDirectory();
                 case STATUS -> new ToNode.Status();
+                case WHOLE_STATUS -> new ToNode.WholeStatus();
+                case FOLLOW ->
+                    new ToNode.Follow(proto.getFollow().getProcessesList().stream()
+                            .map(CommonProtos::process)
+                            .toList());
                 case STOP -> new ToNode.Stop();
                 case MEMORY -> new ToNode.Memory(Math.clamp(proto.getMemory(), 0, MemoryReports.MAX_OBJECTS));
                 case SUBMITTED -> new ToNode.Submitted(SubmitCodec.ask(proto.getSubmitted()));
@@ -171,8 +181,7 @@ final class AttachCodec {
                 .setKnown(ProgressProto.newBuilder()
                         .setView(known.view())
                         .setDeaths(known.deaths())
-                        .setSettled(known.settled())
-                        .setDirected(known.directory()))
+                        .setSettled(known.settled()))
                 .setConfirmed(resume.confirmed())
                 .build();
     }
@@ -186,7 +195,7 @@ final class AttachCodec {
                 CommonProtos.process(proto.getDriver()),
                 proto.getCapability(),
                 proto.getName(),
-                new Progress(known.getView(), known.getDeaths(), known.getSettled(), known.getDirected()),
+                new Progress(known.getView(), known.getDeaths(), known.getSettled()),
                 proto.getConfirmed());
     }
 

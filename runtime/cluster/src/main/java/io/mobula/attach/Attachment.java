@@ -11,6 +11,7 @@ import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
 import io.mobula.call.VersionRange;
 import io.mobula.control.EventFeed;
+import io.mobula.control.FollowRequests;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.PublishedState;
@@ -58,6 +59,7 @@ public final class Attachment implements AutoCloseable {
     private final HomeSearch homeSearch;
     private final EventFeed feed;
     private final DirectoryRequests requests = new DirectoryRequests();
+    private final FollowRequests follows = new FollowRequests();
     private final CompletableFuture<String> lost = new CompletableFuture<>();
     private final CompletableFuture<Void> viewed = new CompletableFuture<>();
 
@@ -126,7 +128,7 @@ public final class Attachment implements AutoCloseable {
         long deadline = System.nanoTime() + timeout.toNanos();
         Optional<MobulaException> last = Optional.empty();
         for (int i = 0; i < nodes.size() && System.nanoTime() < deadline; i++) {
-            var limits = new Limits(deadline, nodes.size() - i);
+            var limits = new OpenLimits(deadline, nodes.size() - i);
             try {
                 return openAt(nodes.get(i), nodes, access, job, limits, timing);
             } catch (MobulaException e) {
@@ -140,32 +142,8 @@ public final class Attachment implements AutoCloseable {
                 null));
     }
 
-    /**
-     * The time that the next node may take.
-     *
-     * @param nodes the number of nodes left, including this one. Nodes that are down, hang or are unreachable do not
-     * answer, so each node gets its part of the time.
-     */
-    private record Limits(long deadlineNanos, int nodes) {
-        /** With smaller parts, a long list of addresses would leave no busy node enough time. */
-        private static final int MOST_PARTS = 4;
-
-        Duration toGreet() {
-            return left().dividedBy(Math.min(nodes, MOST_PARTS));
-        }
-
-        /** The time for starting the job. The control log of a busy cluster may answer slowly. */
-        Duration toStart() {
-            return nodes == 1 ? left() : left().dividedBy(2);
-        }
-
-        Duration left() {
-            return Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime()));
-        }
-    }
-
     private static Attachment openAt(
-            Address node, List<Address> given, Access access, JobRequest job, Limits limits, AttachTiming timing) {
+            Address node, List<Address> given, Access access, JobRequest job, OpenLimits limits, AttachTiming timing) {
         var inbox = new Inbox();
         Link link = Link.open(
                 dialer(ClusterGate.ANY, Optional.empty(), ByteString.EMPTY, access, job),
@@ -290,6 +268,12 @@ public final class Attachment implements AutoCloseable {
         current.tell(new ToNode.Confirm(index));
     }
 
+    /** Makes this home, and each later one, follow the job of this driver or executor (CTL-20). */
+    public void follow(ProcessId process) {
+        if (!process.equals(driver()) && follows.add(process, feed.latest()))
+            current().tellSoon(new ToNode.Follow(List.of(process)));
+    }
+
     /** Reports which tasks and actors of this driver wait for capacity, so that {@code mobula status} can show them. */
     public void tellWaits(List<String> texts) {
         current().tell(new ToNode.Waits(texts));
@@ -384,6 +368,7 @@ public final class Attachment implements AutoCloseable {
         }
         // the new home may have dropped confirmations that were sent before it accepted the driver
         found.tell(new ToNode.Confirm(handled));
+        found.tell(new ToNode.Follow(follows.all(feed.latest())));
         if (!brokenPairs.get().isEmpty()) tellBrokenPairs(brokenPairs);
         watch(found);
         requests.setHome(found);

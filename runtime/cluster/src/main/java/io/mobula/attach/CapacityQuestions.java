@@ -5,6 +5,7 @@ import io.mobula.call.Access;
 import io.mobula.call.Address;
 import io.mobula.control.ListedJob;
 import io.mobula.core.control.ClusterView;
+import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.waiting.JobNote;
 import io.mobula.core.waiting.ResourceUsers;
@@ -43,9 +44,23 @@ public record CapacityQuestions(
     @Override
     public ResourceUsers occupants(Collection<ProcessId> nodes) {
         ResourceUsers all = ResourceUsers.NONE;
-        for (ClusterView.Node process : view.get().processes())
-            if (nodes.contains(process.process().node())) all = all.and(occupants(process));
+        for (ClusterView.Node node : view.get().nodes()) {
+            if (!nodes.contains(node.process())) continue;
+            for (ClusterView.Node process : processesOf(node)) all = all.and(occupants(process));
+        }
         return all;
+    }
+
+    /** The node and its executors, of which this process may know only some. None if the node does not answer. */
+    private List<ClusterView.Node> processesOf(ClusterView.Node node) {
+        try {
+            return StatusClient.ownView(addresses.apply(node), access, TIMEOUT).processes().stream()
+                    .filter(process -> process.process().node().equals(node.process()))
+                    .toList();
+        } catch (ConnectionException | IllegalArgumentException e) {
+            LOG.debug("{} did not list its executors: {}", node.name(), e.getMessage());
+            return List.of();
+        }
     }
 
     private ResourceUsers occupants(ClusterView.Node process) {
@@ -63,17 +78,24 @@ public record CapacityQuestions(
     }
 
     @Override
-    public Map<ProcessId, JobNote> jobs() {
+    public Jobs jobs() {
         for (ClusterView.Node node : view.get().nodes()) {
             if (!node.process().equals(home.get())) continue;
             try {
-                return DirectoryListing.list(addresses.apply(node), access, TIMEOUT).jobs().stream()
-                        .collect(Collectors.toMap(ListedJob::driver, job -> new JobNote(job.name(), job.jobShare())));
+                DirectoryListing all = DirectoryListing.list(addresses.apply(node), access, TIMEOUT);
+                return new Jobs(
+                        all.jobs().stream()
+                                .collect(Collectors.toMap(
+                                        ListedJob::driver, job -> new JobNote(job.name(), job.jobShare()))),
+                        all.actors().stream().filter(actor -> !actor.isDead()).toList(),
+                        all.groups().stream()
+                                .filter(group -> !(group.state() instanceof GroupRecord.Removed))
+                                .toList());
             } catch (ConnectionException | IllegalArgumentException e) {
                 LOG.debug("{} does not list the jobs: {}", node.name(), e.getMessage());
             }
         }
-        return Map.of();
+        return Jobs.named(Map.of());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.mobula.attach;
 
 import io.mobula.control.ControlClient;
 import io.mobula.control.ListedJob;
+import io.mobula.core.control.ClusterView;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorRecord.Dead;
 import io.mobula.core.directory.DirectoryView;
@@ -15,16 +16,30 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Makes a listing of actors and groups from this node's copy of the directory, and of jobs from the control log. */
+/** Makes a listing of actors and groups and jobs. It asks the control log, because a node follows only some jobs. */
 final class DirectoryService {
-    /** The time that the control log may take to list the jobs. */
+    /** The time that the control log may take to list the jobs, and again the actors and groups. */
     private static final Duration JOBS_LIMIT = Duration.ofSeconds(10);
+
+    /** The time that the control log may take to list the executors. Short, because the status of nodes must be available without it. */
+    private static final Duration EXECUTORS_LIMIT = Duration.ofSeconds(1);
 
     private DirectoryService() {}
 
-    static DirectoryListing listing(ControlClient control, DirectoryView directory)
+    /** The view with all executors, or with those that this node knows if the control log does not answer in time. */
+    static ClusterView wholeView(ControlClient control) {
+        return control.wholeView()
+                .toCompletableFuture()
+                .orTimeout(EXECUTORS_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(_ -> control.view())
+                .join();
+    }
+
+    static DirectoryListing listing(ControlClient control)
             throws InterruptedException, ExecutionException, TimeoutException {
         List<ListedJob> jobs = control.jobs().toCompletableFuture().get(JOBS_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        DirectoryView directory =
+                control.wholeDirectory().toCompletableFuture().get(JOBS_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         return new DirectoryListing(control.view(), actors(directory), groups(directory), jobs);
     }
 

@@ -7,6 +7,7 @@ import io.mobula.call.Address;
 import io.mobula.call.Dialer;
 import io.mobula.control.BaseControlClient;
 import io.mobula.control.EventFeed;
+import io.mobula.control.FollowRequests;
 import io.mobula.control.JobSpec;
 import io.mobula.control.ListedJob;
 import io.mobula.core.control.ClusterView;
@@ -37,6 +38,7 @@ public final class ExecutorControl extends BaseControlClient {
     private final Link link;
     private final ProcessId self;
     private final DirectoryRequests requests = new DirectoryRequests();
+    private final FollowRequests follows = new FollowRequests();
 
     /** Jobs of living drivers, and ended jobs with living detached actors. */
     private final Map<ProcessId, JobSpec> jobs = new ConcurrentHashMap<>();
@@ -123,6 +125,11 @@ public final class ExecutorControl extends BaseControlClient {
     @Override
     public CompletionStage<DirectoryReply> ask(DirectoryRequest request) {
         return requests.ask(request);
+    }
+
+    @Override
+    public void follow(ProcessId process) {
+        if (follows.add(process, published())) link.tellSoon(new ToNode.Follow(List.of(process)));
     }
 
     /** Borrows resources from the node. {@code borrower} is told what the node lends. */

@@ -5,6 +5,7 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.probe.PortProbe;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -64,7 +65,7 @@ record HomeSearch(List<Address> given, String hostId, Duration grace) {
 
     Outcome search(
             ClusterView view, Address failed, BooleanSupplier pointless, BiFunction<Address, Duration, Try> ask) {
-        List<Address> candidates = NodeAddresses.candidates(view, hostId, given, failed);
+        List<Address> candidates = NodeAddresses.candidates(view, hostId, given, failed, ThreadLocalRandom.current());
         long deadline = System.nanoTime() + grace.toNanos();
         int graces = 1;
         boolean slow = false;

@@ -251,6 +251,14 @@ final class Link implements AutoCloseable {
         }
     }
 
+    /** Like {@link #tell}, but does not block, and later messages may overtake this one. */
+    void tellSoon(ToNode message) {
+        Thread.ofVirtual()
+                .inheritInheritableThreadLocals(false)
+                .name("attach-tell")
+                .start(() -> tell(message));
+    }
+
     @Override
     public void close() {
         connection.close();

@@ -19,7 +19,7 @@ public final class MemoryClient {
     private final int top;
 
     /**
-     * @param timeout for each node; the whole request takes at most about twice as long
+     * @param timeout for each node; the whole request takes at most about three times as long
      * @param top the number of largest objects that each node lists
      */
     public MemoryClient(Duration timeout, int top) {
@@ -36,9 +36,10 @@ public final class MemoryClient {
         ToDriver.Memory known = ask(StatusClient.dialer(ClusterGate.ANY, access), first);
         Dialer dialer = StatusClient.dialer(known.cluster(), access);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<CompletableFuture<ClusterMemory.Node>> reports = known.view().processes().stream()
-                    .map(node -> CompletableFuture.supplyAsync(() -> report(dialer, node, known), threads))
-                    .toList();
+            List<CompletableFuture<ClusterMemory.Node>> reports =
+                    StatusClient.view(first, access, timeout).processes().stream()
+                            .map(node -> CompletableFuture.supplyAsync(() -> report(dialer, node, known), threads))
+                            .toList();
             return new ClusterMemory(
                     reports.stream().map(CompletableFuture::join).toList());
         }

@@ -2,14 +2,21 @@ package io.mobula.attach;
 
 import io.mobula.call.Address;
 import io.mobula.core.control.ClusterView;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 
-/** Chooses the addresses at which a driver looks for a new home, and their order. */
-final class NodeAddresses {
+/** Chooses the addresses at which a driver looks for a home, and their order: its own machine first, then the others at random, so that drivers spread over the nodes. */
+public final class NodeAddresses {
     private NodeAddresses() {}
 
     private static Optional<Address> of(ClusterView.Node node, String hostId) {
@@ -29,13 +36,38 @@ final class NodeAddresses {
         }
     }
 
+    /** The order for the first home. Addresses of this machine keep the order in which they were given. */
+    public static List<Address> firstChoice(List<Address> given, RandomGenerator random) {
+        return given.size() < 2 ? given : nearFirst(given, NodeAddresses::isOfThisMachine, random);
+    }
+
+    private static boolean isOfThisMachine(Address address) {
+        if (!(address.resolve() instanceof InetSocketAddress tcp)) return true;
+        try {
+            InetAddress host = tcp.getAddress();
+            return host != null && (host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null);
+        } catch (SocketException unknown) {
+            return false;
+        }
+    }
+
+    private static <T> List<T> nearFirst(List<T> all, Predicate<T> isNear, RandomGenerator random) {
+        var order = new ArrayList<T>();
+        var far = new ArrayList<T>();
+        for (T one : all) (isNear.test(one) ? order : far).add(one);
+        Collections.shuffle(far, random);
+        order.addAll(far);
+        return order;
+    }
+
     /**
-     * First the nodes of the view, then the addresses given at the start, each once. The one that has just failed comes
-     * last.
+     * The order for a new home: first the nodes of the view, then the addresses given at the start, each once. The one that has just failed comes last.
      */
-    static List<Address> candidates(ClusterView view, String hostId, List<Address> given, Address failed) {
+    static List<Address> candidates(
+            ClusterView view, String hostId, List<Address> given, Address failed, RandomGenerator random) {
         var all = new LinkedHashSet<Address>();
-        for (ClusterView.Node node : view.nodes()) of(node, hostId).ifPresent(all::add);
+        for (ClusterView.Node node : nearFirst(view.nodes(), one -> one.host().equals(hostId), random))
+            of(node, hostId).ifPresent(all::add);
         all.addAll(given);
         all.remove(failed);
         var order = new ArrayList<>(all);

@@ -9,12 +9,10 @@ import io.mobula.call.Hello;
 import io.mobula.call.Identity;
 import io.mobula.code.ClassVersion;
 import io.mobula.control.JobSpec;
+import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.Operation;
-import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.PublishedState.Progress;
-import io.mobula.core.control.PublishedState.UpdateLimit;
-import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
@@ -133,7 +131,10 @@ final class ServedConnection {
             case ToNode.AskDirectory ask -> ask(message.id(), ask.request());
             case ToNode.ListDirectory _ -> answer(message.id(), listing());
             case ToNode.Operate(var operation) -> operate(message.id(), operation);
-            case ToNode.Status _ -> answer(message.id(), status());
+            case ToNode.Status _ ->
+                answer(message.id(), status(services.control().view()));
+            case ToNode.WholeStatus _ -> answer(message.id(), status(DirectoryService.wholeView(services.control())));
+            case ToNode.Follow(var processes) -> attached.ifPresent(_ -> processes.forEach(services.control()::follow));
             case ToNode.Memory(int top) -> answer(message.id(), memory(top));
             case ToNode.Submitted(SubmitAsk ask) -> answer(message.id(), submitted(ask));
             case ToNode.Watch(WatchAsk ask) -> answerLater(message.id(), watch(ask));
@@ -346,8 +347,7 @@ final class ServedConnection {
 
     private ToDriver.Answer listing() {
         try {
-            return new ToDriver.Listed(DirectoryService.listing(
-                    services.control(), services.announcements().latest().directory()));
+            return new ToDriver.Listed(DirectoryService.listing(services.control()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return failed("The actors cannot be listed", e);
@@ -356,7 +356,7 @@ final class ServedConnection {
         }
     }
 
-    private ToDriver.Answer status() {
+    private ToDriver.Answer status(ClusterView view) {
         try {
             var broken = new ArrayList<>(services.host().brokenPairs());
             broken.addAll(services.leases().brokenPairs());
@@ -369,8 +369,7 @@ final class ServedConnection {
                     services.leases().queuedTasksAnd(services.host().waitingTasks()),
                     ThisRelease.name(),
                     services.control().journal().isPresent());
-            return new ToDriver.Status(
-                    services.capabilities().cluster(), services.control().view(), status);
+            return new ToDriver.Status(services.capabilities().cluster(), view, status);
         } catch (RuntimeException e) {
             return failed("Could not determine the status", e);
         }
@@ -418,28 +417,7 @@ final class ServedConnection {
      * Starts to send events. Called after the answer, so that a driver knows its identity before it learns of deaths.
      */
     private void pushFrom(Progress known) {
-        pusher = attached.map(who -> Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("attach-push-" + who.process())
-                .start(() -> push(known)));
-    }
-
-    private void push(Progress known) {
-
-        Progress told = known;
-        try {
-            while (connection.isOpen()) {
-                PublishedState latest = services.announcements().await(told, Long.MAX_VALUE);
-                if (latest.isTooFarAheadOf(told)) throw new IOException("its process has been dead for long");
-                StateUpdate update = latest.since(told, UpdateLimit.MESSAGE);
-                if (update.isEmpty()) continue;
-                connection.write(AttachCodec.encode(AttachCodec.NO_ID, new ToDriver.Update(update)));
-                told = told.after(update);
-            }
-        } catch (IOException e) {
-            connection.fail("sending events failed: " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        pusher =
+                attached.map(who -> new UpdatePusher(services.announcements(), connection).start(who.process(), known));
     }
 }

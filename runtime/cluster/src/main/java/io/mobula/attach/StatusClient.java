@@ -31,7 +31,7 @@ public final class StatusClient {
      * @throws ConnectionException if {@code first} does not answer, with the cause and the remedy
      */
     public static StatusAnswers status(Address first, Access access, Duration timeout) {
-        ToDriver.Status known = ask(dialer(ClusterGate.ANY, access), first, timeout);
+        ToDriver.Status known = askFirst(first, access, timeout);
         Dialer dialer = dialer(known.cluster(), access);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<Report>> reports = known.view().processes().stream()
@@ -50,7 +50,7 @@ public final class StatusClient {
      * @throws ConnectionException if it does not answer, with the cause and the remedy
      */
     public static ClusterView view(Address node, Access access, Duration timeout) {
-        return ask(dialer(ClusterGate.ANY, access), node, timeout).view();
+        return askFirst(node, access, timeout).view();
     }
 
     /**
@@ -59,8 +59,14 @@ public final class StatusClient {
      * @throws ConnectionException if it does not answer, with the cause and the remedy
      */
     public static StatusAnswers members(Address node, Access access, Duration timeout) {
-        ToDriver.Status known = ask(dialer(ClusterGate.ANY, access), node, timeout);
+        ToDriver.Status known = askFirst(node, access, timeout);
         return new StatusAnswers(known.cluster(), known.view(), List.of(), List.of());
+    }
+
+    /** A node's own view, which has its own executors but maybe not all others. */
+    static ClusterView ownView(Address node, Access access, Duration timeout) {
+        return ask(dialer(ClusterGate.ANY, access), node, new ToNode.Status(), timeout)
+                .view();
     }
 
     private static Report report(Dialer dialer, ClusterView.Node node, ToDriver.Status known, Duration timeout) {
@@ -68,15 +74,20 @@ public final class StatusClient {
         try {
             return new Report.Answered(
                     node,
-                    ask(dialer, Address.Tcp.parse(node.address()), timeout).node());
+                    ask(dialer, Address.Tcp.parse(node.address()), new ToNode.Status(), timeout)
+                            .node());
         } catch (ConnectionException | IllegalArgumentException e) {
             return new Report.NotAnswering(node, String.valueOf(e.getMessage()));
         }
     }
 
-    private static ToDriver.Status ask(Dialer dialer, Address node, Duration timeout) {
+    private static ToDriver.Status askFirst(Address node, Access access, Duration timeout) {
+        return ask(dialer(ClusterGate.ANY, access), node, new ToNode.WholeStatus(), timeout);
+    }
+
+    private static ToDriver.Status ask(Dialer dialer, Address node, ToNode question, Duration timeout) {
         try (Link link = Link.open(dialer, node, timeout, AttachTiming.DEFAULT, _ -> {})) {
-            return link.ask(new ToNode.Status(), timeout, ToDriver.Status.class);
+            return link.ask(question, timeout, ToDriver.Status.class);
         }
     }
 

@@ -74,6 +74,16 @@ sealed interface ToNode {
 
     record Status() implements ToNode {}
 
+    /** Like {@link Status}, but the view in the answer has the executors of all jobs, if the leader tells them in time. */
+    record WholeStatus() implements ToNode {}
+
+    /** Asks the node to follow the jobs of these drivers and executors (CTL-20). There is no answer. */
+    record Follow(List<ProcessId> processes) implements ToNode {
+        public Follow {
+            processes = List.copyOf(processes);
+        }
+    }
+
     /** Requests an operation of the control log. Answered by {@link ToDriver.Operated}. */
     record Operate(Operation operation) implements ToNode {}
 

@@ -12,6 +12,7 @@ import io.mobula.attach.CapacityQuestions;
 import io.mobula.attach.DriverNeed;
 import io.mobula.attach.JobRequest;
 import io.mobula.attach.Listening;
+import io.mobula.attach.NodeAddresses;
 import io.mobula.attach.RelayListener;
 import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
@@ -35,6 +36,7 @@ import io.mobula.link.Reachability;
 import io.mobula.link.SessionLinks;
 import io.mobula.link.ViewAddresses;
 import io.mobula.output.Printed;
+import io.mobula.process.DirectoryClient;
 import io.mobula.runstorage.ClusterRunStorage;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.setup.DriverSession;
@@ -54,6 +56,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -95,14 +98,14 @@ public final class ClusterDriver implements AutoCloseable {
     private ClusterDriver(ConnectTarget target, Settings settings, ShippedCode code, ClassLoader loader, String name) {
         Identity.Host host = Identity.Host.here(settings.host());
         attachment = Attachment.open(
-                target.nodes(),
+                NodeAddresses.firstChoice(target.nodes(), ThreadLocalRandom.current()),
                 target.access(),
                 new JobRequest(name, code.manifest(), code.newestClass(), settings.jobShare(), host),
                 settings.connectTimeout());
         ProcessId self = attachment.driver();
         var identity = new Identity(
                 attachment.cluster(), target.access().token(), Optional.of(self), attachment.capability(), host);
-        addresses = new ViewAddresses(settings.host());
+        addresses = new ViewAddresses(settings.host(), attachment::follow);
         addresses.viewed(attachment.view());
         var dialer = new Dialer(
                 VersionRange.CURRENT, identity, target.access().tls().map(tls -> tls.withNames(addresses::nameOf)));
@@ -126,8 +129,8 @@ public final class ClusterDriver implements AutoCloseable {
                 settings.shards(),
                 attachment.infeasibleGrace().toNanos(),
                 settings.lineageBytes());
-        var connection =
-                new NodeSessions.ClusterConnection("the cluster", addresses::view, this::traffic, attachment::ask);
+        var connection = new NodeSessions.ClusterConnection(
+                "the cluster", addresses::view, this::traffic, DirectoryClient.of(attachment::ask, attachment::follow));
         var share = new Share(self, attachment.jobShare());
         session = new DriverSession(core, share, links, stored, loader, settings.limits(), connection, this::close);
         var runs = new ClusterRunStorage.Services(

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * The cluster to connect to, found in the options, the environment and the cluster's folder, in this order.
  *
- * @param nodes any nodes of the cluster, tried in order
+ * @param nodes any nodes of the cluster
  */
 public record ConnectTarget(List<Address> nodes, Access access) {
     private static final String EMBEDDED = "embedded";

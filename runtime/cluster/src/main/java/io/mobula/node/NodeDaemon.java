@@ -187,19 +187,29 @@ public final class NodeDaemon implements AutoCloseable {
                 if (view.isReplaced(control.self())) drain.replaced();
                 else drain.viewed(view);
             }
-            case ControlEvent.Died died -> LOG.info("{} is dead: {}", died.process(), died.detail());
+            case ControlEvent.Died died -> {
+                if (isWorthRecording(died)) LOG.info("{} is dead: {}", died.process(), died.detail());
+            }
             case ControlEvent.Directed(var change) -> {
                 if (role.isObsolete(change, control.self())) drain.retire();
             }
             case ControlEvent.Settled _, ControlEvent.EarlierDeaths _ -> {}
         }
-        records.heard(event);
+        if (!(event instanceof ControlEvent.Died died) || isWorthRecording(died)) records.heard(event);
         tasks.process().handleControlEvent(event instanceof ControlEvent.Viewed(var view) ? ofJob(view) : event);
         if (event instanceof ControlEvent.Died died) store.freeAllOf(died.process());
         jobEnds.heard(event);
         if (event instanceof ControlEvent.Directed(var change))
             executors.ifPresent(
                     jobs -> AwaitedHosts.jobsWaitingFor(control.self(), change).forEach(jobs::wanted));
+    }
+
+    /** The normal ends of drivers and executors are recorded only where the control log is kept, so that they do not fill the logs of all nodes. */
+    private boolean isWorthRecording(ControlEvent.Died died) {
+        boolean ofNode = died.process().isNode() && !died.process().isExecutor();
+        return ofNode
+                || died.cause() != ControlEvent.Cause.LEFT
+                || control.journal().isPresent();
     }
 
     /** The cluster view for this process's job, in which the job's executors replace their nodes. */

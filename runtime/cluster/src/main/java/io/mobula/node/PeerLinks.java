@@ -50,7 +50,7 @@ final class PeerLinks implements AutoCloseable {
         this.setup = setup;
         this.control = control;
         ProcessId self = control.self();
-        addresses = new ViewAddresses(setup.host());
+        addresses = new ViewAddresses(setup.host(), control::follow);
         addresses.viewed(control.view());
         reachability = new Reachability(self, addresses);
         Dialer dialer = setup.dialer(self, names());

@@ -10,6 +10,7 @@ import io.mobula.core.process.ProcessCore;
 import io.mobula.durable.NodeValues;
 import io.mobula.durable.ProcessValues;
 import io.mobula.executor.BodyInvoker;
+import io.mobula.process.DirectoryClient;
 import io.mobula.process.LocalProcess;
 import io.mobula.runstorage.ClusterRunStorage;
 import io.mobula.session.setup.NodeSessions;
@@ -56,7 +57,8 @@ final class TaskHosting implements AutoCloseable {
         }
 
         private NodeSessions.ClusterConnection sight() {
-            return new NodeSessions.ClusterConnection(setup.name(), control::view, this::traffic, control::ask);
+            return new NodeSessions.ClusterConnection(
+                    setup.name(), control::view, this::traffic, DirectoryClient.of(control::ask, control::follow));
         }
 
         private Traffic traffic() {

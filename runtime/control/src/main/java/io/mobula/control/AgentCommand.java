@@ -13,6 +13,9 @@ sealed interface AgentCommand permits ToAgent, AgentCommand.Local {
     /** Stops sending confirmations for the process. */
     record Release(ProcessId process) implements Local {}
 
+    /** Starts to follow the job of this driver or executor (CTL-20). */
+    record Follow(ProcessId process) implements Local {}
+
     /** Sends a request to the leader until it is answered. */
     record Submit(PendingRequests.Pending pending) implements Local {}
 

@@ -6,10 +6,12 @@ import io.mobula.api.error.SessionException;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
+import io.mobula.core.control.JobProgress;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
+import io.mobula.core.directory.DirectoryView;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.journal.JournalLog;
@@ -50,6 +52,8 @@ final class ClusterControl extends BaseControlClient {
     private final ControlAddresses contacts;
     private final Duration requestLimit;
     private final ControlPlane plane;
+    private final FollowRequests follows = new FollowRequests();
+    private final AllJobsReader allJobs = new AllJobsReader(this::readJobs);
 
     /** Cache of the jobs whose drivers are alive. */
     private final Map<ProcessId, JobSpec> jobs = new ConcurrentHashMap<>();
@@ -116,6 +120,7 @@ final class ClusterControl extends BaseControlClient {
                     ToAgent.Answer.Done _,
                     ToAgent.Answer.Replied _,
                     ToAgent.Answer.Operated _,
+                    ToAgent.Answer.Read _,
                     ToAgent.Answer.Jobs _ -> throw unexpected(answer);
         });
     }
@@ -124,6 +129,29 @@ final class ClusterControl extends BaseControlClient {
     public CompletionStage<List<ListedJob>> jobs() {
         return ask(new ToLeader.Ask.ListJobs(), requestLimit).thenApply(answer -> {
             if (answer instanceof ToAgent.Answer.Jobs(var list)) return list;
+            throw unexpected(answer);
+        });
+    }
+
+    @Override
+    public void follow(ProcessId process) {
+        if (follows.add(process, published())) agent.tell(new AgentCommand.Follow(process));
+    }
+
+    @Override
+    public CompletionStage<ClusterView> wholeView() {
+        if (feed.hasAllJobs()) return CompletableFuture.completedFuture(view());
+        return allJobs.executors().thenApply(executors -> view().with(executors));
+    }
+
+    @Override
+    public CompletionStage<DirectoryView> wholeDirectory() {
+        return allJobs.directory();
+    }
+
+    private CompletableFuture<ToAgent.Answer.Read> readJobs(JobProgress known) {
+        return ask(new ToLeader.Ask.ReadJobs(known), OPERATION_LIMIT).thenApply(answer -> {
+            if (answer instanceof ToAgent.Answer.Read read) return read;
             throw unexpected(answer);
         });
     }

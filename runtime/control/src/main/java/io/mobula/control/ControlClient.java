@@ -8,6 +8,7 @@ import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
+import io.mobula.core.directory.DirectoryView;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.journal.JournalLog;
@@ -22,7 +23,7 @@ public interface ControlClient extends AutoCloseable {
     /** This node's id, assigned by the log at {@link ControlPlane#start}. */
     ProcessId self();
 
-    /** The nodes, drivers and executors that are alive, as last heard from the log. */
+    /** The living nodes, and the executors of the followed jobs, as last heard from the log. */
     ClusterView view();
 
     /** All that this process has heard from the log. Listeners may not have heard it yet. */
@@ -33,6 +34,19 @@ public interface ControlClient extends AutoCloseable {
      * {@link ControlEvent.EarlierDeaths} comes on the calling thread, before this returns.
      */
     void subscribe(Consumer<ControlEvent> listener);
+
+    /** Makes sure that this process hears of the executors, actors and groups of the job of this driver or executor (CTL-20). Does not block, and is cheap if it hears of them already. */
+    default void follow(ProcessId process) {}
+
+    /** The view with the executors of all jobs. Asks the leader unless this process follows all jobs. */
+    default CompletionStage<ClusterView> wholeView() {
+        return CompletableFuture.completedFuture(view());
+    }
+
+    /** The actors and groups of all jobs. */
+    default CompletionStage<DirectoryView> wholeDirectory() {
+        return CompletableFuture.completedFuture(published().directory());
+    }
 
     /** Sets the listener that is called, a few times, when this node hears neither the leader nor other nodes. */
     default void onCutOff(Runnable listener) {}

@@ -382,7 +382,10 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
         send(
                 leadership,
                 leadership.updates.heartbeat(
-                        beat.process(), beat.progress(), beat.confirmations().keySet()));
+                        beat.process(),
+                        beat.progress(),
+                        beat.jobs(),
+                        beat.confirmations().keySet()));
         if (beat.pekko() == ToLeader.PekkoMembership.NOT_JOINED) {
             leadership.pekkoJoin.notInPekko(
                     leadership.state.members().get(beat.process()).member());
@@ -394,7 +397,9 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
     private static void send(Leadership leadership, List<NodeUpdates.Delivery> deliveries) {
         for (NodeUpdates.Delivery one : deliveries) {
             ActorRef<ToAgent> agent = leadership.agents.get(one.node());
-            if (agent != null) agent.tell(new ToAgent.Update(leadership.lead, one.update(), one.prompt()));
+            if (agent != null)
+                agent.tell(new ToAgent.Update(
+                        leadership.lead, one.update(), one.prompt(), leadership.updates.tellsAllJobs()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.control;
 
+import io.mobula.core.control.JobProgress;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
@@ -17,8 +18,10 @@ public final class ControlMessageSizes {
 
     private ControlMessageSizes() {}
 
-    public static int heartbeat(ProcessId node, Progress progress, Map<ProcessId, Long> confirmations) {
-        var beat = new ToLeader.Heartbeat(node, CLUSTER, ToLeader.PekkoMembership.JOINED, progress, confirmations);
+    public static int heartbeat(
+            ProcessId node, Progress progress, Map<ProcessId, JobProgress> jobs, Map<ProcessId, Long> confirmations) {
+        var beat =
+                new ToLeader.Heartbeat(node, CLUSTER, ToLeader.PekkoMembership.JOINED, progress, jobs, confirmations);
         return MessageCodec.encode(beat)
                 .setTerm(LEAD.term())
                 .setAgent(AGENT)
@@ -27,6 +30,7 @@ public final class ControlMessageSizes {
     }
 
     public static int update(StateUpdate update) {
-        return MessageCodec.encode(new ToAgent.Update(LEAD, update, false)).getSerializedSize();
+        return MessageCodec.encode(new ToAgent.Update(LEAD, update, false, false))
+                .getSerializedSize();
     }
 }

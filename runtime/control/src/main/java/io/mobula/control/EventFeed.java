@@ -34,6 +34,8 @@ public final class EventFeed implements AutoCloseable {
 
     private volatile PublishedState latest = PublishedState.NOTHING;
 
+    private volatile boolean hasAllJobs;
+
     private static final class Listener {
         private final Consumer<ControlEvent> consumer;
         private PublishedState heard = PublishedState.NOTHING;
@@ -60,6 +62,15 @@ public final class EventFeed implements AutoCloseable {
 
     public ClusterView view() {
         return latest.view();
+    }
+
+    /** Whether the leader last said that it tells every node of every job (CTL-20). */
+    boolean hasAllJobs() {
+        return hasAllJobs;
+    }
+
+    void setHasAllJobs(boolean all) {
+        hasAllJobs = all;
     }
 
     boolean isDead(ProcessId process) {

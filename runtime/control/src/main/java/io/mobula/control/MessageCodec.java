@@ -10,6 +10,7 @@ import io.mobula.control.proto.LeadProto;
 import io.mobula.control.proto.ToAgentProto;
 import io.mobula.control.proto.ToLeaderProto;
 import io.mobula.core.control.ControlEvent.Died;
+import io.mobula.core.control.JobProgress;
 import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.id.ProcessId;
@@ -43,8 +44,11 @@ final class MessageCodec {
                         .setInside(beat.pekko() == ToLeader.PekkoMembership.JOINED)
                         .setView(beat.progress().view())
                         .setDeaths(beat.progress().deaths())
-                        .setSettled(beat.progress().settled())
-                        .setDirected(beat.progress().directory());
+                        .setSettled(beat.progress().settled());
+                new TreeMap<>(beat.jobs()).forEach((job, known) -> {
+                    if (job.isNode()) inner.addExecutors(CommonProtos.process(job));
+                    else inner.addJobs(job.number()).addJobs(known.executors()).addJobs(known.directory());
+                });
                 new TreeMap<>(beat.confirmations())
                         .forEach((process, index) -> inner.addConfirmations(ToLeaderProto.Confirmation.newBuilder()
                                 .setProcess(CommonProtos.process(process))
@@ -67,6 +71,7 @@ final class MessageCodec {
                     case ToLeader.Ask.AskDirectory directory ->
                         inner.setDirectory(DirectoryCodec.encode(directory.request()));
                     case ToLeader.Ask.ListJobs _ -> inner.setListJobs(true);
+                    case ToLeader.Ask.ReadJobs(var known) -> inner.setReadJobs(UpdateCodec.encode(known));
                     case ToLeader.Ask.Operate operate -> inner.setOperation(OperationCodec.encode(operate.operation()));
                     case ToLeader.Ask.Leave _ -> inner.setLeave(true);
                 }
@@ -105,11 +110,18 @@ final class MessageCodec {
                 var confirmations = new TreeMap<ProcessId, Long>();
                 beat.getConfirmationsList()
                         .forEach(one -> confirmations.put(CommonProtos.process(one.getProcess()), one.getIndex()));
+                var jobs = new TreeMap<ProcessId, JobProgress>();
+                for (int i = 0; i + 2 < beat.getJobsCount(); i += 3)
+                    jobs.put(
+                            ProcessId.driver((int) beat.getJobs(i)),
+                            new JobProgress(beat.getJobs(i + 1), beat.getJobs(i + 2)));
+                beat.getExecutorsList().forEach(executor -> jobs.put(CommonProtos.process(executor), JobProgress.NONE));
                 yield new ToLeader.Heartbeat(
                         CommonProtos.process(beat.getProcess()),
                         CommonProtos.id(beat.getCluster()),
                         beat.getInside() ? ToLeader.PekkoMembership.JOINED : ToLeader.PekkoMembership.NOT_JOINED,
-                        new Progress(beat.getView(), beat.getDeaths(), beat.getSettled(), beat.getDirected()),
+                        new Progress(beat.getView(), beat.getDeaths(), beat.getSettled()),
+                        jobs,
                         confirmations);
             }
             case REQUEST -> {
@@ -145,6 +157,7 @@ final class MessageCodec {
             case END_EXECUTOR -> new ToLeader.Ask.EndExecutor(RecordCodec.executorDown(request.getEndExecutor()));
             case DIRECTORY -> new ToLeader.Ask.AskDirectory(DirectoryCodec.decode(request.getDirectory()));
             case LIST_JOBS -> new ToLeader.Ask.ListJobs();
+            case READ_JOBS -> new ToLeader.Ask.ReadJobs(UpdateCodec.decode(request.getReadJobs()));
             case OPERATION -> new ToLeader.Ask.Operate(OperationCodec.decode(request.getOperation()));
             case LEAVE -> new ToLeader.Ask.Leave();
             case ASK_NOT_SET -> throw new InvalidProtocolBufferException("unknown type of request");
@@ -184,7 +197,8 @@ final class MessageCodec {
                 proto.setUpdate(ToAgentProto.Update.newBuilder()
                         .setLead(encode(update.lead()))
                         .setChanges(UpdateCodec.encode(update.changes()))
-                        .setPrompt(update.prompt()));
+                        .setPrompt(update.prompt())
+                        .setAllJobs(update.allJobs()));
             case ToAgent.Answered answered -> {
                 var inner = ToAgentProto.Answered.newBuilder().setRequest(CommonProtos.id(answered.request()));
                 switch (answered.answer()) {
@@ -192,6 +206,10 @@ final class MessageCodec {
                     case ToAgent.Answer.Found found -> inner.setFound(RecordCodec.job(found.job()));
                     case ToAgent.Answer.NoSuchJob _ -> inner.setNoSuchJob(true);
                     case ToAgent.Answer.Done _ -> inner.setDone(true);
+                    case ToAgent.Answer.Read(var change, boolean last) -> {
+                        if (last) inner.setReadLast(UpdateCodec.encode(change));
+                        else inner.setRead(UpdateCodec.encode(change));
+                    }
                     case ToAgent.Answer.Replied replied -> inner.setReplied(DirectoryCodec.encode(replied.reply()));
                     case ToAgent.Answer.Jobs jobs -> inner.setJobs(JobsCodec.encode(jobs.jobs()));
                     case ToAgent.Answer.Operated(var answer) -> inner.setOperated(OperationCodec.encode(answer));
@@ -246,7 +264,8 @@ final class MessageCodec {
                 new ToAgent.Update(
                         lead(proto.getUpdate().getLead()),
                         UpdateCodec.decode(proto.getUpdate().getChanges()),
-                        proto.getUpdate().getPrompt());
+                        proto.getUpdate().getPrompt(),
+                        proto.getUpdate().getAllJobs());
             case ANSWERED ->
                 new ToAgent.Answered(CommonProtos.id(proto.getAnswered().getRequest()), answer(proto.getAnswered()));
             case MESSAGE_NOT_SET -> throw new InvalidProtocolBufferException("unknown type of message to an agent");
@@ -259,6 +278,8 @@ final class MessageCodec {
             case FOUND -> new ToAgent.Answer.Found(RecordCodec.job(proto.getFound()));
             case NO_SUCH_JOB -> new ToAgent.Answer.NoSuchJob();
             case DONE -> new ToAgent.Answer.Done();
+            case READ -> new ToAgent.Answer.Read(UpdateCodec.decode(proto.getRead()), false);
+            case READ_LAST -> new ToAgent.Answer.Read(UpdateCodec.decode(proto.getReadLast()), true);
             case REPLIED -> new ToAgent.Answer.Replied(DirectoryCodec.decode(proto.getReplied()));
             case JOBS -> new ToAgent.Answer.Jobs(JobsCodec.decode(proto.getJobs()));
             case OPERATED -> new ToAgent.Answer.Operated(OperationCodec.decode(proto.getOperated()));

@@ -6,6 +6,7 @@ import io.mobula.api.error.SessionException;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent.Cause;
+import io.mobula.core.control.FollowedJobs;
 import io.mobula.core.control.NodeConfirmations;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
@@ -47,6 +48,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
     private final UUID registration = UUID.randomUUID();
 
     private final NodeConfirmations confirmations = new NodeConfirmations();
+    private final FollowedJobs jobs = new FollowedJobs();
 
     private Phase phase = new Phase.Joining();
     private PublishedState known = PublishedState.NOTHING;
@@ -124,6 +126,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
             case AgentCommand.Beat _ -> beat();
             case AgentCommand.Confirm confirm -> confirmations.confirmed(confirm.process(), confirm.index());
             case AgentCommand.Release release -> confirmations.remove(release.process());
+            case AgentCommand.Follow(ProcessId process) -> jobs.follow(process);
             case AgentCommand.Submit submit -> submit(submit.pending());
             case AgentCommand.Quarantined quarantined -> {
                 boolean byControl = setup.contacts().all().stream()
@@ -139,7 +142,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
                 receive(fromLeader);
             }
         }
-        if (phase instanceof Phase.Alive && confirmations.isDue()) sendStatus();
+        if (phase instanceof Phase.Alive && (confirmations.isDue() || jobs.isDue())) sendStatus();
     }
 
     private void receive(ToAgent message) {
@@ -223,7 +226,8 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
     }
 
     private void learn(ToAgent.Update update) {
-        PublishedState newer = known.learn(update.changes());
+        PublishedState newer = jobs.learn(known, update.changes());
+        setup.feed().setHasAllJobs(update.allJobs());
         if (newer.progress().equals(known.progress())) return;
         PublishedState older = known;
         known = newer;
@@ -296,7 +300,12 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
                         ControlPlane.RELEASE));
             case Phase.Alive alive ->
                 tell(new ToLeader.Heartbeat(
-                        alive.self(), alive.cluster(), pekkoMembership(), known.progress(), confirmations.report()));
+                        alive.self(),
+                        alive.cluster(),
+                        pekkoMembership(),
+                        known.progress(),
+                        jobs.report(),
+                        confirmations.report()));
             case Phase.Leaving _, Phase.Over _ -> {}
         }
     }

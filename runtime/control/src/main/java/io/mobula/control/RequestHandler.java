@@ -4,7 +4,10 @@ import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlState;
 import io.mobula.core.control.Job;
+import io.mobula.core.control.JobChange;
+import io.mobula.core.control.JobProgress;
 import io.mobula.core.control.Operation;
+import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.Replica;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
@@ -47,6 +50,12 @@ final class RequestHandler {
                 operators.confirmed(
                         leadership,
                         () -> answer(request, agent, new ToAgent.Answer.Jobs(JobList.of(leadership.state))));
+            case ToLeader.Ask.ReadJobs(JobProgress known) -> {
+                JobChange next =
+                        leadership.state.published().jobs().since(known, PublishedState.UpdateLimit.MESSAGE.bytes());
+                boolean last = !leadership.state.published().jobs().progress().isAheadOf(next.until());
+                answer(request, agent, new ToAgent.Answer.Read(next, last));
+            }
             case ToLeader.Ask.Operate(Operation operation) ->
                 operators.operate(
                         leadership,

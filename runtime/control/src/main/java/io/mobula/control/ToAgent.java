@@ -2,6 +2,7 @@ package io.mobula.control;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.core.control.Job;
+import io.mobula.core.control.JobChange;
 import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryReply;
@@ -68,8 +69,9 @@ sealed interface ToAgent extends AgentCommand {
      * Changes of the log's state. Also answers each heartbeat, then possibly without changes.
      *
      * @param prompt see {@link io.mobula.core.control.NodeUpdates.Delivery}
+     * @param allJobs whether every node is told of every job at present (CTL-20)
      */
-    record Update(Lead lead, StateUpdate changes, boolean prompt) implements ToAgent {}
+    record Update(Lead lead, StateUpdate changes, boolean prompt, boolean allJobs) implements ToAgent {}
 
     /** Answers a {@link ToLeader.Request}. */
     record Answered(UUID request, Answer answer) implements ToAgent {}
@@ -91,6 +93,9 @@ sealed interface ToAgent extends AgentCommand {
         record Replied(DirectoryReply reply) implements Answer {}
 
         record Operated(OperationAnswer answer) implements Answer {}
+
+        /** @param last whether the leader has no further changes */
+        record Read(JobChange change, boolean last) implements Answer {}
 
         record Jobs(List<ListedJob> jobs) implements Answer {
             public Jobs {

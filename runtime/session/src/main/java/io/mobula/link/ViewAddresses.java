@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,13 +18,16 @@ public final class ViewAddresses implements PeerAddresses {
     private static final Logger LOG = LoggerFactory.getLogger(ViewAddresses.class);
 
     private final String host;
+    private final Consumer<ProcessId> onUnknownExecutor;
     private volatile ClusterView view = ClusterView.EMPTY;
 
     /** Node names by node number. Names of nodes that have left are kept, because messages may still mention them. */
     private final Map<Integer, String> names = new ConcurrentHashMap<>();
 
-    public ViewAddresses(String host) {
+    /** @param onUnknownExecutor is told of executors whose address is wanted and not in the view */
+    public ViewAddresses(String host, Consumer<ProcessId> onUnknownExecutor) {
         this.host = host;
+        this.onUnknownExecutor = onUnknownExecutor;
     }
 
     public void viewed(ClusterView newer) {
@@ -43,6 +47,7 @@ public final class ViewAddresses implements PeerAddresses {
     @Override
     public Optional<Address> of(ProcessId peer) {
         for (ClusterView.Node node : view.processes()) if (node.process().equals(peer)) return of(node);
+        if (peer.isExecutor()) onUnknownExecutor.accept(peer);
         return Optional.empty();
     }
 

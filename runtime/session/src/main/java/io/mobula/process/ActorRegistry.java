@@ -8,10 +8,10 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The actors that this process knows: those it calls, all living ones, and those whose handles it counts. */
+/** The actors that this process knows: those it calls, the living ones of the jobs that it follows, and those whose handles it counts. */
 public final class ActorRegistry {
     private final ConcurrentHashMap<ActorId, OutgoingCalls> callsByActor = new ConcurrentHashMap<>();
-    /** The latest records of all living actors, whether or not this process calls them. */
+    /** The latest records of living actors, whether or not this process calls them. */
     private final ConcurrentHashMap<ActorId, ActorRecord> living = new ConcurrentHashMap<>();
 
     private final ConcurrentHashMap<RefKey, ActorId> handles = new ConcurrentHashMap<>();
@@ -54,7 +54,7 @@ public final class ActorRegistry {
         return Optional.ofNullable(living.get(actor)).map(ActorRecord::spec);
     }
 
-    /** The living actors of all programs. */
+    /** The living actors of the followed jobs. */
     public Collection<ActorRecord> living() {
         return living.values();
     }

@@ -8,6 +8,7 @@ import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.id.ActorId;
+import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.place.PlaceEvent;
@@ -95,12 +96,20 @@ public final class DirectoryAccess {
         learn(new ActorRecord(spec, Long.MAX_VALUE, 1, new ActorRecord.Dead(cause, why, Opaque.EMPTY)));
     }
 
+    /** Makes sure that this process hears of the changes of the job's actors and groups. */
+    public void follow(ProcessId job) {
+        client.follow(job);
+    }
+
+    /** Takes a record from an answer, and sees to it that later ones follow. */
     public void learn(ActorRecord actor) {
+        if (!actor.isDead()) follow(actor.spec().job());
         actors.learn(actor);
         core.learned(actor);
     }
 
     public void learn(GroupRecord group) {
+        follow(group.spec().job());
         groups.learn(group);
         core.placer().accept(new PlaceEvent.GroupLearned(group));
     }

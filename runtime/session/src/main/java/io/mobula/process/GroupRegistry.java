@@ -21,7 +21,7 @@ public final class GroupRegistry {
         return known.get(group);
     }
 
-    /** All groups that were not removed, of all programs. */
+    /** The groups of the followed jobs that were not removed. */
     public Collection<GroupRecord> present() {
         return known.values();
     }

@@ -43,6 +43,7 @@ public final class ActorRef<A> implements ActorHandle<A>, SessionBound, Serializ
         this.spec = spec;
         this.settings = settings;
         this.actorHold = actorHold;
+        session.runtime().process().directory().follow(spec.job());
         this.calls = session.runtime().process().actors().callsTo(spec.id());
         this.options = new CallOptions(spec, settings, calls.lane(settings.lane()));
     }

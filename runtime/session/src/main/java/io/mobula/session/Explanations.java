@@ -18,6 +18,7 @@ import io.mobula.core.waiting.WaitExplainer;
 import io.mobula.core.waiting.Waiters;
 import io.mobula.process.Cell;
 import io.mobula.process.LocalProcess;
+import io.mobula.session.capacity.NodeQuestions;
 import io.mobula.session.error.ActorNames;
 import io.mobula.session.error.DeadActorMessages;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ record Explanations(JobShare jobShare) {
     private Optional<String> sentence(Waiters waiters, MobulaSession session) {
         ProcessId job = session.runtime().job();
         var own = Map.of(job, new JobNote(job.toString(), jobShare));
-        CapacityUse use = session.runtime().capacity().use(ResourceUsers.NONE, own);
+        CapacityUse use = session.runtime().capacity().use(ResourceUsers.NONE, NodeQuestions.Jobs.named(own));
         return new WaitExplainer(use).explain(waiters).stream().map(Wait::text).findFirst();
     }
 

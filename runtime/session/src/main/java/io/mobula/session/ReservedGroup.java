@@ -23,6 +23,7 @@ public final class ReservedGroup implements PlacementGroup, SessionBound {
     public ReservedGroup(GroupSpec spec, JobRuntime runtime) {
         this.spec = spec;
         this.runtime = runtime;
+        runtime.process().directory().follow(spec.job());
         for (int i = 0; i < spec.bundles().size(); i++) bundles.add(new Part(this, i));
     }
 

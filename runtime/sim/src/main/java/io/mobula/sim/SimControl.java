@@ -111,6 +111,11 @@ final class SimControl {
         updates.confirmed(process, index);
     }
 
+    /** Makes the process follow the job, as it does for each actor or group that it uses. */
+    void follow(ProcessId process, ProcessId job) {
+        updates.follow(process, job);
+    }
+
     private void settle() {
         settlement.ofMost().ifPresent(entry -> {
             if (entry.index() < state.lastDeath()) world.reached(SimProbes.SETTLED_BEFORE_LATER_DEATH);
@@ -120,7 +125,7 @@ final class SimControl {
 
     /** Whether every death is settled, and every process has heard everything. */
     boolean isAtRest() {
-        return state.published().deaths().settled() == state.lastDeath() && updates.allKnow(state.published());
+        return state.published().deaths().settled() == state.lastDeath() && updates.allAreUpToDate();
     }
 
     int deaths() {

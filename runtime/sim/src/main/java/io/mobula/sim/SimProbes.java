@@ -29,6 +29,7 @@ public final class SimProbes {
     public static final String UPDATE_AFTER_GAP = "an update of the control log came before an earlier one";
     public static final String SETTLED_BEFORE_LATER_DEATH = "a death was settled before a later one";
     public static final String VIEW_IN_PARTS = "a view came in parts";
+    public static final String JOB_ASKED_FOR = "a process asked for a job that it had not been told of";
     public static final String EARLIER_DEATHS = "a new process was told of earlier deaths";
 
     private final TreeMap<String, Integer> reached = new TreeMap<>();

@@ -73,10 +73,15 @@ final class SimProcessActors {
 
     private void lookUp(ActorId actor, int times) {
         process.later(random.nextLong(100_000, 50_000_000), "looks up " + actor, () -> {
-            if (world.control().ask(new LookUpActor(actor)) instanceof Found found)
+            if (world.control().ask(new LookUpActor(actor)) instanceof Found found) {
+                if (!found.actor().isDead())
+                    world.control().follow(process.self(), found.actor().spec().job());
                 process.core().learned(found.actor());
-            else if (times > 1) lookUp(actor, times - 1);
-            else process.core().calls().accept(new CallEvent.Forgotten(actor));
+            } else if (times > 1) {
+                lookUp(actor, times - 1);
+            } else {
+                process.core().calls().accept(new CallEvent.Forgotten(actor));
+            }
         });
     }
 

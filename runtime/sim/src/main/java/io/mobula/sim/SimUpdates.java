@@ -2,6 +2,8 @@ package io.mobula.sim;
 
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlState;
+import io.mobula.core.control.FollowedJobs;
+import io.mobula.core.control.JobProgress;
 import io.mobula.core.control.NodeConfirmations;
 import io.mobula.core.control.NodeUpdates;
 import io.mobula.core.control.NodeUpdates.Delivery;
@@ -29,6 +31,7 @@ final class SimUpdates {
     private static final class Agent {
         final SimProcess process;
         final NodeConfirmations confirmations = new NodeConfirmations();
+        final FollowedJobs jobs = new FollowedJobs();
         PublishedState known = PublishedState.NOTHING;
 
         Agent(SimProcess process) {
@@ -42,10 +45,12 @@ final class SimUpdates {
         this.random = random;
         this.settlement = settlement;
         this.confirmed = confirmed;
-        // Some worlds send updates in many parts, and some save messages as a large cluster does.
+        // Some worlds send updates in many parts, and some save messages or tell nodes only of their own jobs, as a
+        // large cluster does.
         var limits = new NodeUpdates.Limits(
                 random.nextBoolean() ? UpdateLimit.MESSAGE : new UpdateLimit(random.nextInt(1_000)),
-                random.nextInt(3) == 0 ? 10 : NodeUpdates.Limits.DEFAULT.processesPerSecond());
+                random.nextInt(3) == 0 ? 10 : NodeUpdates.Limits.DEFAULT.processesPerSecond(),
+                random.nextInt(3) == 0 ? NodeUpdates.Limits.DEFAULT.commonJobs() : 0);
         this.updates = new NodeUpdates(ControlState.EMPTY, limits, 0);
     }
 
@@ -54,7 +59,9 @@ final class SimUpdates {
         var agent = new Agent(process);
         agents.put(process.self(), agent);
         agent.confirmations.add(process.self());
-        List<Delivery> first = updates.heartbeat(process.self(), Progress.NONE, List.of(process.self()));
+        if (!process.self().isNode())
+            agent.jobs.follow(process.self()); // a real driver has a home, which follows its job
+        List<Delivery> first = updates.heartbeat(process.self(), Progress.NONE, Map.of(), List.of(process.self()));
         first.forEach(part -> learn(agent, part));
         send(first); // a slow start asks twice
     }
@@ -74,24 +81,35 @@ final class SimUpdates {
         if (agent.confirmations.isDue()) heartbeat(agent);
     }
 
+    void follow(ProcessId process, ProcessId job) {
+        Agent agent = agents.get(process);
+        if (agent == null || agent.known.jobs().knows(job)) return;
+        agent.jobs.follow(job);
+        if (!agent.jobs.isDue()) return;
+        world.reached(SimProbes.JOB_ASKED_FOR);
+        heartbeat(agent);
+    }
+
     void heartbeats() {
         for (Agent agent : agents.values()) if (agent.process.isAlive()) heartbeat(agent);
     }
 
-    /** Whether all running processes have this state. */
-    boolean allKnow(PublishedState state) {
+    /** Whether all running processes have all that they should be told. */
+    boolean allAreUpToDate() {
         return agents.values().stream()
-                .allMatch(agent -> !agent.process.isAlive() || !state.progress().isAheadOf(agent.known.progress()));
+                .allMatch(agent -> !agent.process.isAlive()
+                        || updates.isUpToDate(agent.process.self(), agent.known.progress(), agent.jobs.report()));
     }
 
     private void heartbeat(Agent agent) {
         ProcessId from = agent.process.self();
         Progress progress = agent.known.progress();
+        Map<ProcessId, JobProgress> jobs = agent.jobs.report();
         Map<ProcessId, Long> confirmations = new TreeMap<>(agent.confirmations.report());
         carry(from + " reports " + progress, () -> {
             if (!agents.containsKey(from)) return;
             confirmations.forEach(settlement::confirmed);
-            send(updates.heartbeat(from, progress, confirmations.keySet()));
+            send(updates.heartbeat(from, progress, jobs, confirmations.keySet()));
             confirmed.run();
         });
     }
@@ -107,7 +125,7 @@ final class SimUpdates {
     private void learn(Agent agent, Delivery delivery) {
         if (!agent.process.isAlive()) return;
         PublishedState older = agent.known;
-        agent.known = older.learn(delivery.update());
+        agent.known = agent.jobs.learn(older, delivery.update());
         if (delivery.update().lastDeath() > agent.known.deaths().last()) world.reached(SimProbes.UPDATE_AFTER_GAP);
         if (agent.known.view().version() < agent.known.membership().version()) world.reached(SimProbes.VIEW_IN_PARTS);
         agent.confirmations.learned(agent.known, delivery.prompt());

@@ -109,6 +109,7 @@ final class SimUser {
     private void submitInBundle() {
         world.actors().anyGroup().ifPresent(group -> {
             if (world.isOver(group.id()) && random.nextInt(8) > 0) return;
+            world.control().follow(driver.self(), group.job());
             var bundle = new BundleId(group.id(), random.nextInt(group.bundles().size()));
             SimResult result = driver.tasks().submitIn(bundle, script(1), random.nextInt(3));
             mine.add(result);

@@ -71,7 +71,9 @@ class AttachCodecTest {
         for (ToNode message : List.of(
                 new ToNode.StartJob("job", MANIFEST, new ClassVersion("com/acme/Main.class", 69, 65_535)),
                 new ToNode.StartJob("job", MANIFEST, ClassVersion.NONE),
-                new ToNode.ResumeJob(DRIVER, CAPABILITY, "job", new Progress(4, 9, 8, 7), 9),
+                new ToNode.ResumeJob(DRIVER, CAPABILITY, "job", new Progress(4, 9, 8), 9),
+                new ToNode.Follow(List.of(DRIVER, NODE)),
+                new ToNode.WholeStatus(),
                 new ToNode.Confirm(5),
                 new ToNode.Ping(),
                 new ToNode.Goodbye(),
@@ -130,7 +132,7 @@ class AttachCodecTest {
                         1,
                         1,
                         Optional.empty(),
-                        Optional.empty())),
+                        List.of())),
                 new ToDriver.Ping())) {
             assertEquals(new AttachCodec.Numbered<>(3, message), AttachCodec.toDriver(AttachCodec.encode(3, message)));
         }
@@ -138,11 +140,11 @@ class AttachCodecTest {
 
     @Test
     void theEncodingIsStable() {
-        var resume = new ToNode.ResumeJob(DRIVER, CAPABILITY, "job", new Progress(4, 9, 8, 7), 9);
+        var resume = new ToNode.ResumeJob(DRIVER, CAPABILITY, "job", new Progress(4, 9, 8), 9);
         String hex = HexFormat.of().formatHex(AttachCodec.encode(3, resume));
         assertEquals(
-                "0803" + "1a2b" + "0a06080110072001" + "121030313233343536373839616263646566" + "1a036a6f62"
-                        + "22080804100918082007" + "2809",
+                "0803" + "1a29" + "0a06080110072001" + "121030313233343536373839616263646566" + "1a036a6f62"
+                        + "2206080410091808" + "2809",
                 hex);
     }
 

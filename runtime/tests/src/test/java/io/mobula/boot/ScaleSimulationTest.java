@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.core.control.DeathList;
+import io.mobula.core.control.NodeUpdates;
+import io.mobula.core.control.PublishedState;
 import io.mobula.sim.scale.Costs;
 import io.mobula.sim.scale.ScaleSimulation;
 import io.mobula.sim.scale.ScaleSimulation.Event;
@@ -18,10 +20,14 @@ import org.junit.jupiter.api.Test;
 class ScaleSimulationTest {
     private static final Size SMALL = new Size(6, 20);
     private static final Report FEW = run(SMALL);
-    private static final Report MORE_NODES = run(new Size(60, 20));
+    private static final Report MORE_NODES = run(new Size(36, 20));
 
-    /** So many drivers that no change of theirs goes to all nodes at once. */
-    private static final Report MORE_DRIVERS = run(new Size(200, 5_000));
+    /** More drivers and executors than the budget, so that no change of theirs goes to all nodes at once. */
+    private static final Report MORE_DRIVERS =
+            run(new Size(40, 700, new NodeUpdates.Limits(PublishedState.UpdateLimit.MESSAGE, 1_000, 0)));
+
+    /** The deaths of a busy second there: 7 drivers with one or two executors each. */
+    private static final int MOST_BUSY_DEATHS = 3 * 7;
 
     private static Report run(Size size) {
         return ScaleSimulation.run(size, 1, new EncodedSizes(), () -> 0);
@@ -35,10 +41,45 @@ class ScaleSimulationTest {
     void anEventCostsAnUnusedNodeAFewSmallMessagesAtAnySize() {
         for (Report report : List.of(FEW, MORE_NODES, MORE_DRIVERS))
             for (Event event : Event.values()) {
-                if (event == Event.BUSY_SECOND) continue;
+                if (event == Event.MANY_TASKS)
+                    continue; // starts many executors, of which a small cluster tells every node
                 Costs.Traffic traffic = ofUnusedNode(report, event);
-                assertTrue(traffic.messages() <= 4 && traffic.bytes() < 800, event + ": " + traffic);
+                assertTrue(traffic.messages() <= 12 && traffic.bytes() < 3_000, event + ": " + traffic);
             }
+    }
+
+    @Test
+    void inALargeClusterAnUnusedNodeHearsNothingOfTasksExecutorsAndActors() {
+        for (Event event :
+                List.of(Event.FIRST_TASK, Event.NEXT_TASK, Event.MANY_TASKS, Event.EXECUTOR_STARTS, Event.ACTOR_STARTS))
+            assertEquals(new Costs.Traffic(0, 0), ofUnusedNode(MORE_DRIVERS, event), event.title());
+        assertEquals(0, MORE_DRIVERS.bystanderRecords());
+    }
+
+    @Test
+    void aBusySecondCostsAnUnusedNodeAFewBytesForEachDeath() {
+        double more = ofUnusedNode(MORE_DRIVERS, Event.BUSY_SECOND).bytes()
+                - ofUnusedNode(MORE_DRIVERS, Event.IDLE_SECOND).bytes();
+        assertTrue(more < 150 + 8 * MOST_BUSY_DEATHS, more + " bytes, with two reasons in each of two updates");
+    }
+
+    @Test
+    void theMessagesOfTasksDoNotDependOnTheSizeOfTheCluster() {
+        for (Event event : List.of(Event.FIRST_TASK, Event.NEXT_TASK)) {
+            Costs few = FEW.costs().get(event);
+            for (Report report : List.of(MORE_NODES, MORE_DRIVERS)) {
+                assertEquals(
+                        few.tasks().messages(),
+                        report.costs().get(event).tasks().messages(),
+                        event.title());
+                assertEquals(few.dials(), report.costs().get(event).dials(), event.title());
+            }
+        }
+        assertEquals(2, FEW.costs().get(Event.FIRST_TASK).dials(), "one node and its executor");
+        assertEquals(0, FEW.costs().get(Event.NEXT_TASK).leader().messages());
+        assertEquals(
+                MORE_NODES.costs().get(Event.MANY_TASKS).dials(),
+                MORE_DRIVERS.costs().get(Event.MANY_TASKS).dials());
     }
 
     @Test
@@ -54,16 +95,19 @@ class ScaleSimulationTest {
     }
 
     @Test
-    void theEndOfADriverCostsTheLeaderAtMostFourMessagesForEachNode() {
-        assertTrue(MORE_NODES.costs().get(Event.DRIVER_ENDS).leader().messages() <= 4 * 60 + 4);
-        assertTrue(MORE_DRIVERS.costs().get(Event.DRIVER_ENDS).leader().messages() <= 10);
+    void theEndOfAnExecutorCostsTheLeaderAtMostFourMessagesForEachNode() {
+        assertTrue(MORE_NODES.costs().get(Event.EXECUTOR_ENDS).leader().messages() <= 4 * 36 + 4);
+        assertTrue(MORE_DRIVERS.costs().get(Event.EXECUTOR_ENDS).leader().messages() <= 10);
+        assertTrue(MORE_DRIVERS.costs().get(Event.DRIVER_ENDS).leader().messages() <= 20);
     }
 
     @Test
     void deathsSettleAndAreForgottenWhileDriversKeepEnding() {
         DeathList deaths = MORE_DRIVERS.deaths();
-        assertTrue(deaths.last() > 500, deaths.last() + " deaths are no test");
-        assertTrue(MORE_DRIVERS.mostUnsettled() <= 100, MORE_DRIVERS.mostUnsettled() + " deaths take over 2 s");
+        assertTrue(deaths.last() > DeathList.KEPT, deaths.last() + " deaths are no test");
+        assertTrue(
+                MORE_DRIVERS.mostUnsettled() <= 2 * MOST_BUSY_DEATHS,
+                MORE_DRIVERS.mostUnsettled() + " deaths take over 2 s");
         assertEquals(deaths.last(), deaths.settled());
         assertEquals(DeathList.KEPT, deaths.recent().size());
     }

@@ -18,6 +18,7 @@ import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.ControlEvent.Settled;
 import io.mobula.core.control.Membership;
 import io.mobula.core.control.NodeDescription;
+import io.mobula.core.control.NodeUpdates;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.ActorRecord;
@@ -296,9 +297,9 @@ class ControlClusterIT {
                             }),
                             MembershipSystem.AGENT,
                             Props.empty());
-            var impossible = new PublishedState.Progress(0, -5, 0, 0);
+            var impossible = new PublishedState.Progress(0, -5, 0);
             for (ToLeader message : List.of(
-                    new ToLeader.Heartbeat(A, cluster, ToLeader.PekkoMembership.JOINED, impossible, Map.of()),
+                    new ToLeader.Heartbeat(A, cluster, ToLeader.PekkoMembership.JOINED, impossible, Map.of(), Map.of()),
                     new ToLeader.QueryKeeper(cluster, TOKEN)))
                 other.leaderAt("127.0.0.1:" + port).tell(new LeaderCommand.FromAgent(self, 0, message));
             assertInstanceOf(ToAgent.KeeperState.class, await(answered));
@@ -312,10 +313,9 @@ class ControlClusterIT {
         var died = new ArrayList<Died>();
         for (int i = 1; i <= deaths; i++) died.add(new Died(i, ProcessId.driver(i), Cause.LEFT, ""));
         var itself = new ClusterView.Node(B, "b", "host", "127.0.0.1:9", "", Demand.NONE, false, 1);
-        var view = new StateUpdate.ViewChange(
-                0, 1, List.of(new Membership.Entry(1, itself, Optional.empty())), Optional.of(List.of()));
+        var view = new StateUpdate.ViewChange(0, 1, List.of(new Membership.Entry(1, itself)), Optional.of(List.of()));
         var news = new StateUpdate(
-                Optional.of(ControlEvent.EarlierDeaths.NONE), died, deaths, 0, Optional.of(view), Optional.empty());
+                Optional.of(ControlEvent.EarlierDeaths.NONE), died, deaths, 0, Optional.of(view), List.of());
 
         String contact = "127.0.0.1:" + port;
         var lead = new ToAgent.Lead(contact, 1, List.of(contact));
@@ -328,7 +328,9 @@ class ControlClusterIT {
             } else if (from.message() instanceof ToLeader.Heartbeat beat) {
                 int count = beats.incrementAndGet();
                 if (beat.confirmations().get(B) == deaths) beatsUntilConfirmed.complete(count);
-                from.agent().tell(new ToAgent.Update(lead, beat.progress().isNew() ? news : StateUpdate.NOTHING, true));
+                from.agent()
+                        .tell(new ToAgent.Update(
+                                lead, beat.progress().isNew() ? news : StateUpdate.NOTHING, true, true));
             }
             return Behaviors.same();
         });
@@ -443,6 +445,32 @@ class ControlClusterIT {
                     .orElseThrow());
             assertTrue(death < move, "first the death, then what came of it: " + heard);
         }
+    }
+
+    @Test
+    void amongManyJobsANodeHearsOfThoseThatItAsksForOrThatHaveDetachedActors() throws Exception {
+        Node a = startControl();
+        Node b = startWorker("b");
+        var jobs = new ArrayList<CompletionStage<ProcessId>>();
+        for (int i = 0; i <= NodeUpdates.Limits.DEFAULT.commonJobs(); i++) jobs.add(a.control.startJob(job(A)));
+        for (CompletionStage<ProcessId> job : jobs) await(job);
+        ProcessId hidden = await(jobs.get(0));
+        var host = new ClusterView.Node(A, "a", "host", "127.0.0.1:9", "", Demand.NONE, false, 1);
+        var executor = await(a.control.startExecutor(new ClusterView.Executor(hidden, host)));
+        create(a, actor(1, await(jobs.get(1))).named("keeper").asDetached());
+
+        b.await(heard -> placed(heard) == 1);
+        assertEquals(List.of(), b.control.view().executors());
+        assertEquals(
+                executor, await(b.control.wholeView()).executors().getFirst().process());
+        assertEquals(
+                Set.of(Sample.actor(1)),
+                await(b.control.wholeDirectory()).actors().keySet());
+
+        b.control.follow(executor);
+        b.await(heard -> heard.stream()
+                .anyMatch(event -> event instanceof ControlEvent.Viewed(var view)
+                        && !view.executors().isEmpty()));
     }
 
     @Test

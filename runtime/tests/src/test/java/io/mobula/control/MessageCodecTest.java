@@ -9,7 +9,10 @@ import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.Draining;
+import io.mobula.core.control.ExecutorChange;
 import io.mobula.core.control.Job;
+import io.mobula.core.control.JobChange;
+import io.mobula.core.control.JobProgress;
 import io.mobula.core.control.Membership;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
@@ -26,6 +29,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.message.PushId;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +54,12 @@ class MessageCodecTest {
             new Release("0.2.0", 2, 3));
 
     private static final ToLeader.Heartbeat BEAT = new ToLeader.Heartbeat(
-            NODE, ID, ToLeader.PekkoMembership.JOINED, new Progress(4, 5, 6, 7), Map.of(NODE, 1L, DRIVER, 0L));
+            NODE,
+            ID,
+            ToLeader.PekkoMembership.JOINED,
+            new Progress(4, 5, 6),
+            Map.of(DRIVER, new JobProgress(2, 7)),
+            Map.of(NODE, 1L, DRIVER, 0L));
 
     @Test
     void decodesEveryMessageToTheLeader() throws Exception {
@@ -59,8 +68,16 @@ class MessageCodecTest {
                 new ToLeader.Register(
                         ID, Optional.empty(), "", REGISTER.node(), NodeRole.CONTROL, "m#1", Release.EARLIEST),
                 BEAT,
+                new ToLeader.Heartbeat(
+                        NODE,
+                        ID,
+                        BEAT.pekko(),
+                        Progress.NONE,
+                        Map.of(new ProcessId(ProcessId.Kind.NODE, 2, 8, 3), JobProgress.NONE),
+                        Map.of()),
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.StartJob(JOB)),
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.FindJob(DRIVER)),
+                new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.ReadJobs(new JobProgress(1, 2))),
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.EndDriver(DRIVER, Cause.LEFT, "x")),
                 new ToLeader.Request(
                         ID, ID, NODE, new ToLeader.Ask.AskDirectory(new DirectoryRequest.FindActor("default", "hits"))),
@@ -86,6 +103,11 @@ class MessageCodecTest {
     @Test
     void decodesEveryMessageToAnAgent() throws Exception {
         var node = new ClusterView.Node(NODE, "a", "h", "h:1", "/s", CAPACITY, true, 9);
+        var change = new JobChange(
+                Optional.of(DRIVER),
+                new ExecutorChange(1, 2, List.of(new ClusterView.Executor(DRIVER, node))),
+                new DirectoryChange(3, 4, List.of(), List.of()),
+                true);
         List<ToAgent> all = List.of(
                 new ToAgent.Accepted(ID, ID, NODE, LEAD),
                 new ToAgent.Rejected(ErrorCode.TOKEN_REFUSED, "x"),
@@ -96,24 +118,34 @@ class MessageCodecTest {
                 new ToAgent.KeepLog(),
                 new ToAgent.DropLog("a/1"),
                 new ToAgent.DeclaredDead(NODE, "x"),
-                new ToAgent.Update(LEAD, StateUpdate.NOTHING, false),
+                new ToAgent.Update(LEAD, StateUpdate.NOTHING, false, true),
                 new ToAgent.Update(
                         LEAD,
                         new StateUpdate(
                                 Optional.of(new ControlEvent.EarlierDeaths(
                                         2, ProcessSet.EMPTY.with(NODE).with(DRIVER))),
-                                List.of(new Died(3, NODE, Cause.UNREACHABLE, "x")),
-                                3,
+                                List.of(
+                                        new Died(3, NODE, Cause.UNREACHABLE, "x"),
+                                        new Died(4, DRIVER, Cause.LEFT, "y"),
+                                        new Died(5, ProcessId.driver(9), Cause.LEFT, "y"),
+                                        new Died(
+                                                6,
+                                                new ProcessId(ProcessId.Kind.NODE, 2, 8, 3),
+                                                Cause.CRASHED,
+                                                "y",
+                                                List.of(new PushId(DRIVER, 1, 2)))),
+                                6,
                                 1,
                                 Optional.of(new StateUpdate.ViewChange(
                                         1,
                                         4,
-                                        List.of(
-                                                new Membership.Entry(2, node, Optional.empty()),
-                                                new Membership.Entry(3, node, Optional.of(DRIVER))),
+                                        List.of(new Membership.Entry(2, node), new Membership.Entry(3, node)),
                                         Optional.of(List.of(new Draining(NODE, Draining.Aim.RESTART, 5))))),
-                                Optional.of(new DirectoryChange(3, 4, List.of(), List.of()))),
-                        true),
+                                List.of(change)),
+                        true,
+                        false),
+                new ToAgent.Answered(ID, new ToAgent.Answer.Read(change, true)),
+                new ToAgent.Answered(ID, new ToAgent.Answer.Read(change, false)),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Started(DRIVER)),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Found(JOB)),
                 new ToAgent.Answered(ID, new ToAgent.Answer.NoSuchJob()),
@@ -135,7 +167,7 @@ class MessageCodecTest {
     void theBytesOfAHeartbeatNeverChange() {
         String hex = HexFormat.of().formatHex(MessageCodec.encode(BEAT).build().toByteArray());
         assertEquals(
-                "1a380a0410022003121209010000000000000011020000000000000018042005280632080a0410022003100132080a0608011007200138014007",
+                "1a3c0a0410022003121209010000000000000011020000000000000018042005280632080a0410022003100132080a060801100720013801a20103070207",
                 hex);
     }
 

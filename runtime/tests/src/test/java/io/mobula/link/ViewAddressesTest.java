@@ -24,7 +24,7 @@ class ViewAddressesTest {
     void findsTheShortestWayToEachNodeThatHasOne(@TempDir Path dir) throws IOException {
         Path there = Files.createFile(dir.resolve("s"));
         Path gone = dir.resolve("gone");
-        var addresses = new ViewAddresses("here");
+        var addresses = new ViewAddresses("here", _ -> {});
         addresses.viewed(new ClusterView(
                 1,
                 List.of(

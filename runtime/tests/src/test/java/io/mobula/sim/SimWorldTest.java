@@ -53,6 +53,7 @@ class SimWorldTest {
             SimProbes.SAVED_TOO_LATE,
             SimProbes.UPDATE_AFTER_GAP,
             SimProbes.VIEW_IN_PARTS,
+            SimProbes.JOB_ASKED_FOR,
             SimProbes.EARLIER_DEATHS);
 
     /** The most seeds that are tried to reach a missing branch or transition. */

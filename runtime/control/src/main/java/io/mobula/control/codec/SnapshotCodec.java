@@ -6,14 +6,15 @@ import io.mobula.core.control.ControlState;
 import io.mobula.core.control.ControlState.Member;
 import io.mobula.core.control.ControlState.NodeIdentity;
 import io.mobula.core.control.DeathList;
+import io.mobula.core.control.ExecutorTable;
 import io.mobula.core.control.Job;
+import io.mobula.core.control.JobRecords;
 import io.mobula.core.control.Membership;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.RecentRequests;
 import io.mobula.core.directory.Directory;
 import io.mobula.core.id.ProcessId;
 import io.mobula.wire.CommonProtos;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -50,7 +51,7 @@ public final class SnapshotCodec {
         if (deaths.earlier().last() > 0) proto.setEarlierDeaths(UpdateCodec.encode(deaths.earlier()));
         deaths.recent().forEach(died -> proto.addDeaths(RecordCodec.death(died)));
         var listed = state.published().membership().byProcess();
-        for (ClusterView.Node one : state.published().view().processes())
+        for (ClusterView.Node one : state.published().view().nodes())
             proto.addListedAt(listed.get(one.process()).version());
         for (UUID request : state.requests().order())
             proto.addRequests(ControlSnapshotProto.Request.newBuilder()
@@ -93,7 +94,10 @@ public final class SnapshotCodec {
                         proto.getDeathsList().stream().map(RecordCodec::death).toList()),
                 0);
         var published = new PublishedState(
-                view, membership(view, proto), deaths.settledUpTo(proto.getSettled()), directory.view());
+                view,
+                membership(view, proto),
+                deaths.settledUpTo(proto.getSettled()),
+                new JobRecords(ExecutorTable.of(view.executors(), proto.getLastExecutor()), directory.view()));
         var requests = RecentRequests.NONE;
         for (ControlSnapshotProto.Request request : proto.getRequestsList())
             requests = requests.with(CommonProtos.id(request.getRequest()), CommonProtos.process(request.getAnswer()));
@@ -115,17 +119,13 @@ public final class SnapshotCodec {
         return state;
     }
 
-    /** Snapshots of earlier releases do not say when a process was listed. Any later version does as well: at worst a process is sent an entry that it has. */
+    /** Snapshots of earlier releases do not say when a node was listed. Any later version does as well: at worst a process is sent an entry that it has. */
     private static Membership membership(ClusterView view, ControlSnapshotProto proto) {
         Membership membership = Membership.EMPTY.at(view.version());
-        int nodes = view.nodes().size();
-        List<ClusterView.Node> hosts = view.processes();
-        for (int i = 0; i < hosts.size(); i++) {
+        for (int i = 0; i < view.nodes().size(); i++) {
             long version = i < proto.getListedAtCount() ? proto.getListedAt(i) : view.version();
-            Optional<ProcessId> job = i < nodes
-                    ? Optional.empty()
-                    : Optional.of(view.executors().get(i - nodes).job());
-            membership = membership.with(new Membership.Entry(version, hosts.get(i), job));
+            membership =
+                    membership.with(new Membership.Entry(version, view.nodes().get(i)));
         }
         return membership;
     }

@@ -1,8 +1,13 @@
 package io.mobula.control.codec;
 
 import io.mobula.control.proto.EarlierDeathsProto;
+import io.mobula.control.proto.JobChangeProto;
+import io.mobula.control.proto.JobProgressProto;
 import io.mobula.control.proto.StateUpdateProto;
 import io.mobula.core.control.ControlEvent.EarlierDeaths;
+import io.mobula.core.control.ExecutorChange;
+import io.mobula.core.control.JobChange;
+import io.mobula.core.control.JobProgress;
 import io.mobula.core.control.Membership;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.control.StateUpdate.ViewChange;
@@ -19,22 +24,55 @@ public final class UpdateCodec {
         var proto =
                 StateUpdateProto.newBuilder().setLastDeath(update.lastDeath()).setSettled(update.settled());
         update.earlier().ifPresent(earlier -> proto.setEarlier(encode(earlier)));
-        update.deaths().forEach(died -> proto.addDeaths(RecordCodec.death(died)));
+        if (!update.deaths().isEmpty()) proto.setDeaths(DeathsCodec.encode(update.deaths()));
         update.view().ifPresent(change -> proto.setView(encode(change)));
-        update.directory().ifPresent(change -> proto.setDirectory(DirectoryRecordCodec.change(change)));
+        update.jobs().forEach(change -> proto.addJobs(encode(change)));
         return proto.build();
     }
 
     public static StateUpdate decode(StateUpdateProto proto) {
         return new StateUpdate(
                 proto.hasEarlier() ? Optional.of(decode(proto.getEarlier())) : Optional.empty(),
-                proto.getDeathsList().stream().map(RecordCodec::death).toList(),
+                DeathsCodec.decode(proto.getDeaths()),
                 proto.getLastDeath(),
                 proto.getSettled(),
                 proto.hasView() ? Optional.of(decode(proto.getView())) : Optional.empty(),
-                proto.hasDirectory()
-                        ? Optional.of(DirectoryRecordCodec.change(proto.getDirectory()))
-                        : Optional.empty());
+                proto.getJobsList().stream().map(UpdateCodec::decode).toList());
+    }
+
+    public static JobChangeProto encode(JobChange change) {
+        var proto = JobChangeProto.newBuilder()
+                .setExecutorsSince(change.executors().since())
+                .setExecutorsVersion(change.executors().version())
+                .setDirectory(DirectoryRecordCodec.change(change.directory()))
+                .setOver(change.over());
+        change.job().ifPresent(job -> proto.setJob(CommonProtos.process(job)));
+        change.executors().added().forEach(executor -> proto.addExecutors(RecordCodec.executor(executor)));
+        return proto.build();
+    }
+
+    public static JobChange decode(JobChangeProto proto) {
+        return new JobChange(
+                proto.hasJob() ? Optional.of(CommonProtos.process(proto.getJob())) : Optional.empty(),
+                new ExecutorChange(
+                        proto.getExecutorsSince(),
+                        proto.getExecutorsVersion(),
+                        proto.getExecutorsList().stream()
+                                .map(RecordCodec::executor)
+                                .toList()),
+                DirectoryRecordCodec.change(proto.getDirectory()),
+                proto.getOver());
+    }
+
+    public static JobProgressProto encode(JobProgress progress) {
+        return JobProgressProto.newBuilder()
+                .setExecutors(progress.executors())
+                .setDirectory(progress.directory())
+                .build();
+    }
+
+    public static JobProgress decode(JobProgressProto proto) {
+        return new JobProgress(proto.getExecutors(), proto.getDirectory());
     }
 
     static EarlierDeathsProto encode(EarlierDeaths earlier) {
@@ -62,13 +100,10 @@ public final class UpdateCodec {
                 .setSince(change.since())
                 .setVersion(change.version())
                 .setComplete(change.draining().isPresent());
-        for (Membership.Entry entry : change.added()) {
-            var added = StateUpdateProto.Added.newBuilder()
+        for (Membership.Entry entry : change.added())
+            proto.addAdded(StateUpdateProto.Added.newBuilder()
                     .setVersion(entry.version())
-                    .setHost(RecordCodec.listed(entry.host()));
-            entry.job().ifPresent(job -> added.setJob(CommonProtos.process(job)));
-            proto.addAdded(added);
-        }
+                    .setHost(RecordCodec.listed(entry.host())));
         change.draining().ifPresent(all -> all.forEach(one -> proto.addDraining(OperationCodec.encode(one))));
         return proto.build();
     }
@@ -76,10 +111,7 @@ public final class UpdateCodec {
     private static ViewChange decode(StateUpdateProto.ViewChange proto) {
         var added = new ArrayList<Membership.Entry>();
         for (StateUpdateProto.Added one : proto.getAddedList())
-            added.add(new Membership.Entry(
-                    one.getVersion(),
-                    RecordCodec.listed(one.getHost()),
-                    one.hasJob() ? Optional.of(CommonProtos.process(one.getJob())) : Optional.empty()));
+            added.add(new Membership.Entry(one.getVersion(), RecordCodec.listed(one.getHost())));
         var draining =
                 proto.getDrainingList().stream().map(OperationCodec::decode).toList();
         return new ViewChange(

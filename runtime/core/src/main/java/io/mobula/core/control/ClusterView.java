@@ -3,6 +3,7 @@ package io.mobula.core.control;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,10 +12,10 @@ import java.util.Optional;
 /**
  * The processes in the cluster, according to the control log. Used to place tasks. No invariant depends on how recent it is.
  *
- * @param version increases with every change
+ * @param version increases with every change of the nodes and drains
  * @param nodes the living nodes, sorted by id
  * @param draining the living nodes that accept no new work
- * @param executors the living executors, sorted by id
+ * @param executors the living executors, sorted by id. Outside the control log, those of the followed jobs (CTL-20)
  * @param starting nodes where the job has no executor yet; only in the view of a single job
  */
 public record ClusterView(
@@ -64,6 +65,42 @@ public record ClusterView(
         }
         hosts.sort(Comparator.comparing(Node::process));
         return new ClusterView(version, hosts, draining, List.of(), job.isNode() ? List.of() : without);
+    }
+
+    /** This view with other executors. */
+    public ClusterView with(List<Executor> others) {
+        return new ClusterView(version, nodes, draining, others, starting);
+    }
+
+    /** This view with one more executor. Costs a copy of the list, but no comparisons of all. */
+    ClusterView with(Executor executor) {
+        var more = new ArrayList<>(executors);
+        more.add(-Collections.binarySearch(executors, executor, Comparator.comparing(Executor::process)) - 1, executor);
+        return with(more);
+    }
+
+    ClusterView without(Executor executor) {
+        var fewer = new ArrayList<>(executors);
+        fewer.remove(Collections.binarySearch(executors, executor, Comparator.comparing(Executor::process)));
+        return with(fewer);
+    }
+
+    /** This same object if the process is not one of the nodes. */
+    ClusterView withoutNode(ProcessId dead) {
+        if (!dead.isNode() || dead.isExecutor()) return this;
+        List<Node> rest =
+                nodes.stream().filter(node -> !node.process().equals(dead)).toList();
+        if (rest.size() == nodes.size()) return this;
+        return new ClusterView(
+                version,
+                rest,
+                draining.stream().filter(one -> !one.node().equals(dead)).toList(),
+                executors,
+                starting);
+    }
+
+    ClusterView at(long newer) {
+        return new ClusterView(newer, nodes, draining, executors, starting);
     }
 
     private static Node later(Node one, Node other) {
@@ -117,6 +154,14 @@ public record ClusterView(
         /** A copy with another process id. */
         public Node as(ProcessId other) {
             return new Node(other, name, host, address, unixSocket, capacity, control, pid);
+        }
+
+        /** An upper estimate of the encoded size. */
+        long bytes() {
+            long chars = (long) name.length() + host.length() + address.length() + unixSocket.length();
+            for (Demand.Amount amount : capacity.amounts())
+                chars += amount.resource().length() + 5;
+            return 64 + 3 * chars;
         }
 
         /** Whether the node runs the tasks and actors of each job in a separate executor. */

@@ -17,6 +17,11 @@ public record ControlChange(List<ProcessId> born, List<Died> died) {
         Membership membership = newer.published().membership();
         for (Membership.Entry entry :
                 membership.since(older.published().membership().version(), Long.MAX_VALUE)) born.add(entry.process());
+        for (ClusterView.Executor executor : newer.published()
+                .jobs()
+                .executors()
+                .since(older.lastExecutor(), Long.MAX_VALUE)
+                .added()) born.add(executor.process());
         if (newer.lastDriver() > older.lastDriver())
             born.addAll(newer.jobs()
                     .tailMap(ProcessId.driver(older.lastDriver() + 1))

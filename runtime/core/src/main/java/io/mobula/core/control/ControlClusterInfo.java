@@ -25,8 +25,8 @@ record ControlClusterInfo(ControlState state) implements ClusterInfo {
         if (member == null) return Optional.empty();
         if (!member.node().keepsJobsApart()) return Optional.of(node);
         Optional<ProcessId> latest = Optional.empty();
-        for (ClusterView.Executor one : state.executors()) {
-            if (!one.job().equals(job) || !one.process().node().equals(node) || one.isForOneBundle()) continue;
+        for (ClusterView.Executor one : state.published().jobs().executors().of(job)) {
+            if (!one.process().node().equals(node) || one.isForOneBundle()) continue;
             if (latest.isEmpty() || one.process().executor() > latest.get().executor())
                 latest = Optional.of(one.process());
         }

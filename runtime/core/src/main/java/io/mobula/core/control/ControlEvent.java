@@ -6,7 +6,7 @@ import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.PushId;
 import java.util.List;
 
-/** An event that the control log sends to every process, in the order of the log. */
+/** An event that the control log sends to the processes. All get the deaths, in the order of the log. */
 public sealed interface ControlEvent {
     record Viewed(ClusterView view) implements ControlEvent {}
 

@@ -45,7 +45,11 @@ final class ControlInvariants {
         require(
                 published
                         .view()
-                        .equals(published.membership().view(published.view().draining())),
+                        .equals(published
+                                .membership()
+                                .view(
+                                        published.view().draining(),
+                                        published.jobs().executors().all())),
                 "CTL-5",
                 published.membership());
         List<ClusterView.Node> living =

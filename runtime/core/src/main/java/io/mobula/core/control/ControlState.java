@@ -149,8 +149,7 @@ public record ControlState(
     }
 
     Optional<ClusterView.Executor> executor(ProcessId process) {
-        Membership.Entry entry = published.membership().byProcess().get(process);
-        return entry == null ? Optional.empty() : entry.job().map(job -> new ClusterView.Executor(job, entry.host()));
+        return published.jobs().executors().find(process);
     }
 
     public long lastDeath() {
@@ -218,7 +217,7 @@ public record ControlState(
                 lingering,
                 lastDriver,
                 lastExecutor,
-                news.withListed(listed, Optional.empty()),
+                news.withListed(listed),
                 requests.with(entry.request(), process),
                 directory);
         return new Applied(state.with(after), EntryAnswer.of(process));
@@ -228,8 +227,8 @@ public record ControlState(
         if (!members.containsKey(entry.node())) return this;
         var fewer = new TreeMap<>(members);
         fewer.remove(entry.node());
-        PublishedState news =
-                nodeDied(entry.node(), entry.cause(), entry.detail(), published).withNextView();
+        PublishedState news = nodeDied(entry.node(), entry.cause(), entry.detail(), published)
+                .withDraining(published.view().draining());
         return new ControlState(
                         cluster,
                         protocol,
@@ -260,7 +259,8 @@ public record ControlState(
                 lingering,
                 lastDriver,
                 lastExecutor + 1,
-                published.withListed(entry.host().as(process), Optional.of(entry.job())),
+                published.withListed(
+                        new ClusterView.Executor(entry.job(), entry.host().as(process))),
                 requests.with(entry.request(), process),
                 directory);
         return new Applied(state, EntryAnswer.of(process));
@@ -269,7 +269,7 @@ public record ControlState(
     private ControlState executorDown(ExecutorDown entry) {
         if (executor(entry.executor()).isEmpty()) return this;
         var died = new Died(lastDeath() + 1, entry.executor(), entry.cause(), entry.detail(), entry.ran());
-        PublishedState news = published.withDeath(died).withNextView();
+        PublishedState news = published.withDeath(died).withSameNodes();
         return new ControlState(
                         cluster,
                         protocol,

@@ -1,14 +1,12 @@
 package io.mobula.core.control;
 
 import io.mobula.core.id.ProcessId;
-import io.mobula.core.message.Demand;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /**
- * The living nodes and executors, each with the version of the view that first listed it. A process that knows one version needs only the later entries; the deaths tell it what to remove.
+ * The living nodes, each with the version of the view that first listed it. A process that knows one version needs only the later entries; the deaths tell it what to remove.
  *
  * <p>Cost: O(log n) for a change, O(changes) to collect what a process lacks.
  *
@@ -18,25 +16,9 @@ import org.pcollections.TreePMap;
 public record Membership(long version, TreePMap<ProcessId, Entry> byProcess, TreePMap<Long, List<Entry>> byVersion) {
     public static final Membership EMPTY = new Membership(0, TreePMap.empty(), TreePMap.empty());
 
-    /**
-     * A node or an executor.
-     *
-     * @param job the job of an executor; empty for a node
-     */
-    public record Entry(long version, ClusterView.Node host, Optional<ProcessId> job) {
+    public record Entry(long version, ClusterView.Node host) {
         public ProcessId process() {
             return host.process();
-        }
-
-        /** An upper estimate of the encoded size. */
-        long bytes() {
-            long chars = (long) host.name().length()
-                    + host.host().length()
-                    + host.address().length()
-                    + host.unixSocket().length();
-            for (Demand.Amount amount : host.capacity().amounts())
-                chars += amount.resource().length() + 5;
-            return 64 + 3 * chars;
         }
     }
 
@@ -69,21 +51,17 @@ public record Membership(long version, TreePMap<ProcessId, Entry> byProcess, Tre
         var entries = new ArrayList<Entry>();
         long bytes = 0;
         for (List<Entry> same : byVersion.tailMap(known, false).values()) {
-            for (Entry entry : same) bytes += entry.bytes();
+            for (Entry entry : same) bytes += entry.host().bytes();
             if (bytes > limitBytes && !entries.isEmpty()) break;
             entries.addAll(same);
         }
         return entries;
     }
 
-    /** The view with these processes, and with those of the drains whose nodes live. */
-    ClusterView view(List<Draining> draining) {
-        var nodes = new ArrayList<ClusterView.Node>();
-        var executors = new ArrayList<ClusterView.Executor>();
-        for (Entry entry : byProcess.values()) {
-            if (entry.job().isEmpty()) nodes.add(entry.host());
-            else executors.add(new ClusterView.Executor(entry.job().get(), entry.host()));
-        }
+    /** The view with these nodes and executors, and with those of the drains whose nodes live. */
+    ClusterView view(List<Draining> draining, List<ClusterView.Executor> executors) {
+        List<ClusterView.Node> nodes =
+                byProcess.values().stream().map(Entry::host).toList();
         List<Draining> living = draining.stream()
                 .filter(one -> byProcess.containsKey(one.node()))
                 .toList();

@@ -3,10 +3,6 @@ package io.mobula.core.control;
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.PublishedState.UpdateLimit;
-import io.mobula.core.directory.ActorRecord;
-import io.mobula.core.directory.DirectoryChange;
-import io.mobula.core.directory.DirectoryView;
-import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.id.ProcessId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,29 +11,32 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
- * Decides when the leader of the control log sends updates to which nodes (CTL-18).
+ * Decides what the leader of the control log sends to which nodes, and when (CTL-18, CTL-20).
  *
- * <p>A change goes to all nodes at once while a budget of messages lasts. Otherwise it goes at once only to the nodes that it concerns, and the others get it with the answer to their next
- * heartbeat. The death of a node and a drain always go to all at once.
+ * <p>Every node is told of nodes and deaths, and of the jobs that it follows. It gets a change at once while a budget of messages lasts. Otherwise only the nodes that wait for the change do, and
+ * the others get it with the answer to their next heartbeat. The death of a node and a drain always go to all at once.
  */
 public final class NodeUpdates {
     private static final long SECOND_NANOS = 1_000_000_000;
 
     private final Limits limits;
+    private final JobAudience audience;
 
     /** For each node, the progress after all updates that were sent. Its next heartbeat says which have arrived. */
-    private final Map<ProcessId, Progress> told = new LinkedHashMap<>();
+    private final Map<ProcessId, Told> told = new LinkedHashMap<>();
 
-    /** The node that last reported each living driver. */
-    private final Map<ProcessId, ProcessId> homes = new HashMap<>();
-
-    /** Updates of the present state. Many nodes have the same progress. */
+    /** Updates of the present state, without jobs. Many nodes have the same progress. */
     private final Map<Progress, StateUpdate> prepared = new HashMap<>();
 
+    /** The latest progress of living jobs, once it was looked up. Lets a heartbeat skip the jobs that have not changed. */
+    private final Map<ProcessId, JobProgress> complete = new HashMap<>();
+
     private ControlState state;
+
+    /** No node has joined, died or changed its drain after this version of the view. Later versions differ in executors only. */
+    private long nodesVersion;
 
     /** The time at which the whole budget is available again. */
     private long refilledNanos;
@@ -49,14 +48,30 @@ public final class NodeUpdates {
      */
     public record Delivery(ProcessId node, StateUpdate update, boolean prompt) {}
 
-    /** @param processesPerSecond the budget: how many nodes, drivers and executors may be told of changes at once in a second */
-    public record Limits(UpdateLimit size, long processesPerSecond) {
-        public static final Limits DEFAULT = new Limits(UpdateLimit.MESSAGE, 5_000);
+    /**
+     * The limits of updates.
+     *
+     * @param processesPerSecond the budget: how many nodes, drivers and executors may be told of changes at once in a second
+     * @param commonJobs all nodes are told of all jobs while there are no more than these
+     */
+    public record Limits(UpdateLimit size, long processesPerSecond, int commonJobs) {
+        public static final Limits DEFAULT = new Limits(UpdateLimit.MESSAGE, 5_000, 32);
+    }
+
+    private static final class Told {
+        Progress progress;
+        final Map<ProcessId, JobProgress> jobs = new LinkedHashMap<>();
+
+        Told(Progress progress) {
+            this.progress = progress;
+        }
     }
 
     public NodeUpdates(ControlState state, Limits limits, long nowNanos) {
         this.state = state;
         this.limits = limits;
+        this.audience = new JobAudience(state, limits.commonJobs());
+        this.nodesVersion = state.published().view().version();
         this.refilledNanos = nowNanos;
     }
 
@@ -65,105 +80,155 @@ public final class NodeUpdates {
         ControlState older = state;
         state = newer;
         ControlChange change = ControlChange.between(older, newer);
-        for (ProcessId born : change.born()) newer.job(born).ifPresent(job -> homes.put(born, job.home()));
+        JobAudience.Concerned concerned = audience.applied(newer, change);
+        concerned.jobs().forEach(complete::remove);
         if (newer.published().progress().equals(older.published().progress())) return List.of();
         prepared.clear();
-        boolean toAll = isUrgent(change, older) || spend(nowNanos);
-        Set<ProcessId> concerned = toAll ? Set.of() : concerned(change, older);
-        for (Died died : change.died()) {
-            told.remove(died.process());
-            homes.remove(died.process());
-        }
+        boolean urgent = isUrgent(change, older);
+        if (urgent || change.born().stream().anyMatch(NodeUpdates::isNodeItself))
+            nodesVersion = newer.published().view().version();
+
+        for (Died died : change.died()) told.remove(died.process());
+
+        boolean toAll = urgent || spend(nowNanos);
         var deliveries = new ArrayList<Delivery>();
-        for (ProcessId node : toAll ? List.copyOf(told.keySet()) : concerned) update(node, toAll, deliveries);
+        for (ProcessId node : toAll ? told.keySet() : concerned.nodes()) {
+            Told has = told.get(node);
+            if (has == null) continue;
+            List<ProcessId> jobs = concerned.jobs().stream()
+                    .filter(job -> has.jobs.containsKey(job) || audience.isFor(node, job))
+                    .toList();
+            for (StateUpdate update : updates(node, has, jobs)) deliveries.add(new Delivery(node, update, toAll));
+        }
         return deliveries;
     }
 
     /**
      * The answers to a heartbeat of a living node; at least one, which may be empty. If one is lost, the node ignores those after it, and its next heartbeat says from where to send again.
      *
+     * @param jobs see {@link FollowedJobs#report}
      * @param reported the processes that the node reports for
      */
-    public List<Delivery> heartbeat(ProcessId node, Progress progress, Collection<ProcessId> reported) {
-        for (ProcessId process : reported) if (state.jobs().containsKey(process)) homes.put(process, node);
+    public List<Delivery> heartbeat(
+            ProcessId node, Progress progress, Map<ProcessId, JobProgress> jobs, Collection<ProcessId> reported) {
+        for (ProcessId process : reported) audience.reported(node, process);
         prepare(progress); // refuses an impossible progress before it is stored
-        told.put(node, progress);
-        var deliveries = new ArrayList<Delivery>();
-        update(node, false, deliveries);
-        return deliveries.isEmpty() ? List.of(new Delivery(node, StateUpdate.NOTHING, false)) : deliveries;
+        var has = new Told(progress);
+        jobs.forEach((process, known) -> {
+            if (!process.isNode()) has.jobs.put(process, known);
+            else state.executor(process).ifPresent(executor -> has.jobs.putIfAbsent(executor.job(), JobProgress.NONE));
+        });
+        told.put(node, has);
+        List<StateUpdate> updates = updates(node, has, allJobs(node, has.jobs));
+        if (updates.isEmpty()) return List.of(new Delivery(node, StateUpdate.NOTHING, false));
+        return updates.stream().map(update -> new Delivery(node, update, false)).toList();
     }
 
-    private void update(ProcessId node, boolean prompt, List<Delivery> deliveries) {
-        Progress progress = told.get(node);
-        if (progress == null) return;
-        for (StateUpdate next = prepare(progress); !next.isEmpty(); next = prepare(progress)) {
-            deliveries.add(new Delivery(node, next, prompt));
-            progress = progress.after(next);
+    /** Whether all nodes are told of all jobs at present. */
+    public boolean tellsAllJobs() {
+        return audience.isEverybody();
+    }
+
+    /** Whether a node that reports this would be sent nothing. */
+    public boolean isUpToDate(ProcessId node, Progress progress, Map<ProcessId, JobProgress> jobs) {
+        return prepare(progress).isEmpty() && changes(allJobs(node, jobs), jobs).isEmpty();
+    }
+
+    private Set<ProcessId> allJobs(ProcessId node, Map<ProcessId, JobProgress> followed) {
+        Set<ProcessId> jobs = audience.jobsOf(node);
+        jobs.addAll(followed.keySet());
+        return jobs;
+    }
+
+    /** All that the node lacks of nodes, of deaths and of these jobs. Notes that it is sent. */
+    private List<StateUpdate> updates(ProcessId node, Told has, Collection<ProcessId> jobs) {
+        if (state.published().isTooFarAheadOf(has.progress)) return List.of();
+        var updates = new ArrayList<StateUpdate>();
+        for (StateUpdate next = prepare(has.progress); !next.isEmpty(); next = prepare(has.progress)) {
+            updates.add(next);
+            has.progress = has.progress.after(next);
         }
-        told.put(node, progress);
+        List<JobChange> changes = changes(jobs, has.jobs);
+        for (JobChange change : changes) {
+            ProcessId job = change.job().orElseThrow();
+            if (change.over()) {
+                has.jobs.remove(job);
+                audience.forget(node, job);
+            } else {
+                has.jobs.put(job, change.until());
+            }
+        }
+        pack(changes, updates);
+        return updates;
+    }
+
+    private List<JobChange> changes(Collection<ProcessId> jobs, Map<ProcessId, JobProgress> followed) {
+        JobRecords records = state.published().jobs();
+        var changes = new ArrayList<JobChange>();
+        for (ProcessId job : jobs) {
+            JobProgress known = followed.getOrDefault(job, JobProgress.NONE);
+            JobProgress enough = complete.get(job);
+            if (enough != null && !enough.isAheadOf(known)) continue;
+            JobChange next = records.since(job, known, limits.size().bytes());
+            for (;
+                    !next.isEmpty();
+                    next = records.since(job, next.until(), limits.size().bytes())) changes.add(next);
+            if (audience.isOver(job)) changes.add(next.asLast());
+            else if (state.job(job).isPresent()) complete.put(job, records.progress(job));
+        }
+        return changes;
+    }
+
+    /** Adds the changes to the last update as far as they fit, and to further ones. */
+    private void pack(List<JobChange> changes, List<StateUpdate> updates) {
+        if (changes.isEmpty()) return;
+        StateUpdate onlyJobs = StateUpdate.after(state.lastDeath());
+        StateUpdate next = updates.isEmpty() ? onlyJobs : updates.removeLast();
+        var part = new ArrayList<JobChange>();
+        long bytes = 0;
+        for (JobChange change : changes) {
+            long more = change.bytes();
+            if (bytes + more > limits.size().bytes() && !part.isEmpty()) {
+                updates.add(next.with(part));
+                next = onlyJobs;
+                part.clear();
+                bytes = 0;
+            }
+            part.add(change);
+            bytes += more;
+        }
+        updates.add(next.with(part));
     }
 
     private StateUpdate prepare(Progress known) {
-        return prepared.computeIfAbsent(known, _ -> state.published().forNodeSince(known, limits.size()));
+        long view = state.published().view().version();
+        // A view that differs only in executors is no news.
+        Progress same = known.isNew() || known.view() < nodesVersion
+                ? known
+                : new Progress(view, known.deaths(), known.settled());
+        return prepared.computeIfAbsent(same, _ -> state.published().forNodeSince(same, limits.size()));
     }
 
     private boolean isUrgent(ControlChange change, ControlState older) {
-        for (Died died : change.died())
-            if (died.process().isNode() && !died.process().isExecutor()) return true;
+        for (Died died : change.died()) if (isNodeItself(died.process())) return true;
         return !older.published()
                 .view()
                 .draining()
                 .equals(state.published().view().draining());
     }
 
+    private static boolean isNodeItself(ProcessId process) {
+        return process.isNode() && !process.isExecutor();
+    }
+
     /** Takes one message for each living process from the budget, if it has that many. */
     private boolean spend(long nowNanos) {
-        long processes = (long) state.published().membership().byProcess().size()
+        long processes = (long) state.members().size()
+                + state.executors().size()
                 + state.jobs().size();
         long debtNanos = Math.max(0, refilledNanos - nowNanos) + processes * SECOND_NANOS / limits.processesPerSecond();
         if (debtNanos > SECOND_NANOS) return false;
         refilledNanos = nowNanos + debtNanos;
         return true;
-    }
-
-    /** The nodes that wait for this change: those of executors, actors and groups that changed, and the homes of their jobs and of dead drivers. */
-    private Set<ProcessId> concerned(ControlChange change, ControlState older) {
-        var processes = new ArrayList<ProcessId>();
-        for (ProcessId born : change.born()) addWithJob(born, state, processes);
-        for (Died died : change.died()) addWithJob(died.process(), older, processes);
-        DirectoryView before = older.published().directory();
-        state.published()
-                .directory()
-                .since(before.version(), Long.MAX_VALUE)
-                .ifPresent(changed -> addHostsAndJobs(changed, before, processes));
-        var nodes = new TreeSet<ProcessId>();
-        for (ProcessId process : processes) nodes.add(homes.getOrDefault(process, process.node()));
-        return nodes;
-    }
-
-    private static void addWithJob(ProcessId process, ControlState in, List<ProcessId> processes) {
-        processes.add(process);
-        in.executor(process).ifPresent(executor -> processes.add(executor.job()));
-    }
-
-    private static void addHostsAndJobs(DirectoryChange changed, DirectoryView before, List<ProcessId> processes) {
-        for (ActorRecord actor : changed.actors()) {
-            processes.add(actor.spec().job());
-            actor.host().ifPresent(processes::add);
-            before.actor(actor.id()).flatMap(ActorRecord::host).ifPresent(processes::add);
-        }
-        for (GroupRecord group : changed.groups()) {
-            processes.add(group.spec().job());
-            processes.addAll(hosts(group));
-            before.group(group.id()).ifPresent(earlier -> processes.addAll(hosts(earlier)));
-        }
-    }
-
-    private static List<ProcessId> hosts(GroupRecord group) {
-        return switch (group.state()) {
-            case GroupRecord.Placed(List<ProcessId> nodes) -> nodes;
-            case GroupRecord.Ready(List<ProcessId> nodes) -> nodes;
-            case GroupRecord.Waiting _, GroupRecord.Removed _ -> List.of();
-        };
     }
 }

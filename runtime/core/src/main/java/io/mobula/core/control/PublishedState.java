@@ -6,7 +6,6 @@ import io.mobula.core.control.ControlEvent.EarlierDeaths;
 import io.mobula.core.control.ControlEvent.Settled;
 import io.mobula.core.control.ControlEvent.Viewed;
 import io.mobula.core.control.StateUpdate.ViewChange;
-import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.DirectoryView;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.ProcessSet;
@@ -16,7 +15,7 @@ import java.util.Optional;
 import org.pcollections.TreePVector;
 
 /**
- * The part of the control log's state that every process has to know.
+ * The part of the control log's state that processes are told: nodes and deaths, and the executors, actors and groups of the jobs that they follow (CTL-20).
  *
  * <p>Each process reports its {@link Progress} and is sent what it lacks ({@link #since}, {@link #learn}). Because this is a state and not a queue, nothing is stored for each process, and lost or
  * repeated updates do no harm. Within a process, listeners get the changes as events ({@link #eventsAfter}).
@@ -24,13 +23,21 @@ import org.pcollections.TreePVector;
  * @param view the last complete view
  * @param membership ahead of the view while a large change arrives in parts
  */
-public record PublishedState(ClusterView view, Membership membership, DeathList deaths, DirectoryView directory) {
+public record PublishedState(ClusterView view, Membership membership, DeathList deaths, JobRecords jobs) {
     public static final PublishedState NOTHING =
-            new PublishedState(ClusterView.EMPTY, Membership.EMPTY, DeathList.EMPTY, DirectoryView.EMPTY);
+            new PublishedState(ClusterView.EMPTY, Membership.EMPTY, DeathList.EMPTY, JobRecords.EMPTY);
 
-    /** The latest versions and numbers that a process knows. */
-    public record Progress(long view, long deaths, long settled, long directory) {
-        public static final Progress NONE = new Progress(0, 0, 0, 0);
+    /**
+     * The latest versions and numbers that a process knows.
+     *
+     * @param jobs counted by each node for itself, so it is not reported: a driver's new home sends all its jobs
+     */
+    public record Progress(long view, long deaths, long settled, JobProgress jobs) {
+        public static final Progress NONE = new Progress(0, 0, 0);
+
+        public Progress(long view, long deaths, long settled) {
+            this(view, deaths, settled, JobProgress.NONE);
+        }
 
         /** Whether the process has no part of the view yet, and so has not begun to work. */
         public boolean isNew() {
@@ -39,27 +46,33 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
 
         /** Whether this progress is further in any respect. */
         public boolean isAheadOf(Progress other) {
-            return view > other.view || deaths > other.deaths || settled > other.settled || directory > other.directory;
+            return view > other.view || deaths > other.deaths || settled > other.settled || jobs.isAheadOf(other.jobs);
         }
 
         /** The progress after an update that was made for this progress. */
         public Progress after(StateUpdate update) {
+            JobProgress further = jobs;
+            for (JobChange change : update.jobs()) if (change.job().isEmpty()) further = further.after(change);
             return new Progress(
                     update.view().map(ViewChange::version).orElse(view),
                     Math.max(deaths, update.lastDeath()),
                     Math.max(settled, update.settled()),
-                    update.directory().map(DirectoryChange::version).orElse(directory));
+                    further);
         }
     }
 
-    /** Limits the approximate size of each part of an update: deaths, view and directory. The next update continues from there. */
+    /** Limits the approximate size of each part of an update: deaths, nodes, executors and directory. The next update continues from there. */
     public record UpdateLimit(long bytes) {
         /** Limit for one message, far below the largest frame of all connections. */
         public static final UpdateLimit MESSAGE = new UpdateLimit(DirectoryView.BYTES_PER_CHANGE);
     }
 
     public Progress progress() {
-        return new Progress(membership.version(), deaths.last(), deaths.settled(), directory.version());
+        return new Progress(membership.version(), deaths.last(), deaths.settled(), jobs.progress());
+    }
+
+    public DirectoryView directory() {
+        return jobs.directory();
     }
 
     /** Whether deaths that the process lacks are forgotten. Then it is dead or leaving, or its report is outdated: every other process has confirmed them. */
@@ -67,18 +80,25 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
         return !known.isNew() && known.deaths() < deaths.earlier().last();
     }
 
-    /** The next update for a driver or an executor with this progress. A new one gets only the ids of the processes that have died so far. */
+    /**
+     * The next update for a driver or an executor with this progress. A new one gets only the ids of the processes that have died so far. Jobs come only with the complete view, because they may
+     * name nodes that only this view contains.
+     */
     public StateUpdate since(Progress known, UpdateLimit limit) {
-        return since(known, limit, deaths.last());
+        StateUpdate update = since(known, limit, deaths.last());
+        if (progress().isNew() || isTooFarAheadOf(known) || update.lastDeath() < deaths.last()) return update;
+        if (update.view().filter(part -> part.draining().isEmpty()).isPresent()) return update;
+        JobChange change = jobs.since(known.jobs(), limit.bytes());
+        return change.isEmpty() ? update : update.with(List.of(change));
     }
 
-    /** The next update for a node. A new one gets all unsettled deaths, because a driver that lacks them may make it its home. */
+    /** The next update for a node, without jobs. A new one gets all unsettled deaths, because a driver that lacks them may make it its home. */
     public StateUpdate forNodeSince(Progress known, UpdateLimit limit) {
         return since(known, limit, Math.max(deaths.settled(), deaths.earlier().last()));
     }
 
     /**
-     * The view comes only when the process has all deaths. The directory comes only with the complete view, because it may name nodes that only this view contains.
+     * The view comes only when the process has all deaths.
      *
      * @param summarized the last death of which a new process gets only the id
      */
@@ -91,15 +111,7 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
         long last = news.isEmpty() ? deaths.last() : news.getLast().index();
         long settled = deaths.settled() > known.settled() && deaths.settled() <= last ? deaths.settled() : 0;
         Optional<ViewChange> change = last == deaths.last() ? viewSince(known.view(), limit) : Optional.empty();
-        boolean complete = last == deaths.last()
-                && change.map(part -> part.draining().isPresent()).orElse(true);
-        return new StateUpdate(
-                earlier,
-                news,
-                last,
-                settled,
-                change,
-                complete ? directory.since(known.directory(), limit.bytes()) : Optional.empty());
+        return new StateUpdate(earlier, news, last, settled, change, List.of());
     }
 
     private static List<Died> limited(List<Died> all, UpdateLimit limit) {
@@ -124,7 +136,7 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
         return Optional.of(new ViewChange(known, membership.version(), added, draining));
     }
 
-    /** Applies an update. Known parts change nothing. If something is missing before a part, that part and the rest are ignored. */
+    /** Applies an update. Known parts change nothing. If something is missing before a part, that part and the rest are ignored. Changes of single jobs are left to {@link FollowedJobs}. */
     public PublishedState learn(StateUpdate update) {
         var now = this;
         EarlierDeaths earlier = update.earlier().orElse(EarlierDeaths.NONE);
@@ -138,11 +150,18 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
             if (change.since() > now.membership.version()) return now;
             if (change.version() > now.membership.version()) now = now.learn(change, update.lastDeath());
         }
-        boolean viewIsComplete = !now.progress().isNew() && now.view.version() == now.membership.version();
-        if (update.directory().isEmpty() || !viewIsComplete) return now;
-        DirectoryChange change = update.directory().get();
-        boolean next = change.since() <= directory.version() && change.version() > directory.version();
-        return next ? now.withDirectory(directory.learn(change)) : now;
+        // These come over a connection that loses nothing, in the versions of the node at its other end.
+        for (JobChange change : update.jobs())
+            if (change.job().isEmpty()) now = now.with(now.jobs.merge(change, now.deaths));
+        return now;
+    }
+
+    /** Whether this state has the deaths and a complete view, which come before the changes of jobs in the update. */
+    boolean isReadyForJobsOf(StateUpdate update) {
+        long version = update.view().map(ViewChange::version).orElse(1L);
+        return deaths.last() >= update.lastDeath()
+                && view.version() >= version
+                && view.version() == membership.version();
     }
 
     /** @param lastDeath the last death that the sender knew */
@@ -151,18 +170,21 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
         ProcessSet dead = lastDeath < deaths.last() ? deaths.summary().processes() : ProcessSet.EMPTY;
         Membership more = membership.at(change.version());
         for (Membership.Entry entry : change.added()) if (!dead.contains(entry.process())) more = more.with(entry);
-        return new PublishedState(change.draining().map(more::view).orElse(view), more, deaths, directory);
+        ClusterView next =
+                change.draining().isPresent() ? more.view(change.draining().get(), view.executors()) : view;
+        return new PublishedState(next, more, deaths, jobs);
     }
 
     /** The events for a listener that has heard the older state: deaths, their settlement, the view, the directory. */
+    @SuppressWarnings("ReferenceEquality") // every change makes a new view
     public List<ControlEvent> eventsAfter(PublishedState older) {
         var events = new ArrayList<ControlEvent>();
         if (older.deaths.last() < deaths.earlier().last()) events.add(deaths.earlier());
         events.addAll(deaths.after(older.deaths.last()));
         if (deaths.settled() > older.deaths.settled()) events.add(new Settled(deaths.settled()));
-        if (view.version() > older.view.version()) events.add(new Viewed(view));
-        directory
-                .since(older.directory.version(), Long.MAX_VALUE)
+        if (view != older.view) events.add(new Viewed(view));
+        directory()
+                .since(older.directory().version(), Long.MAX_VALUE)
                 .ifPresent(change -> events.add(new Directed(change)));
         return events;
     }
@@ -187,31 +209,48 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
     }
 
     PublishedState with(DeathList newer) {
-        return new PublishedState(view, membership, newer, directory);
+        return new PublishedState(view, membership, newer, jobs);
     }
 
-    /** Records a death. The view lists the process until its next version. */
+    /** Replaces the records by those that have come from merging changes into them. */
+    PublishedState with(JobRecords more) {
+        boolean same = more.executors().version() == jobs.executors().version();
+        return new PublishedState(same ? view : view.with(more.executors().all()), membership, deaths, more);
+    }
+
+    /** Records a death, and removes the process from the view. */
     PublishedState withDeath(Died died) {
-        return new PublishedState(view, membership.without(died.process()), deaths.with(died), directory);
+        ProcessId dead = died.process();
+        ClusterView rest = jobs.executors().find(dead).map(view::without).orElseGet(() -> view.withoutNode(dead));
+        return new PublishedState(rest, membership.without(dead), deaths.with(died), jobs.without(dead));
     }
 
-    /** The next view, with one more node, or with one more executor of this job. */
-    PublishedState withListed(ClusterView.Node host, Optional<ProcessId> job) {
-        var entry = new Membership.Entry(view.version() + 1, host, job);
-        return new PublishedState(view, membership.with(entry), deaths, directory).withNextView();
+    /** The next view, with one more node. */
+    PublishedState withListed(ClusterView.Node node) {
+        var entry = new Membership.Entry(view.version() + 1, node);
+        return new PublishedState(view, membership.with(entry), deaths, jobs).withDraining(view.draining());
     }
 
-    PublishedState withNextView() {
-        return withDraining(view.draining());
+    /** The next view, with one more executor. */
+    PublishedState withListed(ClusterView.Executor executor) {
+        var more = new JobRecords(
+                jobs.executors().with(executor, executor.process().executor()), directory());
+        return new PublishedState(view.with(executor), membership, deaths, more).withSameNodes();
     }
 
-    /** The next view, with these drains. */
+    /** The next view after a change of executors. The log counts these versions too, because replicas that replay it from different snapshots must agree. */
+    PublishedState withSameNodes() {
+        long next = view.version() + 1;
+        return new PublishedState(view.at(next), membership.at(next), deaths, jobs);
+    }
+
+    /** The next view, with the present nodes and these drains. */
     PublishedState withDraining(List<Draining> draining) {
         Membership next = membership.at(view.version() + 1);
-        return new PublishedState(next.view(draining), next, deaths, directory);
+        return new PublishedState(next.view(draining, view.executors()), next, deaths, jobs);
     }
 
     PublishedState withDirectory(DirectoryView newer) {
-        return new PublishedState(view, membership, deaths, newer);
+        return new PublishedState(view, membership, deaths, new JobRecords(jobs.executors(), newer));
     }
 }

@@ -27,6 +27,7 @@ public final class Settlement {
     public Settlement(ControlState state) {
         this.state = state;
         for (ProcessId process : state.published().membership().byProcess().keySet()) living.add(process, settled());
+        for (ClusterView.Executor executor : state.executors()) living.add(executor.process(), settled());
         for (ProcessId driver : state.jobs().keySet()) living.add(driver, settled());
         died(settled(), state.lastDeath()); // nothing is known of the confirmations of the dead
     }

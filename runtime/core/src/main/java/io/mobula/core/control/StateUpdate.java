@@ -2,7 +2,6 @@ package io.mobula.core.control;
 
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.ControlEvent.EarlierDeaths;
-import io.mobula.core.directory.DirectoryChange;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,16 +18,25 @@ public record StateUpdate(
         long lastDeath,
         long settled,
         Optional<ViewChange> view,
-        Optional<DirectoryChange> directory) {
-    public static final StateUpdate NOTHING =
-            new StateUpdate(Optional.empty(), List.of(), 0, 0, Optional.empty(), Optional.empty());
+        List<JobChange> jobs) {
+    public static final StateUpdate NOTHING = after(0);
 
     public StateUpdate {
         deaths = List.copyOf(deaths);
+        jobs = List.copyOf(jobs);
+    }
+
+    /** An update without changes, for a receiver that has this death. */
+    static StateUpdate after(long lastDeath) {
+        return new StateUpdate(Optional.empty(), List.of(), lastDeath, 0, Optional.empty(), List.of());
+    }
+
+    StateUpdate with(List<JobChange> changes) {
+        return new StateUpdate(earlier, deaths, lastDeath, settled, view, changes);
     }
 
     /**
-     * The nodes and executors that were added after version {@code since}, up to {@code version}, and still live.
+     * The nodes that were added after version {@code since}, up to {@code version}, and still live.
      *
      * @param draining all drains of that version; empty if further parts follow, so that there is no new view yet
      */
@@ -41,6 +49,6 @@ public record StateUpdate(
     }
 
     public boolean isEmpty() {
-        return earlier.isEmpty() && deaths.isEmpty() && settled == 0 && view.isEmpty() && directory.isEmpty();
+        return earlier.isEmpty() && deaths.isEmpty() && settled == 0 && view.isEmpty() && jobs.isEmpty();
     }
 }

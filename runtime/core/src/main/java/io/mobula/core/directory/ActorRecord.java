@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The current state of an actor, as the directory sends it to every process. It replaces all earlier states.
+ * The current state of an actor, as the directory sends it to the processes that follow its job. It replaces all earlier states.
  *
  * @param version version of the directory when the record was written
  * @param epoch number of the actor's life, starting at 1; calls are sent to a certain life (CALL-1)

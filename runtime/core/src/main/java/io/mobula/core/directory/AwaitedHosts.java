@@ -62,7 +62,7 @@ public final class AwaitedHosts {
     }
 
     /** The nodes that a reason for waiting names; none if it is another reason. */
-    static List<ProcessId> nodesIn(String why) {
+    public static List<ProcessId> nodesIn(String why) {
         if (!why.startsWith(REASON)) return List.of();
         return NODE.matcher(why)
                 .results()

@@ -14,6 +14,21 @@ public record DirectoryChange(long since, long version, List<ActorRecord> actors
         groups = List.copyOf(groups);
     }
 
+    /** The change that leaves a process at this version. */
+    public static DirectoryChange none(long version) {
+        return new DirectoryChange(version, version, List.of(), List.of());
+    }
+
+    public boolean isEmpty() {
+        return actors.isEmpty() && groups.isEmpty();
+    }
+
+    /** An estimate of the encoded size. */
+    public long bytes() {
+        return actors.stream().mapToLong(RecordSize::of).sum()
+                + groups.stream().mapToLong(RecordSize::of).sum();
+    }
+
     /** A change that every process may apply. */
     public DirectoryChange(long version, List<ActorRecord> actors, List<GroupRecord> groups) {
         this(0, version, actors, groups);

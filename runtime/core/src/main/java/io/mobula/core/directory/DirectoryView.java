@@ -2,20 +2,26 @@ package io.mobula.core.directory;
 
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.GroupId;
+import io.mobula.core.id.ProcessId;
 import java.util.ArrayList;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /**
- * Records of actors and groups. The control log's replicas have all of them; other processes have those they were sent.
+ * Records of actors and groups. The control log's replicas have all of them; other processes have those of the jobs that they follow (CTL-20).
  *
  * <p>Records of ended actors and groups are kept for a while: the latest {@value #TOMBSTONES}, and at most {@value #TOMBSTONE_BYTES} bytes. A process that is further behind may miss the end of
  * an actor. If it asks for it later, it is told that the actor is forgotten.
+ *
+ * <p>In the log, and in a copy that {@link #learn} keeps, the version of a change is that of its record. Records of different jobs reach a process in any order, so {@link #merge} gives the changes
+ * the process's own versions.
  *
  * <p>Cost: O(log n) for a change, O(changes) to collect what a process has missed.
  *
  * @param version version of the latest change
  * @param byVersion the actor or group changed at each version, if it has not changed since; used by {@link #since}
+ * @param byJob the same for each job that has records
+ * @param merged the version of each latest change that is not the version of its record
  * @param dead ended actors and groups, by the version of their end
  * @param deadBytes approximate size of the records of ended actors and groups
  */
@@ -24,6 +30,8 @@ public record DirectoryView(
         TreePMap<ActorId, ActorRecord> actors,
         TreePMap<GroupId, GroupRecord> groups,
         TreePMap<Long, Subject> byVersion,
+        TreePMap<ProcessId, TreePMap<Long, Subject>> byJob,
+        TreePMap<Subject, Long> merged,
         TreePMap<Long, Subject> dead,
         long deadBytes) {
     /** Maximum number of ended actors and groups to remember. */
@@ -35,8 +43,15 @@ public record DirectoryView(
     /** Target size of one change message. This is far below the largest frame and leaves room for one record with a failure. */
     public static final long BYTES_PER_CHANGE = 256 << 10;
 
-    public static final DirectoryView EMPTY =
-            new DirectoryView(0, TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), 0);
+    public static final DirectoryView EMPTY = new DirectoryView(
+            0,
+            TreePMap.empty(),
+            TreePMap.empty(),
+            TreePMap.empty(),
+            TreePMap.empty(),
+            TreePMap.empty(),
+            TreePMap.empty(),
+            0);
 
     public Optional<ActorRecord> actor(ActorId id) {
         return Optional.ofNullable(actors.get(id));
@@ -46,77 +61,156 @@ public record DirectoryView(
         return Optional.ofNullable(groups.get(id));
     }
 
+    /** Whether an actor or group of the job has not ended. */
+    public boolean hasLiving(ProcessId job) {
+        return changesOf(job).keySet().stream().anyMatch(changed -> !dead.containsKey(changed));
+    }
+
     /** The changes after version {@code known}, oldest first, up to about {@code limitBytes}. Empty if there are none. */
     public Optional<DirectoryChange> since(long known, long limitBytes) {
-        if (known >= version) return Optional.empty();
+        return known >= version ? Optional.empty() : Optional.of(collect(byVersion, known, version, limitBytes));
+    }
+
+    /** The same for the actors and groups of one job. */
+    public Optional<DirectoryChange> since(ProcessId job, long known, long limitBytes) {
+        TreePMap<Long, Subject> changes = changesOf(job);
+        if (changes.isEmpty() || known >= changes.lastKey()) return Optional.empty();
+        return Optional.of(collect(changes, known, changes.lastKey(), limitBytes));
+    }
+
+    private TreePMap<Long, Subject> changesOf(ProcessId job) {
+        return byJob.getOrDefault(job, TreePMap.empty());
+    }
+
+    private DirectoryChange collect(TreePMap<Long, Subject> changes, long known, long last, long limitBytes) {
         var changedActors = new ArrayList<ActorRecord>();
         var changedGroups = new ArrayList<GroupRecord>();
         long bytes = 0;
-        for (var change : byVersion.tailMap(known, false).entrySet()) {
+        for (var change : changes.tailMap(known, false).entrySet()) {
             Subject subject = change.getValue();
             bytes += RecordSize.of(this, subject);
-            if (bytes > limitBytes && !(changedActors.isEmpty() && changedGroups.isEmpty())) {
-                return Optional.of(new DirectoryChange(known, change.getKey() - 1, changedActors, changedGroups));
-            }
+            if (bytes > limitBytes && !(changedActors.isEmpty() && changedGroups.isEmpty()))
+                return new DirectoryChange(known, change.getKey() - 1, changedActors, changedGroups);
             switch (subject) {
                 case Subject.OfActor(ActorId id) -> changedActors.add(actors.get(id));
                 case Subject.OfGroup(GroupId id) -> changedGroups.add(groups.get(id));
             }
         }
-        return Optional.of(new DirectoryChange(known, version, changedActors, changedGroups));
+        return new DirectoryChange(known, last, changedActors, changedGroups);
     }
 
-    /** Applies a change. Records that are older than the known ones are ignored. The change must not skip a version that this view lacks. */
+    /** Applies a change to a copy of the whole directory. Records that are older than the known ones are ignored. The change must not skip a version that this view lacks. */
     public DirectoryView learn(DirectoryChange change) {
         var now = this;
         for (GroupRecord group : change.groups()) now = now.with(group);
         for (ActorRecord actor : change.actors()) now = now.with(actor);
         return change.version() > now.version
-                ? new DirectoryView(change.version(), now.actors, now.groups, now.byVersion, now.dead, now.deadBytes)
+                ? new DirectoryView(
+                        change.version(),
+                        now.actors,
+                        now.groups,
+                        now.byVersion,
+                        now.byJob,
+                        now.merged,
+                        now.dead,
+                        now.deadBytes)
                 : now;
     }
 
+    /** Adds the records that are newer than the known ones, each as the next version of this view. */
+    public DirectoryView merge(DirectoryChange change) {
+        var now = this;
+        for (GroupRecord group : change.groups()) now = now.with(group, now.version + 1);
+        for (ActorRecord actor : change.actors()) now = now.with(actor, now.version + 1);
+        return now;
+    }
+
     DirectoryView with(ActorRecord actor) {
-        ActorRecord before = actors.get(actor.id());
-        if (before != null && before.version() >= actor.version()) return this;
-        var subject = new Subject.OfActor(actor.id());
-        return new DirectoryView(
-                        Math.max(version, actor.version()),
-                        actors.plus(actor.id(), actor),
-                        groups,
-                        (before == null ? byVersion : byVersion.minus(before.version())).plus(actor.version(), subject),
-                        actor.isDead() ? dead.plus(actor.version(), subject) : dead,
-                        actor.isDead() ? deadBytes + RecordSize.of(actor) : deadBytes)
-                .forgetting();
+        return with(actor, actor.version());
     }
 
     DirectoryView with(GroupRecord group) {
+        return with(group, group.version());
+    }
+
+    private DirectoryView with(ActorRecord actor, long changed) {
+        ActorRecord before = actors.get(actor.id());
+        if (before != null && before.version() >= actor.version()) return this;
+        var subject = new Subject.OfActor(actor.id());
+        DirectoryView rest = before == null ? this : unlisted(subject);
+        return rest.holding(actors.plus(actor.id(), actor), groups)
+                .listed(subject, changed)
+                .forgetting();
+    }
+
+    private DirectoryView with(GroupRecord group, long changed) {
         GroupRecord before = groups.get(group.id());
         if (before != null && before.version() >= group.version()) return this;
         var subject = new Subject.OfGroup(group.id());
-        boolean removed = group.state() instanceof GroupRecord.Removed;
-        return new DirectoryView(
-                        Math.max(version, group.version()),
-                        actors,
-                        groups.plus(group.id(), group),
-                        (before == null ? byVersion : byVersion.minus(before.version())).plus(group.version(), subject),
-                        removed ? dead.plus(group.version(), subject) : dead,
-                        removed ? deadBytes + RecordSize.of(group) : deadBytes)
+        DirectoryView rest = before == null ? this : unlisted(subject);
+        return rest.holding(actors, groups.plus(group.id(), group))
+                .listed(subject, changed)
                 .forgetting();
+    }
+
+    private DirectoryView holding(TreePMap<ActorId, ActorRecord> newActors, TreePMap<GroupId, GroupRecord> newGroups) {
+        return new DirectoryView(version, newActors, newGroups, byVersion, byJob, merged, dead, deadBytes);
+    }
+
+    /** The parts of a record that the indexes need. */
+    private record Summary(ProcessId job, long version, boolean ended) {}
+
+    private Summary summary(Subject subject) {
+        return switch (subject) {
+            case Subject.OfActor(ActorId id) -> {
+                ActorRecord actor = actors.get(id);
+                yield new Summary(actor.spec().job(), actor.version(), actor.isDead());
+            }
+            case Subject.OfGroup(GroupId id) -> {
+                GroupRecord group = groups.get(id);
+                yield new Summary(group.spec().job(), group.version(), group.state() instanceof GroupRecord.Removed);
+            }
+        };
+    }
+
+    /** Adds the subject's record to the indexes. */
+    private DirectoryView listed(Subject subject, long changed) {
+        Summary record = summary(subject);
+        return new DirectoryView(
+                Math.max(version, changed),
+                actors,
+                groups,
+                byVersion.plus(changed, subject),
+                byJob.plus(record.job(), changesOf(record.job()).plus(changed, subject)),
+                changed == record.version() ? merged : merged.plus(subject, changed),
+                record.ended() ? dead.plus(changed, subject) : dead,
+                record.ended() ? deadBytes + RecordSize.of(this, subject) : deadBytes);
+    }
+
+    /** Removes the subject's record from the indexes. */
+    private DirectoryView unlisted(Subject subject) {
+        Summary record = summary(subject);
+        long changed = merged.getOrDefault(subject, record.version());
+        TreePMap<Long, Subject> rest = changesOf(record.job()).minus(changed);
+        return new DirectoryView(
+                version,
+                actors,
+                groups,
+                byVersion.minus(changed),
+                rest.isEmpty() ? byJob.minus(record.job()) : byJob.plus(record.job(), rest),
+                merged.minus(subject),
+                dead.minus(changed),
+                record.ended() ? deadBytes - RecordSize.of(this, subject) : deadBytes);
     }
 
     private DirectoryView forgetting() {
         var now = this;
         while (now.dead.size() > TOMBSTONES || (now.deadBytes > TOMBSTONE_BYTES && now.dead.size() > 1)) {
-            var oldest = now.dead.firstEntry();
-            Subject subject = oldest.getValue();
-            now = new DirectoryView(
-                    now.version,
-                    subject instanceof Subject.OfActor(ActorId id) ? now.actors.minus(id) : now.actors,
-                    subject instanceof Subject.OfGroup(GroupId id) ? now.groups.minus(id) : now.groups,
-                    now.byVersion.minus(oldest.getKey()),
-                    now.dead.minusFirstEntry(),
-                    now.deadBytes - RecordSize.of(now, subject));
+            Subject subject = now.dead.firstEntry().getValue();
+            now = now.unlisted(subject)
+                    .holding(
+                            subject instanceof Subject.OfActor(ActorId id) ? now.actors.minus(id) : now.actors,
+                            subject instanceof Subject.OfGroup(GroupId id) ? now.groups.minus(id) : now.groups);
         }
         return now;
     }

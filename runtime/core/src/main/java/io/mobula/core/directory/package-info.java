@@ -1,7 +1,7 @@
 /**
  * The directory of actors and placement groups: their states, and the nodes they run on. The control log keeps it.
  *
- * <p>Every process receives the current states instead of single changes, so a process that has fallen behind can skip old ones. Depends on core.id, core.message and persistent maps. All
+ * <p>Processes receive the current states instead of single changes, so a process that has fallen behind can skip old ones. Depends on core.id, core.message and persistent maps. All
  * classes are immutable, except {@link io.mobula.core.directory.AwaitedHosts} and {@link io.mobula.core.directory.InfeasibleTimeouts}, which belong to the leader of the control log, and the helpers of a
  * single step.
  *

@@ -5,7 +5,6 @@ import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.host.HostCensus;
 import io.mobula.core.id.BundleId;
 import io.mobula.core.id.ProcessId;
-import io.mobula.core.waiting.JobNote;
 import io.mobula.core.waiting.QueuedTasks;
 import io.mobula.core.waiting.ResourceUsers;
 import io.mobula.core.waiting.Wait;
@@ -187,7 +186,7 @@ public final class CapacityWatch {
                                 || occupants.groups().contains(group.id()))
                         .toList(),
                 late.tasks().stream().filter(tasks -> !haveAllBegunHere(tasks)).toList());
-        Map<ProcessId, JobNote> jobs = unserved.isEmpty() ? Map.of() : questions.jobs();
+        NodeQuestions.Jobs jobs = unserved.isEmpty() ? NodeQuestions.Jobs.named(Map.of()) : questions.jobs();
         List<Wait> waits = new WaitExplainer(view.use(occupants, jobs)).explain(unserved);
         List<String> texts = waits.stream().map(Wait::text).toList();
         if (!texts.isEmpty() || !lastTold.isEmpty()) questions.tellWaits(texts);

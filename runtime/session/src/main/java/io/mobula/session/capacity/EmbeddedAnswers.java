@@ -23,8 +23,8 @@ public record EmbeddedAnswers(LocalProcess process, JobShare jobShare) implement
     }
 
     @Override
-    public Map<ProcessId, JobNote> jobs() {
-        return Map.of(process.self(), new JobNote("this program", jobShare));
+    public Jobs jobs() {
+        return Jobs.named(Map.of(process.self(), new JobNote("this program", jobShare)));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.mobula.session.capacity;
 
+import io.mobula.core.directory.ActorRecord;
+import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.waiting.JobNote;
 import io.mobula.core.waiting.ResourceUsers;
@@ -13,7 +15,14 @@ public interface NodeQuestions {
     ResourceUsers occupants(Collection<ProcessId> nodes);
 
     /** Running jobs, and ended jobs whose detached actors are still alive. */
-    Map<ProcessId, JobNote> jobs();
+    Jobs jobs();
+
+    /** The jobs of the cluster with their living actors and groups, also those that this process does not follow. */
+    record Jobs(Map<ProcessId, JobNote> notes, List<ActorRecord> actors, List<GroupRecord> groups) {
+        public static Jobs named(Map<ProcessId, JobNote> notes) {
+            return new Jobs(notes, List.of(), List.of());
+        }
+    }
 
     /** Reports which tasks and actors of this program wait for capacity, for {@code mobula status}. */
     void tellWaits(List<String> texts);

@@ -12,7 +12,9 @@ final class CostMeter {
     /** Whether a measurement includes what an idle cluster does as well: regular heartbeats, their answers without news, and the leader's ticks. */
     enum Routine {
         INCLUDED,
-        LEFT_OUT
+        LEFT_OUT,
+        /** Nothing is measured, so no message has to be encoded. */
+        NOTHING_MEASURED
     }
 
     private static final class Sum {
@@ -33,13 +35,24 @@ final class CostMeter {
     private final Routine routine;
     private final Sum leader = new Sum();
     private final Sum attached = new Sum();
+    private final Sum tasks = new Sum();
     private final Sum bystander = new Sum();
+    private long dials;
+    private long tasksNanos;
     private long leaderNanos;
     private long bystanderNanos;
 
     CostMeter(LongSupplier clockNanos, Routine routine) {
         this.clockNanos = clockNanos;
         this.routine = routine;
+    }
+
+    static CostMeter off() {
+        return new CostMeter(() -> 0, Routine.NOTHING_MEASURED);
+    }
+
+    boolean isOn() {
+        return routine != Routine.NOTHING_MEASURED;
     }
 
     boolean includesRoutine() {
@@ -51,8 +64,17 @@ final class CostMeter {
         if (node.equals(BYSTANDER)) bystander.add(messages, bytes);
     }
 
-    void withAttached(long messages, long bytesEach) {
-        attached.add(messages, messages * bytesEach);
+    void withAttached(long messages, long bytes) {
+        attached.add(messages, bytes);
+    }
+
+    void aboutTasks(ProcessId to, long bytes) {
+        tasks.add(1, bytes);
+        if (to.equals(BYSTANDER)) bystander.add(1, bytes);
+    }
+
+    void dialed() {
+        dials++;
     }
 
     <T> T inLeader(Supplier<T> work) {
@@ -62,11 +84,16 @@ final class CostMeter {
         return result;
     }
 
-    <T> T inBystander(Supplier<T> work) {
+    void inTasks(Runnable work) {
         long start = start();
-        T result = work.get();
+        work.run();
+        tasksNanos += clockNanos.getAsLong() - start;
+    }
+
+    void inBystander(Runnable work) {
+        long start = start();
+        work.run();
         bystanderNanos += clockNanos.getAsLong() - start;
-        return result;
     }
 
     /** The time now, plus the time of one reading of the clock, which may be longer than the work that it measures. */
@@ -77,8 +104,9 @@ final class CostMeter {
     }
 
     Costs costs() {
+        var times = new Costs.Times((double) Math.max(0, leaderNanos), (double) Math.max(0, tasksNanos), (double)
+                Math.max(0, bystanderNanos));
         return new Costs(
-                leader.traffic(), attached.traffic(), bystander.traffic(), (double) Math.max(0, leaderNanos), (double)
-                        Math.max(0, bystanderNanos));
+                leader.traffic(), attached.traffic(), tasks.traffic(), bystander.traffic(), (double) dials, times);
     }
 }

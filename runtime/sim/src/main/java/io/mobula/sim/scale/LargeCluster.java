@@ -1,11 +1,20 @@
 package io.mobula.sim.scale;
 
+import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
+import io.mobula.core.control.ControlEvent;
+import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlState;
 import io.mobula.core.control.DirectoryLeader;
 import io.mobula.core.control.EntryAnswer;
+import io.mobula.core.control.FollowedJobs;
+import io.mobula.core.control.Job;
+import io.mobula.core.control.JobChange;
+import io.mobula.core.control.JobProgress;
+import io.mobula.core.control.JobRecords;
 import io.mobula.core.control.LeaderDecisions;
-import io.mobula.core.control.NodeConfirmations;
+import io.mobula.core.control.NodeDescription;
+import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.NodeUpdates;
 import io.mobula.core.control.NodeUpdates.Delivery;
 import io.mobula.core.control.PublishedState;
@@ -13,26 +22,27 @@ import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.PublishedState.UpdateLimit;
 import io.mobula.core.control.SilenceLimits;
 import io.mobula.core.control.StateUpdate;
+import io.mobula.core.directory.ActorRecord;
+import io.mobula.core.directory.AwaitedHosts;
+import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.DirectoryEntry;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.Demand;
 import io.mobula.core.object.References;
 import java.util.ArrayDeque;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
  * The leader, its nodes, and their drivers and executors. Time passes in steps, and messages arrive within their step.
  *
- * <p>Nodes that know the same share one state, so that a thousand of them fit into one heap and one thread. Drivers and executors have no state: their node makes their updates, and they confirm at
- * once.
+ * <p>Drivers and executors have no state of the control log: their node makes their updates, and they confirm at once. Executors and actors start in no time.
  */
 final class LargeCluster {
     static final long STEP_NANOS = 10_000_000;
@@ -45,115 +55,149 @@ final class LargeCluster {
 
     private final MessageSizes sizes;
     private final LeaderDecisions decisions = new LeaderDecisions("node-1", LIMITS, ControlState.EMPTY, 0);
-    private final NodeUpdates updates = new NodeUpdates(ControlState.EMPTY, NodeUpdates.Limits.DEFAULT, 0);
+    private final NodeUpdates updates;
     private final DirectoryLeader directory = new DirectoryLeader(Long.MAX_VALUE);
-    private final Map<ProcessId, Node> nodes = new LinkedHashMap<>();
+    private final Map<ProcessId, LargeNode> nodes = new LinkedHashMap<>();
+    private final Map<ProcessId, ProcessId> homes = new HashMap<>();
     private final ArrayDeque<Runnable> underWay = new ArrayDeque<>();
+    private final TaskTraffic tasks;
 
-    /** The effects of the updates of this step. The leader sends one object to all nodes with the same progress. */
-    private final IdentityHashMap<StateUpdate, Map<Progress, Learned>> learned = new IdentityHashMap<>();
+    /** The shared states that nodes have reached in this step. */
+    private final Map<Progress, PublishedState> reached = new HashMap<>();
 
-    /** The sizes of the updates that a new driver gets from a node with this progress, in this step. */
-    private final Map<Progress, Sent> firstUpdates = new HashMap<>();
+    /** The node that no driver uses also has a state of its own, and a core that handles its events. */
+    private final TaskProcess bystander;
+
+    private final FollowedJobs bystanderFollows = new FollowedJobs();
+    private PublishedState bystanderKnows = PublishedState.NOTHING;
 
     private ControlState state = ControlState.EMPTY;
-    private CostMeter meter;
+    private CostMeter meter = CostMeter.off();
     private long steps;
+    private long requests;
 
-    private static final class Node {
-        final ProcessId self;
-        final NodeConfirmations confirmations = new NodeConfirmations();
-        final Set<ProcessId> attached = new LinkedHashSet<>();
-        PublishedState known = PublishedState.NOTHING;
-
-        Node(ProcessId self) {
-            this.self = self;
-        }
-    }
-
-    private record Sent(long messages, long bytes) {}
-
-    /** @param passedOn the updates that the node then sends to each of its drivers and executors */
-    private record Learned(PublishedState state, int bytes, Sent passedOn) {}
-
-    LargeCluster(MessageSizes sizes, CostMeter meter) {
+    LargeCluster(NodeUpdates.Limits limits, MessageSizes sizes) {
+        this.updates = new NodeUpdates(ControlState.EMPTY, limits, 0);
         this.sizes = sizes;
-        this.meter = meter;
+        this.tasks = new TaskTraffic(this, sizes);
+        this.bystander = new TaskProcess(CostMeter.BYSTANDER, Demand.NONE, tasks, sizes);
     }
 
     void measureWith(CostMeter next) {
         meter = next;
     }
 
+    CostMeter meter() {
+        return meter;
+    }
+
     ControlState state() {
         return state;
     }
 
-    ProcessId join(ControlEntry.NodeJoined entry) {
+    TaskTraffic tasks() {
+        return tasks;
+    }
+
+    /** The executors, actors and groups that the unused node keeps. */
+    JobRecords recordsOfBystander() {
+        return bystanderKnows.jobs();
+    }
+
+    ClusterView viewOf(ProcessId driver) {
+        return nodes.get(homes.get(driver)).view();
+    }
+
+    ProcessId join(NodeDescription description, NodeRole role) {
+        var entry = new ControlEntry.NodeJoined(request(), description, role, description.name());
         ProcessId id = log(entry).process().orElseThrow();
         meter.withLeader(id, 2, sizes.entry(entry));
-        var node = new Node(id);
+        var node = new LargeNode(id);
         nodes.put(id, node);
         node.confirmations.add(id);
         earlyHeartbeat(node);
-        deliver();
         return id;
     }
 
-    /** Logs the start of a driver or an executor of this node, and sends it the state. */
-    ProcessId start(ProcessId home, ControlEntry entry) {
-        ProcessId process = request(home, entry).process().orElseThrow();
-        Node node = nodes.get(home);
-        Sent first = firstUpdates.computeIfAbsent(node.known.progress(), _ -> passOn(node.known, Progress.NONE));
-        meter.withAttached(first.messages(), first.bytes() / first.messages());
-        attach(node, process);
-        return process;
+    ProcessId startDriver(Job job) {
+        ProcessId driver = request(job.home(), new ControlEntry.JobStarted(request(), job))
+                .process()
+                .orElseThrow();
+        homes.put(driver, job.home());
+        attach(nodes.get(job.home()), driver, Progress.NONE);
+        return driver;
     }
 
-    /** Gives a driver a new home. */
+    /** Starts the job's executor on this node, unless it has one or has ended. */
+    void needExecutor(ProcessId id, ProcessId job) {
+        LargeNode node = nodes.get(id);
+        if (node.executors.containsKey(job) || !homes.containsKey(job)) return;
+        var entry = new ControlEntry.ExecutorJoined(
+                request(), job, state.members().get(id).node());
+        ProcessId executor = request(id, entry).process().orElseThrow();
+        node.executors.put(job, executor);
+        attach(node, executor, Progress.NONE);
+    }
+
+    /** Gives a driver a new home. It had heard as much of nodes and deaths as that one. */
     void move(ProcessId driver, ProcessId home) {
-        attach(nodes.get(home), driver);
+        homes.put(driver, home);
+        attach(nodes.get(home), driver, nodes.get(home).shared.progress());
     }
 
-    private void attach(Node node, ProcessId process) {
+    private void attach(LargeNode node, ProcessId process, Progress known) {
+        passOn(node, known, 1);
         node.attached.add(process);
-        confirm(node, process, node.known.deaths().last());
-        deliver();
+        confirm(node, process, node.shared.deaths().last());
     }
 
-    /** Lets a driver or an executor of this node leave in order, and logs its end. */
-    void end(ProcessId home, ProcessId process, ControlEntry entry) {
-        Node node = nodes.get(home);
+    void endDriver(ProcessId driver) {
+        leave(
+                nodes.get(homes.remove(driver)),
+                driver,
+                new ControlEntry.DriverDown(driver, Cause.LEFT, "it said goodbye"));
+    }
+
+    void endExecutor(ProcessId id, ProcessId job) {
+        ProcessId executor = nodes.get(id).executors.remove(job);
+        if (executor == null) return;
+        leave(
+                nodes.get(id),
+                executor,
+                new ControlEntry.ExecutorDown(
+                        executor, Cause.LEFT, "its work here is done", List.of(), Optional.empty()));
+    }
+
+    private void leave(LargeNode node, ProcessId process, ControlEntry end) {
         node.attached.remove(process);
         confirm(node, process, References.ALL_DEATHS);
-        request(home, entry);
+        request(node.self, end);
     }
 
-    private void confirm(Node node, ProcessId process, long index) {
+    private void confirm(LargeNode node, ProcessId process, long index) {
         meter.withAttached(1, sizes.confirmation(index));
         node.confirmations.confirmed(process, index);
         if (node.confirmations.isDue()) earlyHeartbeat(node);
     }
 
     /** Logs the death of a node, and returns its drivers, which need another home. */
-    List<ProcessId> kill(ControlEntry.NodeDown entry) {
-        Node node = nodes.remove(entry.node());
-        log(entry);
+    List<ProcessId> kill(ProcessId id) {
+        LargeNode node = nodes.remove(id);
+        log(new ControlEntry.NodeDown(id, Cause.UNREACHABLE, "no heartbeat for 3000 ms"));
         deliver();
         return node.attached.stream().filter(process -> !process.isNode()).toList();
     }
 
+    /** Sends a request of a driver or an executor to the directory. */
     void ask(ProcessId from, DirectoryRequest request) {
         List<DirectoryEntry> decided = meter.inLeader(() -> directory.steps(state, List.of(request), nowNanos()));
-        request(from, new ControlEntry.Directed(decided));
+        request(homes.getOrDefault(from, from.node()), new ControlEntry.Directed(decided));
     }
 
     /** A request and its answer count as two messages, together of the size of the entry. */
     private EntryAnswer request(ProcessId from, ControlEntry entry) {
-        meter.withLeader(from, 2, sizes.entry(entry));
-        EntryAnswer answer = log(entry);
-        deliver();
-        return answer;
+        if (meter.isOn()) meter.withLeader(from, 2, sizes.entry(entry));
+        return log(entry);
     }
 
     private EntryAnswer log(ControlEntry entry) {
@@ -169,48 +213,55 @@ final class LargeCluster {
         return applied.answer();
     }
 
-    /** Lets one step of time pass, with the heartbeats and the tick that are due in it. */
+    /** Lets one step of time pass, with the timers, the heartbeats and the tick that are due in it. */
     void step() {
+        deliver();
         steps++;
-        learned.clear();
-        firstUpdates.clear();
-        for (Node node : nodes.values()) if ((steps + node.self.number()) % STEPS_PER_HEARTBEAT == 0) heartbeat(node);
+        reached.clear();
+        tasks.step();
+        for (LargeNode node : nodes.values())
+            if ((steps + node.self.number()) % STEPS_PER_HEARTBEAT == 0) heartbeat(node);
         if (nowNanos() % LIMITS.tickNanos() == 0)
             routine(() -> decisions.tick(nowNanos())).forEach(this::log);
         deliver();
     }
 
-    /** Whether every node knows everything, and every death is settled. */
+    /** Whether every task has ended, every node has all that it should be told, and every death is settled. */
     boolean isAtRest() {
-        Progress latest = state.published().progress();
-        return latest.settled() == latest.deaths()
+        return tasks.isAtRest()
+                && state.published().deaths().settled() == state.lastDeath()
                 && nodes.values().stream()
-                        .allMatch(node -> node.known.progress().equals(latest));
+                        .allMatch(
+                                node -> updates.isUpToDate(node.self, node.shared.progress(), node.followed.report()));
     }
 
-    private void heartbeat(Node node) {
+    private void heartbeat(LargeNode node) {
         Map<ProcessId, Long> report = node.confirmations.report();
-        Progress progress = node.known.progress();
+        Map<ProcessId, JobProgress> jobs = node.followed.report();
+        Progress progress = node.shared.progress();
         Optional<ControlEntry.SettledUpTo> settled = routine(() -> count(node, report));
-        Supplier<List<Delivery>> answer = () -> updates.heartbeat(node.self, progress, report.keySet());
-        boolean news = state.published().progress().isAheadOf(progress);
+        Supplier<List<Delivery>> answer = () -> updates.heartbeat(node.self, progress, jobs, report.keySet());
+        boolean news = meter.isOn() && !meter.includesRoutine() && !updates.isUpToDate(node.self, progress, jobs);
         List<Delivery> answers = news ? meter.inLeader(answer) : routine(answer);
-        if (meter.includesRoutine()) meter.withLeader(node.self, 1, sizes.heartbeat(node.self, progress, report));
+        if (meter.includesRoutine()) meter.withLeader(node.self, 1, sizes.heartbeat(node.self, progress, jobs, report));
+        else if (!news)
+            answers = answers.stream().filter(one -> !one.update().isEmpty()).toList();
         else meter.withLeader(node.self, -1, -sizes.updateOfNode(StateUpdate.NOTHING)); // an answer is sent anyway
         send(answers);
         settled.ifPresent(this::log);
     }
 
-    private void earlyHeartbeat(Node node) {
+    private void earlyHeartbeat(LargeNode node) {
         Map<ProcessId, Long> report = node.confirmations.report();
-        Progress progress = node.known.progress();
-        meter.withLeader(node.self, 1, sizes.heartbeat(node.self, progress, report));
+        Map<ProcessId, JobProgress> jobs = node.followed.report();
+        Progress progress = node.shared.progress();
+        if (meter.isOn()) meter.withLeader(node.self, 1, sizes.heartbeat(node.self, progress, jobs, report));
         Optional<ControlEntry.SettledUpTo> settled = meter.inLeader(() -> count(node, report));
-        send(meter.inLeader(() -> updates.heartbeat(node.self, progress, report.keySet())));
+        send(meter.inLeader(() -> updates.heartbeat(node.self, progress, jobs, report.keySet())));
         settled.ifPresent(this::log);
     }
 
-    private Optional<ControlEntry.SettledUpTo> count(Node node, Map<ProcessId, Long> report) {
+    private Optional<ControlEntry.SettledUpTo> count(LargeNode node, Map<ProcessId, Long> report) {
         decisions.heartbeat(node.self, report, nowNanos());
         return decisions.settle();
     }
@@ -220,50 +271,87 @@ final class LargeCluster {
     }
 
     private void send(List<Delivery> deliveries) {
-        for (Delivery one : deliveries) underWay.add(() -> receive(one));
+        for (Delivery one : deliveries) later(() -> receive(one));
     }
 
-    private void deliver() {
+    /** Runs the arrival of a message after those that were sent before. */
+    void later(Runnable arrival) {
+        underWay.add(arrival);
+    }
+
+    /** Lets all messages arrive, and those that they cause. */
+    void deliver() {
         while (!underWay.isEmpty()) underWay.remove().run();
     }
 
     private void receive(Delivery delivery) {
-        Node node = nodes.get(delivery.node());
+        LargeNode node = nodes.get(delivery.node());
         if (node == null) return;
-        PublishedState older = node.known;
         StateUpdate update = delivery.update();
-        if (node.self.equals(CostMeter.BYSTANDER) && !update.isEmpty())
-            meter.inBystander(() -> older.learn(update).eventsAfter(older));
-        Learned effect = learned.computeIfAbsent(update, _ -> new HashMap<>()).computeIfAbsent(older.progress(), _ -> {
-            PublishedState newer = older.learn(update);
-            return new Learned(newer, sizes.updateOfNode(update), passOn(newer, older.progress()));
-        });
-        node.known = effect.state();
-        meter.withLeader(node.self, 1, effect.bytes());
-        Sent passedOn = effect.passedOn();
-        if (passedOn.messages() > 0)
-            meter.withAttached(node.attached.size() * passedOn.messages(), passedOn.bytes() / passedOn.messages());
-        node.confirmations.learned(node.known, delivery.prompt());
-        long last = node.known.deaths().last();
-        if (last == older.deaths().last()) return;
+        if (meter.isOn()) meter.withLeader(node.self, 1, sizes.updateOfNode(update));
+        if (update.isEmpty()) return;
+        if (node.self.equals(CostMeter.BYSTANDER)) meter.inBystander(() -> tellBystander(update));
+
+        PublishedState older = node.known();
+        PublishedState shared = node.shared;
+        node.shared = reached.computeIfAbsent(shared.progress().after(update), _ -> shared.learn(update));
+        List<ControlEvent.Died> deaths =
+                node.shared.deaths().after(older.deaths().last());
+        for (ControlEvent.Died died : deaths) node.jobs = node.jobs.without(died.process());
+        node.jobs = node.followed.merge(node.jobs, update.jobs(), node.shared.deaths());
+        passOn(node, older.progress(), node.attached.size());
+
+        if (node.jobs.executors().version() > older.jobs().executors().version())
+            for (ProcessId process : node.attached) tasks.viewed(process, node::view);
+        for (JobChange change : update.jobs()) startWhatIsPlaced(node, change.directory());
+        for (ControlEvent.Died died : deaths)
+            if (node.executors.containsKey(died.process())) later(() -> endExecutor(node.self, died.process()));
+        node.confirmations.learned(node.shared, delivery.prompt());
+        if (!deaths.isEmpty()) confirmAll(node);
+    }
+
+    private void tellBystander(StateUpdate update) {
+        PublishedState older = bystanderKnows;
+        bystanderKnows = bystanderFollows.learn(older, update);
+        for (ControlEvent event : bystanderKnows.eventsAfter(older))
+            bystander.execute(() -> bystander.heard(
+                    event instanceof ControlEvent.Viewed(var view)
+                            ? new ControlEvent.Viewed(view.of(CostMeter.BYSTANDER))
+                            : event));
+    }
+
+    private void startWhatIsPlaced(LargeNode node, DirectoryChange change) {
+        for (ProcessId job : AwaitedHosts.jobsWaitingFor(node.self, change)) later(() -> needExecutor(node.self, job));
+        for (ActorRecord actor : change.actors())
+            if (actor.state() instanceof ActorRecord.Placed(ProcessId at)
+                    && at.node().equals(node.self))
+                later(() -> ask(at, new DirectoryRequest.ActorStarted(actor.id(), actor.epoch())));
+    }
+
+    private void confirmAll(LargeNode node) {
+        long last = node.shared.deaths().last();
         node.confirmations.confirmed(node.self, last);
         for (ProcessId process : node.attached) node.confirmations.confirmed(process, last);
-        meter.withAttached(node.attached.size(), sizes.confirmation(last));
+        meter.withAttached(node.attached.size(), (long) node.attached.size() * sizes.confirmation(last));
         if (node.confirmations.isDue()) earlyHeartbeat(node);
     }
 
-    /** The updates that bring a driver or an executor from this progress to the state of its node. */
-    private Sent passOn(PublishedState source, Progress from) {
-        var sent = new Sent(0, 0);
+    /** Counts the updates that bring this many drivers and executors from this progress to the state of their node. */
+    private void passOn(LargeNode node, Progress from, long receivers) {
+        if (!meter.isOn() || receivers == 0) return;
+        PublishedState source = node.known();
         for (Progress told = from; source.progress().isAheadOf(told); ) {
             StateUpdate next = source.since(told, UpdateLimit.MESSAGE);
-            sent = new Sent(sent.messages() + 1, sent.bytes() + sizes.updateOfDriver(next));
+            meter.withAttached(receivers, receivers * sizes.updateOfDriver(next));
             told = told.after(next);
         }
-        return sent;
     }
 
-    private long nowNanos() {
+    long nowNanos() {
         return steps * STEP_NANOS;
+    }
+
+    private UUID request() {
+        return new UUID(1, ++requests);
     }
 }

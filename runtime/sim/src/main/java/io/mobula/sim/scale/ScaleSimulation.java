@@ -1,13 +1,12 @@
 package io.mobula.sim.scale;
 
-import io.mobula.core.control.ClusterView;
-import io.mobula.core.control.ControlEntry;
-import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.DeathList;
+import io.mobula.core.control.ExecutorLabels;
 import io.mobula.core.control.Job;
+import io.mobula.core.control.JobRecords;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
-import io.mobula.core.directory.ActorRecord;
+import io.mobula.core.control.NodeUpdates;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ActorId;
@@ -16,15 +15,13 @@ import io.mobula.core.message.Demand;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Selector;
 import io.mobula.sim.scale.CostMeter.Routine;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.UUID;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 
 /** Builds a cluster of a given size, lets drivers come, work and go, and measures each kind of event. */
@@ -37,6 +34,9 @@ public final class ScaleSimulation {
 
     private static final int BUSY_SECONDS = 10;
 
+    private static final int TASKS_OF_NEW_DRIVER = 10;
+    private static final int MANY_TASKS = 1_000;
+
     /** The most steps until every node knows everything and every death is settled. */
     private static final int REST_STEPS = 6 * LargeCluster.STEPS_PER_HEARTBEAT;
 
@@ -46,13 +46,19 @@ public final class ScaleSimulation {
         NODE_JOINS("a node joins"),
         NODE_DIES("a node dies"),
         DRIVER_STARTS("a driver starts"),
+        /** The driver has no executor yet. */
+        FIRST_TASK("its first task"),
+        NEXT_TASK("its next task"),
+        MANY_TASKS("1,000 tasks at once"),
+        /** Includes the executor that it may need. */
         ACTOR_STARTS("an actor starts"),
         EXECUTOR_STARTS("an executor starts"),
         EXECUTOR_ENDS("an executor ends"),
+        /** Includes the ends of its executors and actors. */
         DRIVER_ENDS("a driver ends"),
         /** Includes the regular heartbeats, like the next one. All others are costs beyond those. */
         IDLE_SECOND("an idle second"),
-        /** One in a hundred drivers ends. As many start, and each starts an actor. */
+        /** One in a hundred drivers ends. As many start, and each runs ten tasks and starts an actor. */
         BUSY_SECOND("a busy second");
 
         private final String title;
@@ -66,8 +72,17 @@ public final class ScaleSimulation {
         }
     }
 
-    /** @param drivers how many are connected at any time; at least 1 */
-    public record Size(int nodes, int drivers) {
+    /**
+     * The size of a cluster.
+     *
+     * @param drivers how many are connected at any time; at least 1
+     * @param limits lower ones make a small cluster behave like a large one
+     */
+    public record Size(int nodes, int drivers, NodeUpdates.Limits limits) {
+        public Size(int nodes, int drivers) {
+            this(nodes, drivers, NodeUpdates.Limits.DEFAULT);
+        }
+
         public Size {
             if (nodes < MIN_NODES || drivers < 1)
                 throw new IllegalArgumentException("too small: " + nodes + " nodes and " + drivers + " drivers");
@@ -80,8 +95,9 @@ public final class ScaleSimulation {
      * @param costs the mean costs of one event
      * @param deaths the control log's deaths at the end
      * @param mostUnsettled the largest number of deaths that waited for their settlement in the busy seconds
+     * @param bystanderRecords the executors, actors and groups that the unused node keeps at the end, ended ones included
      */
-    public record Report(Map<Event, Costs> costs, DeathList deaths, long mostUnsettled) {}
+    public record Report(Map<Event, Costs> costs, DeathList deaths, long mostUnsettled, int bystanderRecords) {}
 
     private final Size size;
     private final SplittableRandom random;
@@ -93,15 +109,14 @@ public final class ScaleSimulation {
     private final List<ProcessId> usable = new ArrayList<>();
 
     private final List<ProcessId> drivers = new ArrayList<>();
-    private final Map<ProcessId, ProcessId> homes = new HashMap<>();
-    private long ids;
+
     private long mostUnsettled;
 
     private ScaleSimulation(Size size, long seed, MessageSizes sizes, LongSupplier clockNanos) {
         this.size = size;
         this.random = new SplittableRandom(seed);
         this.clockNanos = clockNanos;
-        this.cluster = new LargeCluster(sizes, new CostMeter(() -> 0, Routine.LEFT_OUT));
+        this.cluster = new LargeCluster(size.limits(), sizes);
     }
 
     /** @param clockNanos measures decision time; it does not influence the run */
@@ -112,30 +127,48 @@ public final class ScaleSimulation {
     private Report play() {
         for (int i = 0; i < size.nodes(); i++) joinNode();
         rest();
-        for (int i = 0; i < size.drivers(); i++) startDriver();
+        for (int i = 0; i < size.drivers(); i++) {
+            ProcessId driver = startDriver();
+            cluster.needExecutor(any(usable), driver); // as if it had run a task
+            cluster.deliver();
+        }
         rest();
 
-        measure(Event.NODE_JOINS, this::joinNode);
-        measure(Event.NODE_DIES, this::killNode);
-        measure(Event.DRIVER_STARTS, this::startDriver);
-        measure(Event.ACTOR_STARTS, () -> startActor(any(drivers)));
-        var executors = new ArrayDeque<ProcessId>();
-        measure(Event.EXECUTOR_STARTS, () -> executors.add(startExecutor()));
-        measure(Event.EXECUTOR_ENDS, () -> endExecutor(executors.remove()));
-        measure(Event.DRIVER_ENDS, this::endDriver);
+        measure(Event.NODE_JOINS, _ -> joinNode());
+        measure(Event.NODE_DIES, _ -> killNode());
+        var fresh = new ArrayList<ProcessId>();
+        measure(Event.DRIVER_STARTS, _ -> fresh.add(startDriver()));
+        measure(Event.FIRST_TASK, i -> cluster.tasks().submit(fresh.get(i), 1));
+        measure(Event.NEXT_TASK, i -> cluster.tasks().submit(fresh.get(i), 1));
+        measure(Event.MANY_TASKS, i -> cluster.tasks().submit(fresh.get(i), MANY_TASKS));
+        cluster.tasks().forgetIdleJobs();
+        cluster.measureWith(CostMeter.off());
+        drivers.removeAll(fresh);
+        fresh.forEach(cluster::endDriver);
+        fresh.clear();
+        for (int i = 0; i < REPEATS; i++) fresh.add(startDriver());
+        rest();
+
+        measure(Event.EXECUTOR_STARTS, i -> cluster.needExecutor(usable.getLast(), fresh.get(i)));
+        measure(Event.EXECUTOR_ENDS, i -> cluster.endExecutor(usable.getLast(), fresh.get(i)));
+        measure(Event.ACTOR_STARTS, i -> startActor(fresh.get(i)));
+        measure(Event.DRIVER_ENDS, i -> endDriver(fresh.get(i)));
         measureSeconds(Event.IDLE_SECOND, 1, 0);
         measureSeconds(Event.BUSY_SECOND, BUSY_SECONDS, size.drivers() / 100.0);
-        cluster.measureWith(new CostMeter(() -> 0, Routine.LEFT_OUT));
+        cluster.measureWith(CostMeter.off());
         rest();
         cluster.state().validate();
-        return new Report(costs, cluster.state().published().deaths(), mostUnsettled);
+        JobRecords kept = cluster.recordsOfBystander();
+        int records = kept.executors().versions().size()
+                + kept.directory().byVersion().size();
+        return new Report(costs, cluster.state().published().deaths(), mostUnsettled, records);
     }
 
-    private void measure(Event event, Runnable once) {
+    private void measure(Event event, IntConsumer once) {
         var meter = new CostMeter(clockNanos, Routine.LEFT_OUT);
         cluster.measureWith(meter);
         for (int i = 0; i < REPEATS; i++) {
-            once.run();
+            once.accept(i);
             rest();
         }
         costs.put(event, meter.costs().per(REPEATS));
@@ -147,10 +180,16 @@ public final class ScaleSimulation {
         int replaced = 0;
         for (int step = 1; step <= seconds * LargeCluster.STEPS_PER_SECOND; step++) {
             for (; replaced < replacedPerSecond * step / LargeCluster.STEPS_PER_SECOND; replaced++) {
-                endDriver();
-                startActor(startDriver());
+                ProcessId leaving = any(drivers);
+                while (cluster.tasks().hasOpenTasks(leaving)) leaving = any(drivers);
+                endDriver(leaving);
+                ProcessId driver = startDriver();
+                cluster.tasks().submit(driver, TASKS_OF_NEW_DRIVER);
+                startActor(driver);
+                cluster.deliver();
             }
             cluster.step();
+            cluster.tasks().forgetIdleJobs();
             DeathList deaths = cluster.state().published().deaths();
             mostUnsettled = Math.max(mostUnsettled, deaths.last() - deaths.settled());
         }
@@ -171,40 +210,37 @@ public final class ScaleSimulation {
         String name = "node-" + number;
         String host = "10.0." + number / 250 + "." + (number % 250 + 1);
         var capacity = new ArrayList<Demand.Amount>();
-        // Without CPUs, the bystander gets no actors.
+        // Without CPUs, the bystander gets no tasks and no actors.
         if (number != CostMeter.BYSTANDER.number()) capacity.add(new Demand.Amount(CPU, 64 * Demand.UNIT));
+        capacity.add(new Demand.Amount(ExecutorLabels.PER_JOB, Selector.PLENTY));
         capacity.add(new Demand.Amount(Selector.label(Selector.NODE, name), Selector.PLENTY));
+
         var node = new NodeDescription(
                 name, host, host + ":7400", "/run/mobula/" + name + ".sock", new Demand(capacity), 10_000L + number);
         NodeRole role = number == 1 ? NodeRole.CONTROL : NodeRole.WORKER;
-        ProcessId id = cluster.join(new ControlEntry.NodeJoined(request(), node, role, name));
+        ProcessId id = cluster.join(node, role);
+        cluster.deliver();
         if (!id.equals(CostMeter.BYSTANDER)) usable.add(id);
     }
 
     /** Kills a node other than the leader's. Its drivers find other homes. */
     private void killNode() {
         ProcessId node = usable.remove(random.nextInt(1, usable.size()));
-        var down = new ControlEntry.NodeDown(node, Cause.UNREACHABLE, "no heartbeat for 3000 ms");
-        for (ProcessId driver : cluster.kill(down)) {
-            homes.put(driver, any(usable));
-            cluster.move(driver, homes.get(driver));
-        }
+        for (ProcessId driver : cluster.kill(node)) cluster.move(driver, any(usable));
     }
 
     private ProcessId startDriver() {
         ProcessId home = any(usable);
         var job = new Job("Program", home, List.of(new Job.CodePart("program.jar", "f".repeat(64), 1_000_000)));
-        ProcessId driver = cluster.start(home, new ControlEntry.JobStarted(request(), job));
+        ProcessId driver = cluster.startDriver(job);
         drivers.add(driver);
-        homes.put(driver, home);
+
         return driver;
     }
 
-    private void endDriver() {
-        int which = random.nextInt(drivers.size());
-        ProcessId driver = drivers.set(which, drivers.getLast());
-        drivers.removeLast();
-        cluster.end(homes.remove(driver), driver, new ControlEntry.DriverDown(driver, Cause.LEFT, "it said goodbye"));
+    private void endDriver(ProcessId driver) {
+        drivers.remove(driver);
+        cluster.endDriver(driver);
     }
 
     private void startActor(ProcessId driver) {
@@ -220,29 +256,10 @@ public final class ScaleSimulation {
                 Optional.empty(),
                 List.of(new ActorSpec.Lane("", 1)),
                 new ActorSpec.Policy(0, 0, Integer.MAX_VALUE, false, 0));
-        cluster.ask(homes.get(driver), new DirectoryRequest.CreateActor(spec, Opaque.EMPTY));
-        ActorRecord actor = cluster.state().directory().view().actor(spec.id()).orElseThrow();
-        if (actor.state() instanceof ActorRecord.Placed(ProcessId at))
-            cluster.ask(at, new DirectoryRequest.ActorStarted(spec.id(), actor.epoch()));
-    }
-
-    private ProcessId startExecutor() {
-        ProcessId node = any(usable);
-        ClusterView.Node host = cluster.state().members().get(node).node();
-        return cluster.start(node, new ControlEntry.ExecutorJoined(request(), any(drivers), host));
-    }
-
-    private void endExecutor(ProcessId executor) {
-        var down =
-                new ControlEntry.ExecutorDown(executor, Cause.LEFT, "its job has ended", List.of(), Optional.empty());
-        cluster.end(executor.node(), executor, down);
+        cluster.ask(driver, new DirectoryRequest.CreateActor(spec, Opaque.EMPTY));
     }
 
     private ProcessId any(List<ProcessId> processes) {
         return processes.get(random.nextInt(processes.size()));
-    }
-
-    private UUID request() {
-        return new UUID(1, ++ids);
     }
 }

@@ -163,7 +163,9 @@ class ControlCodecTest {
         assertEquals(replayed.published().deaths(), opened.deaths());
         var first = opened.forNodeSince(PublishedState.Progress.NONE, new PublishedState.UpdateLimit(1));
         assertEquals(
-                replayed.published().view(), PublishedState.NOTHING.learn(first).view());
+                replayed.published().view().with(List.of()),
+                PublishedState.NOTHING.learn(first).view());
+        assertEquals(replayed.published().jobs(), opened.jobs());
     }
 
     @Test

@@ -11,6 +11,8 @@ import io.mobula.core.control.PublishedState.UpdateLimit;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.object.References;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** When the leader sends updates, and when a node confirms early. */
@@ -29,10 +31,11 @@ class NodeUpdatesTest {
             state = state.apply(ControlStateTest.joining("n" + i, i)).state();
         for (int i = 1; i <= 4; i++)
             state = state.apply(ControlStateTest.job(i)).state();
-        updates = new NodeUpdates(state, new NodeUpdates.Limits(UpdateLimit.MESSAGE, 8), 0);
+        updates = new NodeUpdates(state, new NodeUpdates.Limits(UpdateLimit.MESSAGE, 8, 4), 0);
         for (ProcessId node : List.of(A, B, C))
-            updates.heartbeat(node, state.published().progress(), List.of());
-        updates.heartbeat(A, state.published().progress(), state.jobs().keySet());
+            updates.heartbeat(node, state.published().progress(), Map.of(), List.of());
+        updates.heartbeat(
+                A, state.published().progress(), Map.of(), state.jobs().keySet());
     }
 
     private List<ProcessId> told(ControlEntry entry, long nowNanos) {
@@ -52,9 +55,10 @@ class NodeUpdatesTest {
         assertEquals(List.of(A, C), told(ControlStateTest.executor(ProcessId.driver(3), C, 9), 0));
 
         StateUpdate answer =
-                updates.heartbeat(B, afterFirst, List.of()).getFirst().update();
+                updates.heartbeat(B, afterFirst, Map.of(), List.of()).getFirst().update();
         assertEquals(1, answer.deaths().size());
-        assertEquals(1, answer.view().orElseThrow().added().size(), "only the new executor");
+        assertEquals(Optional.empty(), answer.view(), "the nodes are the same");
+        assertEquals(1, answer.jobs().getFirst().executors().added().size());
         assertEquals(List.of(A, B, C), told(end(4), SECOND));
     }
 
@@ -68,11 +72,10 @@ class NodeUpdatesTest {
     @Test
     void aNewNodeGetsAViewOfAnySizeInParts() {
         for (int i = 0; i < 300; i++)
-            state = state.apply(ControlStateTest.executor(ProcessId.driver(1), B, 100 + i))
-                    .state();
-        var small = new NodeUpdates(state, new NodeUpdates.Limits(new UpdateLimit(2_000), 8), 0);
+            state = state.apply(ControlStateTest.joining("m" + i, 100 + i)).state();
+        var small = new NodeUpdates(state, new NodeUpdates.Limits(new UpdateLimit(2_000), 8, 4), 0);
         PublishedState known = PublishedState.NOTHING;
-        for (Delivery part : small.heartbeat(C, Progress.NONE, List.of())) {
+        for (Delivery part : small.heartbeat(C, Progress.NONE, Map.of(), List.of())) {
             assertEquals(ClusterView.EMPTY, known.view(), "no listener sees a part of a view");
             assertTrue(part.update().view().orElseThrow().added().size() < 30);
             known = known.learn(part.update());

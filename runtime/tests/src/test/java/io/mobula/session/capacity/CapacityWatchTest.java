@@ -9,7 +9,6 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.JobShare;
-import io.mobula.core.waiting.JobNote;
 import io.mobula.core.waiting.ResourceUsers;
 import io.mobula.core.waiting.WaitClock;
 import io.mobula.session.JobRuntime;
@@ -17,7 +16,6 @@ import io.mobula.session.MobulaSession;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +39,7 @@ class CapacityWatchTest {
         }
 
         @Override
-        public Map<ProcessId, JobNote> jobs() {
+        public Jobs jobs() {
             return answers.jobs();
         }
 

@@ -1,0 +1,27 @@
+package io.mobula.attach;
+
+import java.time.Duration;
+
+/**
+ * The time that the next node may take to accept a new driver.
+ *
+ * @param nodes the number of nodes left, including this one. Nodes that are down, hang or are unreachable do not
+ *     answer, so each node gets its part of the time.
+ */
+record OpenLimits(long deadlineNanos, int nodes) {
+    /** With smaller parts, a long list of addresses would leave no busy node enough time. */
+    private static final int MOST_PARTS = 4;
+
+    Duration toGreet() {
+        return left().dividedBy(Math.min(nodes, MOST_PARTS));
+    }
+
+    /** The time for starting the job. The control log of a busy cluster may answer slowly. */
+    Duration toStart() {
+        return nodes == 1 ? left() : left().dividedBy(2);
+    }
+
+    Duration left() {
+        return Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime()));
+    }
+}
