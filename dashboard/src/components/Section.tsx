@@ -37,6 +37,7 @@ interface LoadedProps<T> {
 /** Shows a placeholder, an error or the data. After a failure, the last data stays on screen. */
 export function Loaded<T>({ of: { data, error }, children }: LoadedProps<T>) {
   if (data === undefined) {
+    if (error?.unanswered) return <Notice tone="idle">No answer from the server yet. The page keeps trying.</Notice>;
     if (error) return <Notice tone={error.status === 404 ? 'idle' : 'bad'}>{error.message}</Notice>;
     return (
       <div className="placeholder" role="status" aria-label="Loading" aria-busy="true">

@@ -90,7 +90,13 @@ function OverviewPage() {
 /** For a section with two sources: waits for both, and shows one if the other has failed. */
 function either(first: Polled<unknown>, second: Polled<unknown>): Polled<unknown> {
   const loading = first.loading || second.loading;
-  return { loading, data: loading ? undefined : (first.data ?? second.data), error: first.error ?? second.error };
+  // Without an answer there is no warning in the section, so half of the data would look like all of it.
+  const lacksAnswer = [first, second].some(({ data, error }) => data === undefined && error?.unanswered);
+  return {
+    loading,
+    data: loading || lacksAnswer ? undefined : (first.data ?? second.data),
+    error: first.error ?? second.error,
+  };
 }
 
 function RunCounts() {

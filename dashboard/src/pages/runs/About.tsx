@@ -37,7 +37,7 @@ export function About({ details }: { details: RunDetails }) {
             Workflow: run.workflow,
             Started: formatDateTime(run.startedAt),
             Ended: hasEnded(run.state) && formatDateTime(run.since),
-            'Stands for': details.scheduledFor && formatDateTime(details.scheduledFor),
+            'Scheduled for': details.scheduledFor && formatDateTime(details.scheduledFor),
             'Defined in': details.definedIn && <code className="wrap">{details.definedIn}</code>,
             Build: build && <code>{build}</code>,
             'Registered build':

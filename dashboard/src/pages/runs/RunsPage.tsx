@@ -1,5 +1,5 @@
 import { useGet } from '../../api/useGet';
-import { Ago, Empty, Page, PagedTable, StateBadge, Tag, type Column } from '../../components';
+import { Ago, Empty, Page, PagedTable, StateBadge, type Column } from '../../components';
 import { formatCount, formatDuration, formatWord, plural } from '../../text/format';
 import { RUN_STATES, runLink, type Run } from './run';
 import { StartButton } from './StartButton';
@@ -9,7 +9,7 @@ export const runColumns: Column<Run>[] = [
     header: 'Run',
     cell: (run) => (
       <>
-        {run.id} {run.kind !== 'workflow' && <Tag>{run.kind}</Tag>}
+        {run.id}
         {run.note && <div className="run-note muted truncate">{run.note}</div>}
       </>
     ),

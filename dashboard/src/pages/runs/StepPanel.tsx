@@ -89,8 +89,8 @@ export function StepPanel({ details, path, onClose }: { details: RunDetails; pat
                   Time: formatDuration(step.durationMillis),
                   Attempt: isTask && formatShare(step.attempts, step.attemptLimit),
                   Node: step.node,
-                  ...usageFacts(attempts.at(-1)),
                   [step.state === 'retrying' ? 'Next attempt' : 'Ends']: step.dueAt && <Ago time={step.dueAt} />,
+                  ...usageFacts(attempts.at(-1)),
                 }}
               />
               {step.resultBytes !== undefined && (

@@ -205,7 +205,7 @@ function VersionCard({ details: { versions, deployment } }: { details: Details }
           { header: 'State', cell: stateOf },
           { header: 'Deployed', cell: ({ deployedAt }) => <Ago time={deployedAt} /> },
           { header: 'Replicas', numeric: true, cell: ({ replicas }) => replicas },
-          { header: 'Note', grow: true, wideOnly: true, cell: ({ problem }) => problem ?? '' },
+          { header: 'Note', grow: true, wrap: true, wideOnly: true, cell: ({ problem }) => problem ?? '' },
         ]}
         empty={
           <Empty title={`Version ${deployment.version} serves`}>

@@ -25,7 +25,7 @@ export function ScaleButton({ scale }: { scale: Scale }) {
       title={hint}
       onClick={scale.toggle}
     >
-      Log
+      Log scale
     </button>
   );
 }
