@@ -1,5 +1,5 @@
-import { Empty, Page, PagedTable, StateBadge } from '../../components';
-import { formatDateTime, formatWord } from '../../text/format';
+import { Ago, Empty, Page, PagedTable, StateBadge } from '../../components';
+import { formatWord } from '../../text/format';
 
 function outcome(status: number): string {
   if (status < 400) return 'done';
@@ -19,7 +19,14 @@ export function AuditPage() {
           { name: 'subject', label: 'Exact subject' },
         ]}
         columns={[
-          { header: 'Time', cell: (entry) => <span className="muted figures">{formatDateTime(entry.time)}</span> },
+          {
+            header: 'Time',
+            cell: (entry) => (
+              <span className="muted">
+                <Ago time={entry.time} />
+              </span>
+            ),
+          },
           { header: 'User', cell: (entry) => entry.user },
           { header: 'Action', cell: (entry) => formatWord(entry.operation) },
           { header: 'Subject', grow: true, cell: (entry) => entry.subject },

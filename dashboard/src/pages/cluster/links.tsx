@@ -40,7 +40,9 @@ export function JobLink({ id }: { id: string }) {
 }
 
 export function silentText(silent: string[]): string | undefined {
-  return silent.length > 0 ? `No answer from ${silent.join(', ')}. Their entries are missing.` : undefined;
+  return silent.length > 0
+    ? `No answer from ${[...new Set(silent)].join(', ')}. Their entries are missing.`
+    : undefined;
 }
 
 /** Warns that a list is incomplete. */

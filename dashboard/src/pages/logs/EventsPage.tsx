@@ -30,7 +30,7 @@ export function EventsPage() {
             wideOnly: true,
             cell: (event) => <span className="muted figures">{formatDateTime(event.time)}</span>,
           },
-          { header: 'Severity', width: 100, cell: (event) => <StateBadge state={event.severity} /> },
+          { header: 'Severity', width: 80, cell: (event) => <StateBadge state={event.severity} /> },
           { header: 'Event', grow: true, wrap: true, cell: (event) => event.text },
           { header: 'Subject', width: 160, wideOnly: true, cell: (event) => event.subject },
           { header: 'Recorded by', width: 110, wideOnly: true, cell: (event) => event.source },
