@@ -5,10 +5,11 @@ package io.mobula.tune;
  *
  * @param id the name of the trial, such as {@code trial-07}
  * @param trial the number of the trial
+ * @param repeat the number of the trial among those with its configuration, from 0
  * @param run the number of this task among those of the trial, from 1
  * @param attempt the number of the attempt, from 1; grows after failures, not after pauses
  */
-record Assignment(String id, int trial, int run, int attempt, TrialCheckpoint checkpoint) {
+record Assignment(String id, int trial, int repeat, int run, int attempt, TrialCheckpoint checkpoint) {
     /** The number of iterations that the checkpoint contains; 0 without a checkpoint. */
     int iteration() {
         return switch (checkpoint) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * name and component stay.
  */
 record DetachedSweep(String name) implements Workflow.Durable<@Nullable Void, @Nullable Void> {
-    /** The slot of the {@link SweepPlan}. */
+    /** The slot of the {@link SearchPlan}. Earlier releases have stored a {@link SweepPlan} in it. */
     private static final String PLAN = "plan";
 
     /** Failures of Mobula are retried. The failure of all trials is not. */
@@ -61,10 +61,13 @@ record DetachedSweep(String name) implements Workflow.Durable<@Nullable Void, @N
         RunLease lease = new AttachedRuns(mobula, storage)
                 .claimForStep(StepContext.current().run());
         var values = new Values(storage, Thread.currentThread().getContextClassLoader());
-        var plan = (SweepPlan<?, ?>) Objects.requireNonNull(
+        Object plan = Objects.requireNonNull(
                 values.load(lease.data().get(PLAN).orElseThrow().value()));
+        SweepSetup<?, ?> setup = plan instanceof SweepPlan<?, ?> earlier
+                ? earlier.setup(mobula, name)
+                : ((SearchPlan<?, ?>) plan).setup(mobula, name);
         try {
-            var _ = Watcher.watch(resume(plan.setup(mobula, name), lease), Display.NONE, Duration.ofDays(1));
+            var _ = Watcher.watch(resume(setup, lease), Display.NONE, Duration.ofDays(1));
         } catch (SweepException e) {
             throw e.code() == SweepException.Code.SWEEP_LOST ? new IllegalStateException(e.getMessage(), e) : e;
         }
@@ -72,7 +75,6 @@ record DetachedSweep(String name) implements Workflow.Durable<@Nullable Void, @N
 
     private static <C, M> LocalSweep<C, M> resume(SweepSetup<C, M> setup, RunLease lease) {
         var history = new SweepHistory<>(setup.name(), lease.data(), setup.options());
-        SweepJournal.begin(lease, history, setup.configs().size());
-        return LocalSweep.resume(setup, lease, history);
+        return LocalSweep.resume(setup, lease, history, SweepJournal.begin(lease, history));
     }
 }

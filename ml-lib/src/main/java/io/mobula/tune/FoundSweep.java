@@ -11,10 +11,12 @@ import io.mobula.workflow.Workflows;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A view of a saved sweep that runs elsewhere or has stopped. It follows the sweep's log. */
 final class FoundSweep<C, M> implements WatchedSweep<C, M> {
@@ -22,17 +24,19 @@ final class FoundSweep<C, M> implements WatchedSweep<C, M> {
 
     private final Mobula mobula;
     private final AttachedRuns runs;
-    private final SweepHistory<M> history;
+    private final SweepHistory<C, M> history;
     private final Options<C, M> options;
     private final String id;
     /** The run whose step has started this sweep. */
     private final Optional<String> parent;
 
-    private List<C> configs = List.of();
-    private List<String> trialIds = List.of();
+    /** Has the configurations of trials that have not started; null if they are chosen on demand. */
+    private @Nullable Proposals<C, M> proposals;
+
+    private volatile int planned;
     private volatile List<Result<C, M>> lastKnown = List.of();
 
-    FoundSweep(Mobula mobula, AttachedRuns runs, SweepHistory<M> history, Options<C, M> options) {
+    FoundSweep(Mobula mobula, AttachedRuns runs, SweepHistory<C, M> history, Options<C, M> options) {
         this.mobula = mobula;
         this.runs = runs;
         this.history = history;
@@ -47,8 +51,13 @@ final class FoundSweep<C, M> implements WatchedSweep<C, M> {
     }
 
     @Override
-    public Objective.Direction direction() {
-        return options.objective.direction();
+    public Scoring<M> scoring() {
+        return options.scoring();
+    }
+
+    @Override
+    public int planned() {
+        return planned;
     }
 
     @Override
@@ -77,7 +86,7 @@ final class FoundSweep<C, M> implements WatchedSweep<C, M> {
         Failures.check(name(), all, Map.of());
         if (run.state() == State.FAILED)
             throw lost("has stopped: " + run.note() + ". Fix the cause, and start it again");
-        return new Results<>(name(), direction(), all);
+        return new Results<>(name(), scoring(), all);
     }
 
     @Override
@@ -110,13 +119,15 @@ final class FoundSweep<C, M> implements WatchedSweep<C, M> {
     private synchronized List<Result<C, M>> read(RunSummary run) {
         boolean running = runs.isExecuted(run);
         history.refresh();
-        if (configs.size() != history.trials()) {
-            configs = options.search.configs(options.space, OptionalInt.of(history.trials()), options.seed);
-            trialIds = TrialRecords.ids(configs.size());
+        if (!options.choosesOnDemand() && planned != history.trials()) {
+            OptionalInt count = OptionalInt.of(history.trials() / options.repeats);
+            proposals = new Proposals<>(options.with(o -> o.trials = count), history.savedConfigs());
         }
+        int trials = Math.max(history.started().size(), proposals == null ? 0 : proposals.size());
+        planned = proposals == null && run.state().hasEnded() ? trials : history.trials();
         Map<Integer, TrialCheckpoint.State> checkpoints = running ? Map.of() : history.loadCheckpoints();
         State state = running ? State.RUNNING : run.state().hasEnded() ? run.state() : State.PAUSED;
-        lastKnown = IntStream.range(0, configs.size())
+        lastKnown = IntStream.range(0, trials)
                 .mapToObj(trial -> result(
                         trial,
                         state,
@@ -138,9 +149,11 @@ final class FoundSweep<C, M> implements WatchedSweep<C, M> {
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(options.objective.signed(saved.scores.getLast()));
         return new Result<>(
-                trialIds.get(trial),
+                TrialRecords.id(trial, history.trials()),
                 status,
-                configs.get(trial),
+                trial < history.started().size()
+                        ? history.config(trial)
+                        : Objects.requireNonNull(proposals).config(trial),
                 saved.reports,
                 value,
                 TrialRecords.attempts(saved.state(0)),

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The implementation of {@link Sweep}, with a thread in the user's process that runs the {@link SweepLoop}. */
 final class LocalSweep<C, M> implements WatchedSweep<C, M> {
     private final String name;
-    private final Objective.Direction direction;
+    private final Scoring<M> scoring;
     private final TrialRecords<C, M> records;
     private final SweepLoop<C, M> loop;
     private final CompletableFuture<Results<C, M>> done = new CompletableFuture<>();
@@ -31,13 +31,16 @@ final class LocalSweep<C, M> implements WatchedSweep<C, M> {
 
     private final ProgressRecorder recorder;
 
-    private LocalSweep(SweepSetup<C, M> setup, TrialRecords<C, M> records, @Nullable SweepJournal<C, M> journal) {
+    private LocalSweep(
+            SweepSetup<C, M> setup,
+            Proposals<C, M> proposals,
+            TrialRecords<C, M> records,
+            @Nullable SweepJournal<C, M> journal) {
         this.name = setup.name();
-        this.direction = setup.options().objective.direction();
+        this.scoring = setup.options().scoring();
         this.records = records;
         this.journal = journal;
-        TrialTasks<C, M> tasks = new TrialTasks<>(setup.mobula(), name, setup.trainable(), setup.options());
-        this.loop = new SweepLoop<>(name, records, tasks, setup.limit(), setup.options().listeners, journal);
+        this.loop = new SweepLoop<>(setup, records, new SearchDriver<>(setup.options(), proposals, records), journal);
         var recording = new SweepRecording<>(setup, records);
         this.recorder = journal == null
                 ? ProgressRecorder.ofUnsaved(setup.mobula(), "sweep", name, recording, loop::stop)
@@ -45,13 +48,16 @@ final class LocalSweep<C, M> implements WatchedSweep<C, M> {
     }
 
     static <C, M> LocalSweep<C, M> begin(SweepSetup<C, M> setup) {
-        return new LocalSweep<>(setup, setup.records(SweepState.initial(setup.rules())), null).start();
+        var proposals = new Proposals<>(setup.options(), Proposals.Saved.none());
+        SweepState state = SweepState.initial(setup.rules(proposals), proposals.size());
+        return new LocalSweep<>(setup, proposals, setup.records(proposals, state), null).start();
     }
 
     /** Continues a saved sweep, and releases the lease at its end. */
-    static <C, M> LocalSweep<C, M> resume(SweepSetup<C, M> setup, RunLease lease, SweepHistory<M> history) {
-        var journal = new SweepJournal<>(setup, lease, history);
-        var sweep = new LocalSweep<>(setup, journal.records(), journal);
+    static <C, M> LocalSweep<C, M> resume(
+            SweepSetup<C, M> setup, RunLease lease, SweepHistory<C, M> history, Proposals<C, M> proposals) {
+        var journal = new SweepJournal<>(setup, lease, history, proposals);
+        var sweep = new LocalSweep<>(setup, proposals, journal.records(), journal);
         lease.onCancel(sweep::stop);
         return sweep.start();
     }
@@ -70,7 +76,7 @@ final class LocalSweep<C, M> implements WatchedSweep<C, M> {
             State end = stopped ? State.CANCELLED : State.SUCCEEDED;
             recorder.finish(end, "");
             if (journal != null) journal.finish(end);
-            done.complete(new Results<>(name, direction, all));
+            done.complete(new Results<>(name, scoring, all));
         } catch (Throwable e) {
             recorder.finish(State.FAILED, e.toString());
             if (journal != null) journal.fail(e);
@@ -96,8 +102,13 @@ final class LocalSweep<C, M> implements WatchedSweep<C, M> {
     }
 
     @Override
-    public Objective.Direction direction() {
-        return direction;
+    public Scoring<M> scoring() {
+        return scoring;
+    }
+
+    @Override
+    public int planned() {
+        return records.state().planned();
     }
 
     @Override

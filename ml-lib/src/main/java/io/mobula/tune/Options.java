@@ -1,17 +1,20 @@
 package io.mobula.tune;
 
+import io.mobula.api.Fn;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
 import io.mobula.tune.core.Limits;
 import io.mobula.tune.core.RetryRules;
 import io.mobula.tune.core.SweepRules;
+import io.mobula.tune.schedule.SchedulerPolicy;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The options of a {@link Tuner}. Only {@link #with} changes them, and only in a new copy, so that tuners stay immutable. */
 final class Options<C, M> {
@@ -39,6 +42,16 @@ final class Options<C, M> {
     Display display = Display.AUTO;
     boolean resume;
     boolean detached;
+    List<Objective<M>> furtherObjectives = List.of();
+    List<Fn<C, Boolean>> constraints = List.of();
+    boolean distinct;
+    List<C> known = List.of();
+    /** The results of earlier sweeps, scored by this sweep's objectives. */
+    List<Observation<C>> earlier = List.of();
+
+    int repeats = 1;
+    OptionalDouble goal = OptionalDouble.empty();
+    OptionalInt patience = OptionalInt.empty();
 
     Options(SearchSpace<C> space, Objective<M> objective) {
         this.space = space;
@@ -63,22 +76,67 @@ final class Options<C, M> {
         copy.display = display;
         copy.resume = resume;
         copy.detached = detached;
+        copy.furtherObjectives = furtherObjectives;
+        copy.constraints = constraints;
+        copy.distinct = distinct;
+        copy.known = known;
+        copy.earlier = earlier;
+        copy.repeats = repeats;
+        copy.goal = goal;
+        copy.patience = patience;
         change.accept(copy);
         return copy;
     }
 
-    void listen(Consumer<? super SweepEvent<C, M>> listener) {
-        List<Consumer<? super SweepEvent<C, M>>> next = new ArrayList<>(listeners);
-        next.add(listener);
-        listeners = List.copyOf(next);
+    static <T> List<T> concat(List<T> first, List<? extends T> second) {
+        return Stream.<T>concat(first.stream(), second.stream()).toList();
     }
 
-    SweepRules rules(int trials, int concurrency) {
+    Scoring<M> scoring() {
+        return new Scoring<>(concat(List.of(objective), furtherObjectives), repeats);
+    }
+
+    /** Throws {@code IllegalArgumentException} if options contradict each other. */
+    void check() {
+        scheduler.check(space);
+        if (repeats > 1 && !(scheduler instanceof Scheduler.Fifo))
+            throw new IllegalArgumentException(
+                    "A sweep with repeats(…) cannot have a scheduler, because a mean needs all of its trials complete. Remove one of the two options");
+        for (C config : known)
+            if (!allows(config))
+                throw new IllegalArgumentException(
+                        "startWith(…) has " + config + ", which breaks a constraint of where(…). Remove it");
+    }
+
+    boolean allows(C config) {
+        try {
+            for (Fn<C, Boolean> constraint : constraints) if (!constraint.apply(config)) return false;
+            return true;
+        } catch (Exception e) {
+            throw new IllegalArgumentException("A constraint of where(…) failed for " + config + ": " + e, e);
+        }
+    }
+
+    /** Whether configurations are chosen one by one when there is room for them, and not all at the start. */
+    boolean choosesOnDemand() {
+        return search.isAdaptive() || goal.isPresent() || patience.isPresent();
+    }
+
+    /** Whether {@link Search#configs} has the configurations of all trials, in this and every later release. */
+    boolean configsFollowFromSeed() {
+        boolean fixed = search instanceof Search.Random
+                || search instanceof Search.Grid
+                || search instanceof Search.QuasiRandom;
+        return fixed && constraints.isEmpty() && !distinct && known.isEmpty() && earlier.isEmpty() && repeats == 1;
+    }
+
+    SweepRules rules(Proposals<C, M> proposals, int concurrency) {
         RetryRules again = new RetryRules(
                 retry.times(), nanos(retry.delay()), retry.factor(), retry.jitter(), nanos(retry.atMost()), seed);
         Limits limits =
                 new Limits(nanos(budget), reports, nanos(trialTimeout), maxRetries, waitsLendAll() ? MAX_HELD : 0);
-        return new SweepRules(trials, concurrency, scheduler.pruning(), again, limits);
+        var policy = new SchedulerPolicy<>(scheduler, space, seed, proposals::config, this::allows);
+        return new SweepRules(proposals.planned(), concurrency, policy, again, limits);
     }
 
     /** Whether a waiting task releases all of its resources. It only releases CPUs: if it kept other resources, trials that need them could never start, and it would wait forever. */

@@ -12,18 +12,17 @@ import java.util.List;
  *
  * @param frame the current progress of the sweep
  */
-record PartialResults<C, M>(Frame frame, Objective.Direction direction, List<Result<C, M>> all) {
+record PartialResults<C, M>(Frame frame, Scoring<M> scoring, List<Result<C, M>> all) {
     private static final int SHOWN = 5;
     private static final int LONGEST_NAME = 40;
 
     /** Describes the progress of the sweep and its best trials. */
     String summary() {
-        List<Result<C, M>> best = Results.ranked(all, direction).stream()
-                .filter(Result::counts)
-                .limit(SHOWN)
-                .toList();
+        List<Result<C, M>> best = scoring.leaders(all).stream().limit(SHOWN).toList();
         return "\nInterrupted. " + frame.counts() + "\n"
-                + (best.isEmpty() ? "No trial has reported yet." : "The best so far:\n" + ResultTable.text(best));
+                + (best.isEmpty()
+                        ? "No trial has reported yet."
+                        : "The best so far:\n" + ResultTable.text(scoring, best));
     }
 
     /** Writes all results to a CSV file in a new temporary folder, if there are any. Returns the text to print about it. The file is not JSON, because loading the JSON library takes too long while a program is ending. */
@@ -33,7 +32,7 @@ record PartialResults<C, M>(Frame frame, Objective.Direction direction, List<Res
         String start = name.substring(0, Math.min(name.length(), LONGEST_NAME));
         try {
             Path file = Files.createTempDirectory("mobula-" + start + "-").resolve("results.csv");
-            new Results<>(frame.sweep(), direction, all).toCsv(file);
+            new Results<>(frame.sweep(), scoring, all).toCsv(file);
             return "All results so far are in " + file;
         } catch (IOException e) {
             return "The results so far could not be saved: " + PrintableText.of(e.toString());

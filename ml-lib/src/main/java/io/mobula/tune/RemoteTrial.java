@@ -69,6 +69,11 @@ final class RemoteTrial<M> implements Trial<M> {
     }
 
     @Override
+    public int repeat() {
+        return assignment.repeat();
+    }
+
+    @Override
     public int iteration() {
         hasAsked = true;
         return iteration;
@@ -103,22 +108,18 @@ final class RemoteTrial<M> implements Trial<M> {
                     id(),
                     iteration);
         TrialMessage.Reported message = new TrialMessage.Reported(
-                assignment.trial(), assignment.run(), node, iteration + 1, score(metrics), metrics, checkpoint);
+                assignment.trial(),
+                assignment.run(),
+                node,
+                iteration + 1,
+                objective.scoreOrThrow(metrics),
+                metrics,
+                checkpoint);
         Reply reply = ask(message);
         iteration++;
         switch (reply.verdict()) {
             case GO_ON -> {}
             case END -> throw stop(reply.reason());
-        }
-    }
-
-    private double score(M metrics) {
-        try {
-            return objective.score(metrics);
-        } catch (RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IllegalArgumentException("The objective failed for the metrics " + metrics + ": " + e, e);
         }
     }
 

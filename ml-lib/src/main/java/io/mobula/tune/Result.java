@@ -1,5 +1,7 @@
 package io.mobula.tune;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -44,6 +46,25 @@ public record Result<C, M>(
     /** Returns the latest checkpoint, if it is still stored ({@link #held}). Throws {@code ClassCastException} if it has another type. */
     public <S> Optional<S> checkpoint(Class<S> type) {
         return held.map(type::cast);
+    }
+
+    /**
+     * Writes the latest checkpoint to a file, which {@link #loadCheckpoint} reads. A {@code byte[]} is written as it is, so that the library that made it can open the file. Other values are written like the checkpoints of training runs.
+     *
+     * <p>Failure: {@code NoSuchElementException} if the checkpoint is not stored.
+     */
+    public void saveCheckpoint(Path file) throws IOException {
+        CheckpointFiles.write(
+                held.orElseThrow(
+                        () -> new NoSuchElementException(
+                                id
+                                        + " has no stored checkpoint. Call report(metrics, checkpoint) in the trial, and raise keepCheckpoints (default 1) if it is not the best")),
+                file);
+    }
+
+    /** Reads a file that {@link #saveCheckpoint} has written. The file names the classes to create, so read only files that you trust. */
+    public static <S> S loadCheckpoint(Path file, Class<S> type) throws IOException {
+        return CheckpointFiles.read(file, type);
     }
 
     /** Whether this trial can be the best of its sweep: it has reported, and it has not failed. */

@@ -4,6 +4,7 @@ import io.mobula.run.progress.RecordFields;
 import io.mobula.tune.progress.Csv;
 import io.mobula.tune.progress.TrialRow;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,12 +47,12 @@ final class ResultFiles {
         return facts;
     }
 
-    static <C, M> void json(String sweep, Objective.Direction direction, List<Result<C, M>> results, Path file)
+    static <C, M> void json(String sweep, Scoring<M> scoring, List<Result<C, M>> results, Path file)
             throws IOException {
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("sweep", sweep);
-        document.put("direction", direction.name());
-        Results.find(results, direction).ifPresent(best -> document.put("best", best.id()));
+        document.put("direction", scoring.first().direction().name());
+        scoring.best(results).ifPresent(best -> document.put("best", best.id()));
         document.put("trials", results.stream().map(ResultFiles::tree).toList());
         try {
             write(file, new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n");
@@ -81,21 +82,25 @@ final class ResultFiles {
         return plain;
     }
 
+    static void write(Path file, String text) throws IOException {
+        write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Writes a new file and moves it to its place, so that the file always has either the old or the new content, even if the program ends during the write. */
-    private static void write(Path file, String text) throws IOException {
+    static void write(Path file, byte[] content) throws IOException {
         boolean replaceable =
                 !Files.exists(file) || Files.isRegularFile(file); // pipes and devices are written directly
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Path partial = target.resolveSibling("." + target.getFileName() + "." + UUID.randomUUID() + ".partial");
         try {
             if (replaceable) {
-                Files.writeString(partial, text, StandardOpenOption.CREATE_NEW);
+                Files.write(partial, content, StandardOpenOption.CREATE_NEW);
                 Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
-            } else Files.writeString(file, text);
+            } else Files.write(file, content);
         } catch (AccessDeniedException e) {
             if (!Files.exists(file)) throw e;
-            Files.writeString(
-                    file, text); // no new file may be created in this folder, but the existing one may be changed
+            // No new file may be created in this folder, but the existing one may be changed.
+            Files.write(file, content);
         } finally {
             Files.deleteIfExists(partial);
         }

@@ -1,10 +1,18 @@
 package io.mobula.tune;
 
+import io.mobula.tune.export.HtmlReport;
+import io.mobula.tune.export.MlflowExport;
+import io.mobula.tune.export.SweepExport;
+import io.mobula.tune.export.TensorBoardFiles;
+import io.mobula.tune.progress.Importance;
+import io.mobula.tune.progress.TrialRow;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * The results of a sweep: one {@link Result} for each trial.
@@ -16,22 +24,22 @@ import java.util.Optional;
  */
 public final class Results<C, M> {
     private final String sweep;
-    private final Objective.Direction direction;
+    private final Scoring<M> scoring;
     private final List<Result<C, M>> all;
 
-    Results(String sweep, Objective.Direction direction, List<Result<C, M>> all) {
+    Results(String sweep, Scoring<M> scoring, List<Result<C, M>> all) {
         this.sweep = sweep;
-        this.direction = direction;
+        this.scoring = scoring;
         this.all = List.copyOf(all);
     }
 
     /**
-     * Returns the trial with the best value in its last report. Trials that failed or never reported are ignored. If several are equally good, this is the one with the lowest number.
+     * Returns the trial with the best value in its last report. Trials that failed or never reported are ignored. If several are equally good, this is the one with the lowest number. With {@link Tuner#repeats}, it is the best trial of the configuration with the best mean.
      *
      * <p>Failure: {@link SweepException} if there is no such trial.
      */
     public Result<C, M> best() {
-        return find(all, direction)
+        return scoring.best(all)
                 .orElseThrow(() -> new SweepException(
                         SweepException.Code.SWEEP_EMPTY,
                         sweep,
@@ -41,7 +49,39 @@ public final class Results<C, M> {
                         null));
     }
 
-    /** Returns all trials, in the order of their numbers. */
+    /** Returns up to this many of the best trials, in the order of {@link #best()}. With {@link Tuner#repeats}, it has one trial of each configuration. */
+    public List<Result<C, M>> best(int count) {
+        if (count < 0) throw new IllegalArgumentException("count is " + count + ": it must be 0 or more");
+        return scoring.leaders(all).stream().limit(count).toList();
+    }
+
+    /** Returns the trials for which no other is better in one objective and as good in all, ordered by the first objective. With {@link Tuner#repeats}, the means are compared, and each configuration has one trial in the list. */
+    public List<Result<C, M>> paretoFront() {
+        return scoring.paretoFront(all);
+    }
+
+    /** Returns the mean of each configuration that has a successful trial, the best first. Those in which some {@linkplain Tuner#repeats repeats} have failed or not reported come last. */
+    public List<Mean<C, M>> means() {
+        return scoring.rankedGroups(all).stream()
+                .map(group -> group.stream().filter(Result::counts).toList())
+                .filter(trials -> !trials.isEmpty())
+                .map(Mean::of)
+                .toList();
+    }
+
+    /**
+     * Estimates for each parameter the share of the differences between trials that it explains by itself, from 0 to 1. The highest comes first. Empty with fewer than 10 ended trials.
+     *
+     * <p>The estimate describes the trials that were run. An adaptive search soon keeps the most important parameters near their best values, which lowers their shares.
+     */
+    public SequencedMap<String, Double> importance() {
+        SequencedMap<String, Double> shares = new LinkedHashMap<>();
+        List<TrialRow> rows = PlainResults.rows(all);
+        Importance.of(Importance.usable(rows)).forEach(found -> shares.put(found.parameter(), found.share()));
+        return Collections.unmodifiableSequencedMap(shares);
+    }
+
+    /** Returns all trials, in the order of their numbers. If configurations were chosen one by one and the sweep ended early, these are fewer than {@link Tuner#trials}. */
     public List<Result<C, M>> all() {
         return all;
     }
@@ -53,7 +93,7 @@ public final class Results<C, M> {
 
     /** Returns a table for people, with one line for each trial: the best first, failed ones last. */
     public String table() {
-        return ResultTable.text(ranked(all, direction));
+        return ResultTable.text(scoring, scoring.ranked(all));
     }
 
     /**
@@ -66,26 +106,43 @@ public final class Results<C, M> {
 
     /** Writes all results, with the metrics of every report, to a JSON file. Infinite numbers and NaN are written as strings. */
     public void toJson(Path file) throws IOException {
-        ResultFiles.json(sweep, direction, all, file);
+        ResultFiles.json(sweep, scoring, all, file);
     }
 
-    /** All results, the best first and failures last. */
-    static <C, M> List<Result<C, M>> ranked(List<Result<C, M>> results, Objective.Direction direction) {
-        return results.stream()
-                .sorted(Comparator.<Result<C, M>, Boolean>comparing(result -> !result.counts())
-                        .thenComparing(order(direction)))
+    /** Writes the checkpoint of the {@linkplain #best() best} trial to a file, see {@link Result#saveCheckpoint}. */
+    public void saveCheckpoint(Path file) throws IOException {
+        best().saveCheckpoint(file);
+    }
+
+    /** Writes a report with the best trial, the learning curves, the effect of each parameter and a table of trials. It is a single HTML file that has no scripts and loads nothing. */
+    public void toHtml(Path file) throws IOException {
+        ResultFiles.write(file, HtmlReport.of(plain()));
+    }
+
+    /** Writes event files for {@code tensorboard --logdir FOLDER}: a subfolder for each trial, with its parameters and the curves of its metrics. A second call replaces them. */
+    public void toTensorBoard(Path folder) throws IOException {
+        TensorBoardFiles.write(plain(), folder);
+    }
+
+    /**
+     * Sends the trials to an MLflow tracking server, with their parameters and the curves of their metrics. Each call adds one run with a child run for each trial to the experiment that has the name of the sweep.
+     *
+     * <p>Credentials come from the variables {@code MLFLOW_TRACKING_TOKEN}, or {@code MLFLOW_TRACKING_USERNAME} and {@code MLFLOW_TRACKING_PASSWORD}.
+     *
+     * @param server an address such as {@code http://localhost:5000}
+     */
+    public void toMlflow(URI server) throws IOException {
+        new MlflowExport(server, System.getenv()).send(plain());
+    }
+
+    /** Describes each configuration with the objectives of another sweep. */
+    List<Observation<C>> observations(Scoring<M> other) {
+        return scoring.groups(all).stream()
+                .map(group -> other.observe(0, group))
                 .toList();
     }
 
-    static <C, M> Optional<Result<C, M>> find(List<Result<C, M>> results, Objective.Direction direction) {
-        return results.stream().filter(Result::counts).min(order(direction));
-    }
-
-    /** Sorts better trials first, and trials without a value last. The sort is stable, so equal ones stay in the order of their numbers. */
-    private static <C, M> Comparator<Result<C, M>> order(Objective.Direction direction) {
-        return Comparator.comparingDouble(result -> switch (direction) {
-            case MAXIMIZE -> -result.value().orElse(Double.NEGATIVE_INFINITY);
-            case MINIMIZE -> result.value().orElse(Double.POSITIVE_INFINITY);
-        });
+    private SweepExport plain() {
+        return PlainResults.of(sweep, scoring, all);
     }
 }

@@ -58,26 +58,28 @@ final class SavedSweeps<C, M> {
 
     /** Runs the sweep in this process, or has the cluster run it if it is detached. */
     WatchedSweep<C, M> start(SweepSetup<C, M> setup) {
-        int trials = setup.configs().size();
         SavedName saved = here();
         Optional<RunSummary> run = runs.find(saved).map(RunStore.Stored::summary);
         // The checks come before the claim, so that a refused program changes nothing.
-        Optional<SweepHistory<M>> known = run.map(found -> read(found.id()));
+        Optional<SweepHistory<C, M>> known = run.map(found -> read(found.id()));
+        int trials = known.map(SweepHistory::proposals)
+                .orElseGet(() -> new Proposals<>(options, Proposals.Saved.none()))
+                .planned();
         if (known.isPresent()) {
-            known.get().checkTrials(trials);
             boolean runsDetached = !AttachedRuns.isAttached(run.get()) && runs.isExecuted(run.get());
             if (options.detached && runsDetached && known.get().trials() == trials) return view(known.get());
         }
-        Value plan =
-                options.detached ? new Value(storage.save(SweepPlan.of(setup), "sweep " + name), false) : Value.NOTHING;
+        Value plan = options.detached
+                ? new Value(storage.save(SearchPlan.of(setup, trials), "sweep " + name), false)
+                : Value.NOTHING;
         RunLease lease = runs.claim(saved).orElseThrow(this::busy);
         try {
             String id = lease.data().id();
-            SweepHistory<M> history =
+            SweepHistory<C, M> history =
                     known.filter(found -> found.data.id().equals(id)).orElseGet(() -> read(id));
-            SweepJournal.begin(lease, history, trials);
+            Proposals<C, M> proposals = SweepJournal.begin(lease, history);
             if (!history.started().isEmpty()) announce(history);
-            if (!options.detached) return LocalSweep.resume(setup, lease, history);
+            if (!options.detached) return LocalSweep.resume(setup, lease, history, proposals);
             new DetachedSweep(name).handOver(mobula, shared.workflow(), lease, plan);
             return view(history);
         } catch (RuntimeException | Error e) {
@@ -86,7 +88,7 @@ final class SavedSweeps<C, M> {
         }
     }
 
-    private void announce(SweepHistory<M> history) {
+    private void announce(SweepHistory<C, M> history) {
         long finished = history.started().stream()
                 .filter(trial -> trial.last.status().hasEnded())
                 .count();
@@ -98,13 +100,13 @@ final class SavedSweeps<C, M> {
         else System.out.println(name + ": " + news);
     }
 
-    private SweepHistory<M> read(String id) {
+    private SweepHistory<C, M> read(String id) {
         var history = new SweepHistory<>(name, new RunData(storage, id), options);
         history.refresh();
         return history;
     }
 
-    private WatchedSweep<C, M> view(SweepHistory<M> history) {
+    private WatchedSweep<C, M> view(SweepHistory<C, M> history) {
         return new FoundSweep<>(mobula, runs, history, options);
     }
 

@@ -1,24 +1,58 @@
 package io.mobula.tune;
 
 import io.mobula.tune.point.Halton;
+import io.mobula.tune.search.Bohb;
+import io.mobula.tune.search.CmaEs;
+import io.mobula.tune.search.GaussianProcess;
+import io.mobula.tune.search.GridSearcher;
+import io.mobula.tune.search.HaltonSearcher;
+import io.mobula.tune.search.Tpe;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
  * Chooses the configurations that a sweep tries.
  *
- * <p>The configuration of a trial depends only on the seed of the sweep and the number of the trial, not on when or where the trial runs.
+ * <p>With {@link #random}, {@link #grid} and {@link #quasiRandom}, the configuration of a trial depends only on the seed of the sweep and the number of the trial. The other searches are {@linkplain #isAdaptive adaptive}.
+ *
+ * <p>Write a search of your own as a record with its settings, and keep its state in the {@link Searcher}. A saved sweep compares the record's name and components when it resumes.
  */
-public sealed interface Search {
-    /** Chooses each configuration at random, independent of the others. */
-    record Random() implements Search {}
+public interface Search {
+    /** Returns a new searcher. Called each time that a sweep starts or resumes. */
+    <C> Searcher<C> begin(SearchContext<C> context);
 
-    /** Tries all combinations of the components' values. */
-    record Grid() implements Search {}
+    /**
+     * Whether the search learns from results. An adaptive search is asked for a configuration when a trial can start, and may not return one twice. The same seed then gives the same sweep only with {@code concurrency(1)}, because otherwise the results
+     * arrive in varying order. Other searches are asked for all configurations at the start.
+     */
+    default boolean isAdaptive() {
+        return true;
+    }
 
-    /** Chooses configurations that cover the space more evenly than random ones. Source: see {@link Halton}. */
-    record QuasiRandom() implements Search {}
+    /**
+     * Returns the largest number of configurations that the sweep asks for.
+     *
+     * @param asked the number that the user has set
+     */
+    default int trials(SearchSpace<?> space, OptionalInt asked) {
+        return asked.orElse(Tuner.DEFAULT_TRIALS);
+    }
+
+    /** Returns the configurations that this search chooses while no trial has a result. */
+    default <C> List<C> configs(SearchSpace<C> space, OptionalInt trials, long seed) {
+        int count = trials(space, trials);
+        Searcher<C> searcher = begin(new SearchContext<>(space, seed, _ -> true));
+        List<C> configs = new ArrayList<>();
+        for (int number = 0; number < count; number++) {
+            Optional<C> next = searcher.ask(number);
+            if (next.isEmpty()) break;
+            configs.add(next.get());
+            searcher.tell(new Observation<>(number, next.get(), TrialStatus.WAITING, List.of(), List.of()));
+        }
+        return List.copyOf(configs);
+    }
 
     /** Chooses each configuration at random, independent of the others. */
     static Search random() {
@@ -35,54 +69,90 @@ public sealed interface Search {
         return new QuasiRandom();
     }
 
-    /** Returns the configurations of all trials, in the order of their numbers. */
-    default <C> List<C> configs(SearchSpace<C> space, OptionalInt trials, long seed) {
-        return switch (this) {
-            case Random() -> {
-                List<C> configs = new ArrayList<>();
-                for (int trial = 0; trial < trials.orElse(Tuner.DEFAULT_TRIALS); trial++) {
-                    configs.add(space.sample(seed, trial));
-                }
-                yield List.copyOf(configs);
-            }
-            case QuasiRandom() -> {
-                Halton points = new Halton(space.dimensions(), seed);
-                List<C> configs = new ArrayList<>();
-                for (int trial = 0; trial < trials.orElse(Tuner.DEFAULT_TRIALS); trial++) {
-                    configs.add(space.at(points.point(trial)));
-                }
-                yield List.copyOf(configs);
-            }
-            case Grid() -> grid(space, trials);
-        };
+    /** The tree-structured Parzen estimator: chooses configurations near the best ones and away from the others. It suits most sweeps, also those with choices, sealed types and thousands of trials. Source: see {@link Tpe}. */
+    static Search tpe() {
+        return new Tpe();
     }
 
-    private static long gridSize(SearchSpace<?> space) {
-        try {
-            return space.gridSize();
-        } catch (ArithmeticException e) {
-            throw new IllegalArgumentException(
-                    "The grid of " + space.type().getSimpleName()
-                            + " has more than 2⁶³ points: give its components fewer values, or use"
-                            + " Search.quasiRandom()",
-                    e);
+    /** The covariance matrix adaptation evolution strategy: moves and shapes a normal distribution towards better results. It suits ranges of numbers and hundreds of trials or more. Source: see {@link CmaEs}. */
+    static Search cmaEs() {
+        return new CmaEs();
+    }
+
+    /** Bayesian optimization: fits a Gaussian process to the results, and chooses the configuration with the highest expected improvement. It suits ranges of numbers and up to a few hundred expensive trials. Source: see {@link GaussianProcess}. */
+    static Search gaussianProcess() {
+        return new GaussianProcess();
+    }
+
+    /** The search of BOHB, for use with {@link Scheduler#hyperBand}: like {@link #tpe}, but it compares trials at the highest iteration that enough of them have reached. Source: see {@link Bohb}. */
+    static Search bohb() {
+        return new Bohb();
+    }
+
+    /** Chooses each configuration at random, independent of the others. */
+    record Random() implements Search {
+        @Override
+        public <C> Searcher<C> begin(SearchContext<C> context) {
+            return number -> context.draw(context.random(number));
+        }
+
+        @Override
+        public boolean isAdaptive() {
+            return false;
         }
     }
 
-    private static <C> List<C> grid(SearchSpace<C> space, OptionalInt trials) {
-        long size = gridSize(space);
-        if (trials.isPresent() && trials.getAsInt() > size) {
-            throw new IllegalArgumentException(
-                    "The sweep has %d trials, but its grid has only %d points. Leave out trials(…) to try each point once"
-                            .formatted(trials.getAsInt(), size));
+    /** Tries all combinations of the components' values. */
+    record Grid() implements Search {
+        @Override
+        public <C> Searcher<C> begin(SearchContext<C> context) {
+            return new GridSearcher<>(context);
         }
-        if (trials.isEmpty() && size > Tuner.MOST_TRIALS) {
-            throw new IllegalArgumentException(
-                    "The grid has %d points, but a sweep can have at most %d trials. Give the components fewer points, or use trials(n) to try the first n"
-                            .formatted(size, Tuner.MOST_TRIALS));
+
+        @Override
+        public boolean isAdaptive() {
+            return false;
         }
-        List<C> configs = new ArrayList<>();
-        for (int trial = 0; trial < trials.orElse((int) size); trial++) configs.add(space.gridAt(trial));
-        return List.copyOf(configs);
+
+        @Override
+        public int trials(SearchSpace<?> space, OptionalInt asked) {
+            long size = size(space);
+            if (asked.isPresent() && asked.getAsInt() > size) {
+                throw new IllegalArgumentException(
+                        "The sweep has %d trials, but its grid has only %d points. Leave out trials(…) to try each point once"
+                                .formatted(asked.getAsInt(), size));
+            }
+            if (asked.isEmpty() && size > Tuner.MOST_TRIALS) {
+                throw new IllegalArgumentException(
+                        "The grid has %d points, but a sweep can have at most %d trials. Give the components fewer points, or use trials(n) to try the first n"
+                                .formatted(size, Tuner.MOST_TRIALS));
+            }
+            return asked.orElse((int) size);
+        }
+
+        private static long size(SearchSpace<?> space) {
+            try {
+                return space.gridSize();
+            } catch (ArithmeticException e) {
+                throw new IllegalArgumentException(
+                        "The grid of " + space.type().getSimpleName()
+                                + " has more than 2⁶³ points: give its components fewer values, or use"
+                                + " Search.quasiRandom()",
+                        e);
+            }
+        }
+    }
+
+    /** Chooses configurations that cover the space more evenly than random ones. Source: see {@link Halton}. */
+    record QuasiRandom() implements Search {
+        @Override
+        public <C> Searcher<C> begin(SearchContext<C> context) {
+            return new HaltonSearcher<>(context);
+        }
+
+        @Override
+        public boolean isAdaptive() {
+            return false;
+        }
     }
 }

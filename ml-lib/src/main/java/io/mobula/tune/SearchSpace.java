@@ -3,6 +3,7 @@ package io.mobula.tune;
 import io.mobula.api.Fn;
 import io.mobula.api.spi.Body;
 import io.mobula.tune.point.StableRandom;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,8 @@ public final class SearchSpace<C> {
     private final Map<Part, Domain<?>> given;
     private final SpaceNode root;
     private final List<String> missing;
+    private final SpaceCodec codec;
+    private final List<Dimension> dimensions;
 
     SearchSpace(Class<C> type, Map<Part, Domain<?>> given) {
         SpaceReader reader = new SpaceReader(given);
@@ -49,6 +52,17 @@ public final class SearchSpace<C> {
             throw new IllegalArgumentException(
                     type.getSimpleName() + " is not a valid search space: " + String.join("; ", reader.wrong()));
         }
+        this.codec = new SpaceCodec(root);
+        this.dimensions = codec.dimensions();
+    }
+
+    private SearchSpace(SearchSpace<C> wider, SpaceNode root) {
+        this.type = wider.type;
+        this.given = wider.given;
+        this.root = root;
+        this.missing = wider.missing;
+        this.codec = new SpaceCodec(root);
+        this.dimensions = codec.dimensions();
     }
 
     /** Creates a space from the annotations of a record. */
@@ -96,7 +110,7 @@ public final class SearchSpace<C> {
      */
     public C sample(long seed, long number) {
         StableRandom random = StableRandom.of(seed, number);
-        double[] unit = new double[dimensions()];
+        double[] unit = new double[dimensions().size()];
         for (int d = 0; d < unit.length; d++) unit[d] = random.nextDouble();
         return at(unit);
     }
@@ -121,6 +135,66 @@ public final class SearchSpace<C> {
         return type.cast(root.gridAt(index));
     }
 
+    /** The dimensions of the points in this space. Those of a sealed type's records follow the dimension that chooses between them. */
+    public List<Dimension> dimensions() {
+        check();
+        return dimensions;
+    }
+
+    /**
+     * Returns the configuration at a point.
+     *
+     * @param point a coordinate from 0 to 1 for each of the {@link #dimensions}. Those whose condition does not hold are ignored
+     */
+    public C at(double[] point) {
+        if (point.length != dimensions().size())
+            throw new IllegalArgumentException("The point has " + point.length + " coordinates, but "
+                    + type.getSimpleName() + " has " + dimensions.size() + " dimensions");
+        return type.cast(root.at(point, 0));
+    }
+
+    /**
+     * Returns the point of a configuration, which {@link #at} converts back except for rounding. A coordinate is NaN if the condition of its dimension does not hold.
+     *
+     * <p>Failure: {@code IllegalArgumentException} if a component is outside its domain.
+     */
+    public double[] pointOf(C config) {
+        check();
+        return codec.point(config);
+    }
+
+    /** The exact form of a configuration, see {@link SpaceCodec}. */
+    double[] valuesOf(C config) {
+        return codec.values(config);
+    }
+
+    boolean contains(C config) {
+        try {
+            var _ = valuesOf(config);
+            return true;
+        } catch (IllegalArgumentException outside) {
+            return false;
+        }
+    }
+
+    C fromValues(double[] values) {
+        return type.cast(codec.config(values));
+    }
+
+    /** Throws {@code IllegalArgumentException} unless {@link #fromValues} can create this configuration again. */
+    void checkRestorable(C config) {
+        double[] values = valuesOf(config);
+        if (!Arrays.equals(values, valuesOf(fromValues(values))))
+            throw new IllegalArgumentException("The constructor of " + type.getSimpleName()
+                    + " changes the components of " + config
+                    + ", so the search cannot identify it. Compute derived values in a method of the record");
+    }
+
+    /** Returns this space with fewer choices. */
+    SearchSpace<C> withRoot(SpaceNode narrower) {
+        return new SearchSpace<>(this, narrower);
+    }
+
     SpaceNode root() {
         return root;
     }
@@ -128,19 +202,5 @@ public final class SearchSpace<C> {
     /** The domains that {@link #with} has set. */
     Map<Part, Domain<?>> given() {
         return given;
-    }
-
-    int dimensions() {
-        check();
-        return root.dimensions();
-    }
-
-    /**
-     * Returns the configuration at a point of the space.
-     *
-     * @param unit a coordinate in [0, 1) for each dimension
-     */
-    C at(double[] unit) {
-        return type.cast(root.at(unit, 0));
     }
 }

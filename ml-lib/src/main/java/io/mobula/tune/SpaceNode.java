@@ -1,6 +1,7 @@
 package io.mobula.tune;
 
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 
@@ -26,6 +27,12 @@ sealed interface SpaceNode {
      */
     Object gridAt(long index);
 
+    /** Checks a coordinate, and moves 1 into the range that domains accept. */
+    private static double coordinate(double given, String name) {
+        if (given >= 0 && given <= 1) return Math.min(given, Math.nextDown(1.0));
+        throw new IllegalArgumentException("The coordinate of " + name + " is " + given + ": it must be from 0 to 1");
+    }
+
     /** A component with a domain. */
     record Leaf(String path, Domain<?> domain, Conversion conversion) implements SpaceNode {
         @Override
@@ -35,7 +42,7 @@ sealed interface SpaceNode {
 
         @Override
         public Object at(double[] unit, int from) {
-            return conversion.convert(domain.at(unit[from]));
+            return conversion.convert(domain.at(coordinate(unit[from], path)));
         }
 
         @Override
@@ -56,7 +63,21 @@ sealed interface SpaceNode {
     }
 
     /** A record, whose grid has all combinations of its components. */
-    record Product(Constructor<?> constructor, List<SpaceNode> parts) implements SpaceNode {
+    record Product(Constructor<?> constructor, List<Field> fields, List<SpaceNode> parts) implements SpaceNode {
+        Class<?> type() {
+            return constructor.getDeclaringClass();
+        }
+
+        Object component(Object record, int index) {
+            try {
+                Object value = fields.get(index).get(record);
+                if (value != null) return value;
+                throw new IllegalArgumentException(fields.get(index).getName() + " is null in " + record);
+            } catch (IllegalAccessException e) {
+                throw new IllegalArgumentException("Cannot read a component of " + type() + ": " + e, e);
+            }
+        }
+
         @Override
         public int dimensions() {
             return parts.stream().mapToInt(SpaceNode::dimensions).sum();
@@ -93,7 +114,7 @@ sealed interface SpaceNode {
             return make(values);
         }
 
-        private Object make(Object[] values) {
+        Object make(Object[] values) {
             try {
                 return constructor.newInstance(values);
             } catch (InvocationTargetException e) {
@@ -111,7 +132,14 @@ sealed interface SpaceNode {
     }
 
     /** A sealed type, whose value is one of its variants. The first coordinate selects the variant; the coordinates of all variants follow. */
-    record Sum(List<SpaceNode> variants) implements SpaceNode {
+    record Sum(String name, List<SpaceNode> variants) implements SpaceNode {
+        /** The distance from the coordinate that selects the variant to the variant's first coordinate. */
+        int offset(int variant) {
+            int offset = 1;
+            for (int i = 0; i < variant; i++) offset += variants.get(i).dimensions();
+            return offset;
+        }
+
         @Override
         public int dimensions() {
             return 1 + variants.stream().mapToInt(SpaceNode::dimensions).sum();
@@ -119,10 +147,8 @@ sealed interface SpaceNode {
 
         @Override
         public Object at(double[] unit, int from) {
-            int chosen = (int) (unit[from] * variants.size());
-            int start = from + 1;
-            for (int i = 0; i < chosen; i++) start += variants.get(i).dimensions();
-            return variants.get(chosen).at(unit, start);
+            int chosen = (int) (coordinate(unit[from], name) * variants.size());
+            return variants.get(chosen).at(unit, from + offset(chosen));
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.mobula.tune;
 
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayDeque;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /** Builds the tree of a {@link SearchSpace} from a configuration record. It collects all errors, so that the user sees them at once. Only for one thread. */
 final class SpaceReader {
     /** Takes the place of an invalid component. No values are created from it. */
-    private static final SpaceNode WRONG = new SpaceNode.Sum(List.of());
+    private static final SpaceNode WRONG = new SpaceNode.Sum("", List.of());
 
     private final Map<SearchSpace.Part, Domain<?>> given;
     private final List<String> missing = new ArrayList<>();
@@ -52,7 +53,7 @@ final class SpaceReader {
                 .map(variant -> read(variant, variant.isRecord() ? path + "." + variant.getSimpleName() : path))
                 .toList();
         above.pop();
-        return new SpaceNode.Sum(variants);
+        return new SpaceNode.Sum(path.isEmpty() ? type.getSimpleName() : path, variants);
     }
 
     private SpaceNode product(Class<?> record, String prefix) {
@@ -64,8 +65,11 @@ final class SpaceReader {
             Constructor<?> constructor = record.getDeclaredConstructor(
                     Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
             constructor.setAccessible(true);
-            return new SpaceNode.Product(constructor, parts);
-        } catch (NoSuchMethodException | InaccessibleObjectException e) {
+            List<Field> fields = new ArrayList<>();
+            for (RecordComponent component : components) fields.add(record.getDeclaredField(component.getName()));
+            fields.forEach(field -> field.setAccessible(true));
+            return new SpaceNode.Product(constructor, fields, parts);
+        } catch (NoSuchMethodException | NoSuchFieldException | InaccessibleObjectException e) {
             return wrong(
                     prefix,
                     record.getName() + " cannot be created: " + e.getMessage()

@@ -19,12 +19,15 @@ import org.jspecify.annotations.Nullable;
  * form never changes. The metric is not among them: {@link SweepHistory} checks it against the saved scores.
  */
 final class SweepDefinition {
+    static final String SPACE = "search space";
+    static final String REPEATS = "repeats";
+
     private SweepDefinition() {}
 
     /** The text of each option, by the option's name in messages. */
     static Map<String, String> of(Options<?, ?> options) {
         Map<String, String> texts = new LinkedHashMap<>();
-        texts.put("search space", space(options.space.root()));
+        texts.put(SPACE, space(options.space.root()));
         texts.put("objective", options.objective.direction().name().toLowerCase(Locale.ROOT));
         texts.put("seed", Long.toString(options.seed));
         texts.put(
@@ -33,21 +36,34 @@ final class SweepDefinition {
                     case Search.Random _ -> "random";
                     case Search.Grid _ -> "grid";
                     case Search.QuasiRandom _ -> "quasiRandom";
+                    default -> settings(options.search);
                 });
         texts.put(
                 "scheduler",
-                switch (options.scheduler.pruning()) {
-                    case Pruning.None _ -> "fifo";
-                    case Pruning.Halving(int max, int grace, int reduction, Pruning.Pace pace) ->
+                switch (options.scheduler) {
+                    case Scheduler.Fifo _ -> "fifo";
+                    case Scheduler.Asha(Pruning.Halving(int max, int grace, int reduction, Pruning.Pace pace)) ->
                         "asha" + values(Stream.of(max, grace, reduction))
-                                + (pace == Pruning.Pace.LOCKSTEP ? "" : ".asynchronous()");
-                    case Pruning.Median(int grace, int minTrials) ->
+                                + (pace == Pruning.Pace.LOCKSTEP
+                                        ? ""
+                                        : "." + pace.name().toLowerCase(Locale.ROOT) + "()");
+                    case Scheduler.MedianStopping(Pruning.Median(int grace, int minTrials)) ->
                         "medianStopping" + values(Stream.of(grace, minTrials));
+                    default -> settings(options.scheduler);
                 });
+        if (options.repeats > 1) texts.put(REPEATS, Integer.toString(options.repeats));
         return texts;
     }
 
-    private static String space(SpaceNode node) {
+    /** A text such as {@code hyperBand(27, 1, 3)}. Lambdas and anonymous classes have no stable name. */
+    private static String settings(Object rule) {
+        Class<?> type = rule.getClass();
+        if (type.isHidden() || type.isAnonymousClass()) return "?";
+        String text = rule instanceof Record || rule instanceof Enum ? value(rule) : type.getSimpleName();
+        return Character.toLowerCase(text.charAt(0)) + text.substring(1);
+    }
+
+    static String space(SpaceNode node) {
         return switch (node) {
             case SpaceNode.Leaf leaf -> leaf.path() + "=" + domain(leaf.domain());
             case SpaceNode.Product product ->
@@ -57,7 +73,7 @@ final class SweepDefinition {
         };
     }
 
-    private static String domain(Domain<?> domain) {
+    static String domain(Domain<?> domain) {
         return switch (domain) {
             case Domain.Real real ->
                 (real.scale() == Domain.Scale.LOG ? "logUniform" : "uniform")
@@ -79,7 +95,7 @@ final class SweepDefinition {
     }
 
     /** A value whose text may differ from JVM to JVM, such as a lambda or a set, is written as a question mark. */
-    private static String value(@Nullable Object value) {
+    static String value(@Nullable Object value) {
         return switch (value) {
             case null -> "null";
             case Enum<?> constant -> constant.name();

@@ -25,6 +25,13 @@ sealed interface SweepEntry {
      */
     record Progressed(Duration elapsed, List<Change> changes) implements SweepEntry {}
 
+    /**
+     * Trials that are about to start or continue have these configurations. A trial that never has such an entry has the one of {@link Search#configs}.
+     *
+     * @param values by the number of the trial, see {@link SpaceCodec}. They belong to the space of the last {@link Begun}
+     */
+    record Configured(Map<Integer, List<Double>> values) implements SweepEntry {}
+
     /** The new state of a trial, with the reports that it has made since its last change. */
     record Change(
             int trial,
@@ -56,6 +63,14 @@ sealed interface SweepEntry {
                         .flag(afresh);
             case Progressed(Duration elapsed, List<Change> changes) ->
                 out.number(2).number(elapsed.toNanos()).list(changes, SweepEntry::write);
+            case Configured(Map<Integer, List<Double>> values) ->
+                out.number(3)
+                        .list(
+                                values.entrySet(),
+                                (_, trial) -> out.number(trial.getKey())
+                                        .list(
+                                                trial.getValue(),
+                                                (_, value) -> out.number(Double.doubleToLongBits(value))));
         };
     }
 
@@ -68,6 +83,12 @@ sealed interface SweepEntry {
                 yield new Begun(definition, in.smallNumber(), in.flag());
             }
             case 2 -> new Progressed(Duration.ofNanos(in.number()), in.list(SweepEntry::change));
+            case 3 -> {
+                Map<Integer, List<Double>> values = new LinkedHashMap<>();
+                for (int left = in.smallNumber(); left > 0; left--)
+                    values.put(in.smallNumber(), in.list(_ -> Double.longBitsToDouble(in.number())));
+                yield new Configured(values);
+            }
             default -> throw RecordReader.unreadable("it is an entry of the unknown kind " + kind);
         };
     }

@@ -6,9 +6,13 @@ import io.mobula.run.log.Values;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread safety: one thread at a time.
  */
-final class SweepHistory<M> {
+final class SweepHistory<C, M> {
     /** Precedes the number of a trial in the name of its checkpoint's slot. */
     static final String CHECKPOINT = "checkpoint/";
 
@@ -27,17 +31,29 @@ final class SweepHistory<M> {
     final RunData data;
     final Values values;
     final Map<String, String> definition;
+    private final Options<C, M> options;
     private final Objective<M> objective;
     private final List<SavedTrial<M>> started = new ArrayList<>();
     private int trials;
     private Duration elapsed = Duration.ZERO;
     private long entriesRead;
 
-    SweepHistory(String name, RunData data, Options<?, M> options) {
+    /** The space of the last start, which may have fewer choices than that of this program. */
+    private SearchSpace<C> space;
+
+    private final Map<Integer, C> configs = new HashMap<>();
+    /** The result of {@link Search#configs} for the last start; empty until it is needed. */
+    private List<C> computed = List.of();
+    /** Whether each trial has the configuration that {@link Search#configs} gives it in this program's space. */
+    private boolean allComputed = true;
+
+    SweepHistory(String name, RunData data, Options<C, M> options) {
         this.name = name;
         this.data = data;
         this.values = new Values(data.storage(), options.space.type().getClassLoader());
         this.definition = SweepDefinition.of(options);
+        this.options = options;
+        this.space = options.space;
         this.objective = options.objective;
     }
 
@@ -47,6 +63,7 @@ final class SweepHistory<M> {
             switch (SweepEntry.decode(in)) {
                 case SweepEntry.Begun begun -> add(begun);
                 case SweepEntry.Progressed progressed -> add(progressed);
+                case SweepEntry.Configured configured -> add(configured);
             }
             entriesRead++;
         });
@@ -62,22 +79,35 @@ final class SweepHistory<M> {
         return started;
     }
 
+    /** The configuration of a trial that has started. */
+    C config(int trial) {
+        return configs.get(trial);
+    }
+
+    Proposals.Saved<C> savedConfigs() {
+        return new Proposals.Saved<>(
+                IntStream.range(0, started.size()).mapToObj(configs::get).toList(), allComputed);
+    }
+
+    /** Chooses the configurations with which this program would continue. */
+    Proposals<C, M> proposals() {
+        var proposals = new Proposals<>(options, allFailed() ? Proposals.Saved.none() : savedConfigs());
+        if (proposals.wanted() < started.size() && !allFailed())
+            throw changed(
+                    "has already started " + started.size() + " trials, but this program asks for " + proposals.wanted()
+                            + " in all",
+                    null);
+        return proposals;
+    }
+
     Duration elapsed() {
         return elapsed;
     }
 
     boolean allFailed() {
-        return trials > 0
-                && started.size() == trials
+        return !started.isEmpty()
+                && (started.size() == trials || options.choosesOnDemand())
                 && started.stream().allMatch(trial -> trial.last.status().isFailure());
-    }
-
-    void checkTrials(int wanted) {
-        if (wanted < started.size() && !allFailed())
-            throw changed(
-                    "has already started " + started.size() + " trials, but this program asks for " + wanted
-                            + " in all",
-                    null);
     }
 
     /** The numbers of the trials that have a saved checkpoint. */
@@ -97,18 +127,38 @@ final class SweepHistory<M> {
     }
 
     private void add(SweepEntry.Begun begun) {
-        begun.definition().forEach((option, saved) -> {
-            if (!saved.equals(definition.get(option)))
-                throw changed(
-                        "was saved with the " + option + " " + saved + ", but this program has "
-                                + definition.get(option),
-                        null);
+        Map<String, String> saved = new LinkedHashMap<>(begun.definition());
+        saved.putIfAbsent(SweepDefinition.REPEATS, "1");
+        Optional<SearchSpace<C>> earlier = EarlierSpace.of(options.space, saved.get(SweepDefinition.SPACE));
+        if (earlier.isPresent()) saved.remove(SweepDefinition.SPACE);
+        saved.forEach((option, text) -> {
+            String present = definition.getOrDefault(option, "1");
+            if (!text.equals(present))
+                throw changed("was saved with the " + option + " " + text + ", but this program has " + present, null);
         });
+        space = earlier.orElseThrow();
+        computed = List.of();
         trials = begun.trials();
         started.forEach(SavedTrial::reopen);
         if (!begun.afresh()) return;
         started.clear();
+        configs.clear();
+        allComputed = true;
         elapsed = Duration.ZERO;
+    }
+
+    private void add(SweepEntry.Configured entry) {
+        allComputed = false;
+        entry.values()
+                .forEach((trial, numbers) -> configs.put(
+                        trial,
+                        space.fromValues(numbers.stream().mapToDouble(x -> x).toArray())));
+    }
+
+    private C compute(int trial) {
+        if (computed.isEmpty()) computed = options.search.configs(space, OptionalInt.of(trials), options.seed);
+        allComputed &= space.equals(options.space);
+        return computed.get(trial);
     }
 
     private void add(SweepEntry.Progressed entry) {
@@ -120,6 +170,7 @@ final class SweepHistory<M> {
         for (int i = 0; i < metrics.size(); i++) {
             SweepEntry.Change change = entry.changes().get(i);
             if (change.trial() == started.size()) started.add(new SavedTrial<>(change));
+            configs.computeIfAbsent(change.trial(), this::compute);
             SavedTrial<M> trial = started.get(change.trial());
             trial.last = change;
             trial.reports.addAll(metrics.get(i));

@@ -15,9 +15,13 @@ import io.mobula.tune.core.TrialState;
 import io.mobula.tune.core.Trials;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Saves the progress of a sweep with {@link Tuner#resume}. Only for the thread of the sweep. */
@@ -33,10 +37,17 @@ final class SweepJournal<C, M> {
     private final TrialRecords<C, M> records;
     private final Map<Integer, TrialCheckpoint.State> newCheckpoints = new HashMap<>();
     private final List<Integer> droppedCheckpoints = new ArrayList<>();
+    private final Proposals<C, M> proposals;
+    private final SearchSpace<C> space;
+    /** The trials whose configuration must be stored. */
+    private final Set<Integer> newConfigs = new TreeSet<>();
+
     private Trials written;
 
     /** Continues from a history that {@link #begin} has brought up to date. */
-    SweepJournal(SweepSetup<C, M> setup, RunLease lease, SweepHistory<M> history) {
+    SweepJournal(SweepSetup<C, M> setup, RunLease lease, SweepHistory<C, M> history, Proposals<C, M> proposals) {
+        this.proposals = proposals;
+        this.space = setup.options().space;
         this.name = history.name;
         this.lease = lease;
         this.values = history.values;
@@ -47,23 +58,31 @@ final class SweepJournal<C, M> {
             started.add(trial.state(checkpoint == null ? 0 : checkpoint.iteration()));
         }
         SweepState state = SweepState.resumed(
-                setup.rules(), started, System.nanoTime() - history.elapsed().toNanos());
+                setup.rules(proposals),
+                started,
+                proposals.size(),
+                System.nanoTime() - history.elapsed().toNanos());
         this.written = state.trials();
-        this.records = setup.records(state);
+        this.records = setup.records(proposals, state);
         records.resume(history.started(), checkpoints);
         droppedCheckpoints.addAll(records.dropCheckpoints());
     }
 
-    /** Records that the sweep continues with this number of trials. A sweep whose trials have all failed starts over. */
-    static void begin(RunLease lease, SweepHistory<?> history, int trials) {
+    /** Records that the sweep continues, and returns its configurations. A sweep whose trials have all failed starts over. */
+    static <C, M> Proposals<C, M> begin(RunLease lease, SweepHistory<C, M> history) {
         history.refresh();
-        history.checkTrials(trials);
+        Proposals<C, M> proposals = history.proposals();
         boolean afresh = history.allFailed();
         if (afresh) deleteCheckpoints(history.name, lease, history.checkpointed());
         var change = new Transaction();
-        lease.data().append(change, new SweepEntry.Begun(history.definition, trials, afresh).encode(), List.of());
+        lease.data()
+                .append(
+                        change,
+                        new SweepEntry.Begun(history.definition, proposals.planned(), afresh).encode(),
+                        List.of());
         write(history.name, lease, change);
         history.refresh();
+        return proposals;
     }
 
     static void write(String name, RunLease lease, Transaction change) {
@@ -89,6 +108,11 @@ final class SweepJournal<C, M> {
         newCheckpoints.put(trial, checkpoint);
     }
 
+    /** Notes that a trial has got another configuration. */
+    void addConfig(int trial) {
+        newConfigs.add(trial);
+    }
+
     void dropCheckpoints(List<Integer> trials) {
         trials.forEach(newCheckpoints::remove);
         droppedCheckpoints.addAll(trials);
@@ -106,11 +130,14 @@ final class SweepJournal<C, M> {
     void flush() {
         SweepState state = records.state();
         List<SweepEntry.Change> changes = new ArrayList<>();
-        for (int trial : state.trials().changedSince(written))
-            if (state.trials().get(trial).run() > 0)
-                changes.add(change(trial, state.trials().get(trial)));
+        for (int trial : state.trials().changedSince(written)) {
+            if (state.trials().get(trial).run() == 0) continue;
+            changes.add(change(trial, state.trials().get(trial)));
+            if (proposals.mustBeStored() && written.getOrFresh(trial).run() == 0) newConfigs.add(trial);
+        }
         if (!changes.isEmpty() || !newCheckpoints.isEmpty()) {
             var change = new Transaction();
+            if (!newConfigs.isEmpty()) lease.data().append(change, configured().encode(), List.of());
             newCheckpoints.forEach((trial, checkpoint) -> {
                 Value value = values.save(checkpoint.value(), "the checkpoint of " + records.id(trial));
                 lease.data()
@@ -126,6 +153,7 @@ final class SweepJournal<C, M> {
             write(name, lease, change);
         }
         written = state.trials();
+        newConfigs.clear();
         newCheckpoints.clear();
         deleteCheckpoints(name, lease, droppedCheckpoints);
         droppedCheckpoints.clear();
@@ -140,10 +168,21 @@ final class SweepJournal<C, M> {
         lease.release(lost ? RunSummary.State.PAUSED : RunSummary.State.FAILED, error.toString());
     }
 
+    private SweepEntry configured() {
+        Map<Integer, List<Double>> all = new LinkedHashMap<>();
+        for (int trial : newConfigs)
+            all.put(
+                    trial,
+                    Arrays.stream(space.valuesOf(records.config(trial))).boxed().toList());
+        return new SweepEntry.Configured(all);
+    }
+
     private SweepEntry.Change change(int trial, TrialState state) {
         Result<C, M> result = records.result(trial);
         List<SweepEntry.Report> reports = new ArrayList<>();
-        for (int i = written.get(trial).scores().size(); i < state.scores().size(); i++)
+        for (int i = written.getOrFresh(trial).scores().size();
+                i < state.scores().size();
+                i++)
             reports.add(new SweepEntry.Report(
                     state.scores().at(i + 1), values.save(result.reports().get(i), "the metrics of " + result.id())));
         var counts = new SweepEntry.Counts(state.run(), state.failures(), state.losses(), state.rung());

@@ -54,6 +54,7 @@ final class SweepLoop<C, M> {
 
     private final String name;
     private final TrialRecords<C, M> records;
+    private final SearchDriver<C, M> search;
     private final TrialTasks<C, M> tasks;
     private final ConcurrencyLimit limit;
     private final List<Consumer<? super SweepEvent<C, M>>> listeners;
@@ -75,18 +76,17 @@ final class SweepLoop<C, M> {
     private long lastCheckNanos;
 
     SweepLoop(
-            String name,
+            SweepSetup<C, M> setup,
             TrialRecords<C, M> records,
-            TrialTasks<C, M> tasks,
-            ConcurrencyLimit limit,
-            List<Consumer<? super SweepEvent<C, M>>> listeners,
+            SearchDriver<C, M> search,
             @Nullable SweepJournal<C, M> journal) {
         this.journal = journal;
-        this.name = name;
+        this.name = setup.name();
         this.records = records;
-        this.tasks = tasks;
-        this.limit = limit;
-        this.listeners = listeners;
+        this.search = search;
+        this.tasks = new TrialTasks<>(setup.mobula(), name, setup.trainable(), setup.options());
+        this.limit = setup.limit();
+        this.listeners = setup.options().listeners;
     }
 
     void stop() {
@@ -102,11 +102,14 @@ final class SweepLoop<C, M> {
     void run() throws InterruptedException {
         try {
             lastCheckNanos = System.nanoTime();
+            if (search.hasMetGoal()) apply(new Event.GoalMet(System.nanoTime()));
             apply(new Event.Opened(System.nanoTime()));
+            addTrials();
             exchangeMessages();
             while (records.state().finished().isEmpty() || !running.isEmpty()) {
                 handleInputs();
                 tick();
+                addTrials();
                 exchangeMessages();
             }
         } finally {
@@ -202,6 +205,7 @@ final class SweepLoop<C, M> {
     // ---- time
 
     private long untilNextWakeNanos() {
+        if (records.state().needsTrial()) return 0;
         long nowNanos = System.nanoTime();
         long waitNanos = CHECK_INTERVAL.toNanos();
         OptionalLong wake = records.state().nextWakeNanos();
@@ -227,6 +231,16 @@ final class SweepLoop<C, M> {
 
     // ---- decisions of SweepCore, and their execution
 
+    /** Returns after {@link #CHECK_INTERVAL} at the latest, so that a slow search with many free places does not keep reports waiting. */
+    private void addTrials() {
+        long startNanos = System.nanoTime();
+        do {
+            Optional<Event> event = search.next();
+            if (event.isEmpty()) return;
+            apply(event.get());
+        } while (System.nanoTime() - startNanos < CHECK_INTERVAL.toNanos());
+    }
+
     private void apply(Event event) {
         Step<SweepState, Effect> step = SweepCore.next(records.state(), event);
         records.state(step.state());
@@ -242,6 +256,7 @@ final class SweepLoop<C, M> {
                 notifyListeners(new SweepEvent.Paused<>(records.id(trial)));
             }
             case Effect.StopTrial(int trial, int run, String reason) -> end(new Run(trial, run), reason);
+            case Effect.CopyTrial copy -> copy(copy);
             case Effect.Conclude(int trial, var _, var _) -> {
                 Optional<Throwable> error = Optional.ofNullable(lastErrors.get(trial));
                 error.ifPresent(cause -> causes.put(trial, cause));
@@ -254,11 +269,22 @@ final class SweepLoop<C, M> {
         }
     }
 
+    private void copy(Effect.CopyTrial copy) {
+        int iteration = records.state().trials().get(copy.trial()).checkpoint();
+        var checkpoint = (TrialCheckpoint.State) records.checkpoint(copy.donor(), iteration);
+        if (journal != null) {
+            journal.addCheckpoint(copy.trial(), checkpoint);
+            journal.addConfig(copy.trial());
+        }
+        records.replace(copy.trial(), checkpoint, copy.point());
+    }
+
     private void start(Effect.StartTrial start) {
         int trial = start.trial();
         Run run = new Run(trial, start.run());
         TrialCheckpoint checkpoint = records.checkpoint(trial, start.fromIteration());
-        Assignment assignment = new Assignment(records.id(trial), trial, run.run(), start.attempt(), checkpoint);
+        Assignment assignment =
+                new Assignment(records.id(trial), trial, records.repeat(trial), run.run(), start.attempt(), checkpoint);
         ObjectRef<Void> ref = tasks.start(assignment, records.config(trial));
         running.put(run, new Running(ref, OptionalLong.empty()));
         whenEnded(ref, (_, error) -> inputs.add(new Input.TaskOver(run.trial(), run.run(), error)));

@@ -27,14 +27,15 @@ record SweepPlan<C, M>(
         Optional<Duration> trialTimeout,
         int keepCheckpoints,
         long seed) {
-    static <C, M> SweepPlan<C, M> of(SweepSetup<C, M> setup) {
+    /** @param trials the number of configurations */
+    static <C, M> SweepPlan<C, M> of(SweepSetup<C, M> setup, int trials) {
         Options<C, M> o = setup.options();
         return new SweepPlan<>(
                 setup.trainable(),
                 o.space.type(),
                 o.space.given(),
                 o.objective,
-                setup.configs().size(),
+                trials,
                 o.concurrency,
                 o.search,
                 o.scheduler,

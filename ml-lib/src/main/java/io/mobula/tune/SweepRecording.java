@@ -1,6 +1,5 @@
 package io.mobula.tune;
 
-import io.mobula.api.spi.Body;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.progress.PlainValues;
 import io.mobula.run.progress.ProgressModel;
@@ -13,7 +12,6 @@ import io.mobula.tune.core.TrialState;
 import io.mobula.tune.core.Trials;
 import io.mobula.tune.progress.SweepProgress;
 import io.mobula.tune.progress.SweepUpdate;
-import io.mobula.tune.progress.TrialRow;
 import io.mobula.workflow.StepContext;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -36,7 +34,6 @@ final class SweepRecording<C, M> implements ProgressSource {
     private static final int MOST_REPORTS_AT_ONCE = 100_000;
 
     private static final int MOST_REPORTS_OF_TRIAL_AT_ONCE = 1_000;
-    private static final int MOST_NODES = 8;
 
     private final SweepSetup<C, M> setup;
     private final TrialRecords<C, M> records;
@@ -49,6 +46,7 @@ final class SweepRecording<C, M> implements ProgressSource {
 
     private SweepUpdate.@Nullable Totals totals;
     private double bestScore = Double.NEGATIVE_INFINITY;
+    private int planned;
     private int starting;
     private boolean failureRecorded;
 
@@ -67,16 +65,17 @@ final class SweepRecording<C, M> implements ProgressSource {
         SweepState state = records.state();
         List<SweepUpdate> updates = new ArrayList<>();
         if (recorded == null) {
-            objective = objectiveName();
-            updates.add(describe());
-            counts.put(TrialStatus.WAITING, (long) records.size());
-            recorded = SweepState.initial(state.rules()).trials();
+            objective = setup.options().objective.name();
+            updates.add(describe(state));
+            recorded = Trials.NONE;
         }
+        counts.merge(TrialStatus.WAITING, (long) state.planned() - planned, Long::sum);
+        planned = state.planned();
         List<Integer> changed = state.trials().changedSince(recorded);
         int mostReports =
                 Math.clamp(MOST_REPORTS_AT_ONCE / Math.max(1, changed.size()), 4, MOST_REPORTS_OF_TRIAL_AT_ONCE);
         for (int trial : changed) {
-            TrialState before = recorded.get(trial);
+            TrialState before = recorded.getOrFresh(trial);
             TrialState now = state.trials().get(trial);
             count(before.phase(), -1);
             count(now.phase(), 1);
@@ -117,32 +116,11 @@ final class SweepRecording<C, M> implements ProgressSource {
         for (int iteration = known + 1 + Math.floorMod(made - known - 1, stride);
                 iteration <= made;
                 iteration += stride) {
-            Map<String, Object> values = new LinkedHashMap<>();
-            values.put(
-                    objective, setup.options().objective.signed(state.scores().at(iteration)));
-            PlainValues.metrics(result.reports().get(iteration - 1)).forEach(values::putIfAbsent);
-            for (var metric : values.entrySet())
-                if (metric.getValue() instanceof Number value)
-                    points.computeIfAbsent(metric.getKey(), _ -> new Series()).add(iteration, value.doubleValue());
+            double value = setup.options().objective.signed(state.scores().at(iteration));
+            PlainResults.addPoints(
+                    points, iteration, objective, value, result.reports().get(iteration - 1));
         }
-        TrialStatus status = result.status();
-        List<String> nodes = result.nodes();
-        var row = new TrialRow(
-                trial,
-                result.id(),
-                status.name(),
-                status.isFailure()
-                        ? TrialRow.Stage.FAILED
-                        : status.hasEnded() ? TrialRow.Stage.ENDED : TrialRow.Stage.OPEN,
-                made,
-                result.value(),
-                result.attempts(),
-                nodes.subList(Math.max(0, nodes.size() - MOST_NODES), nodes.size()),
-                result.computed(),
-                PlainValues.message(result.cause()),
-                PlainValues.parameters(result.config()),
-                made == 0 ? Map.of() : PlainValues.metrics(result.reports().get(made - 1)));
-        return new SweepUpdate.TrialChanged(row, points);
+        return new SweepUpdate.TrialChanged(PlainResults.row(trial, result, made), points);
     }
 
     private Optional<SweepUpdate> firstFailure() {
@@ -181,7 +159,7 @@ final class SweepRecording<C, M> implements ProgressSource {
         return PlainValues.resources(setup.options().resources);
     }
 
-    private SweepUpdate.Setup describe() {
+    private SweepUpdate.Setup describe(SweepState state) {
         Options<C, M> options = setup.options();
         Map<String, Object> texts = new LinkedHashMap<>();
         SweepDefinition.of(options).forEach((name, text) -> texts.put(name, PlainValues.message(text)));
@@ -191,17 +169,10 @@ final class SweepRecording<C, M> implements ProgressSource {
                 PlainValues.message(setup.name()),
                 objective,
                 options.objective.direction() == Objective.Direction.MAXIMIZE,
-                records.size(),
+                state.rules().trials(),
                 logScaled(options.space.root(), "").distinct().toList(),
                 texts,
                 options.detached ? "" : parent);
-    }
-
-    /** The name of the method in {@code maximize(Epoch::accuracy)}. A lambda has none. */
-    private String objectiveName() {
-        var metric = setup.options().objective.metric();
-        String method = Body.isBody(metric) ? Body.of(metric).code().name() : "";
-        return method.matches("\\w+") && !method.equals("apply") ? method : "objective";
     }
 
     private static Stream<String> logScaled(SpaceNode node, String name) {

@@ -16,6 +16,11 @@ public interface Trial<M> {
     /** The number of the attempt, from 1. It grows after each failure, but not after a pause. */
     int attempt();
 
+    /** The number of this trial among the {@linkplain Tuner#repeats repeats} of its configuration, from 0. Use it as the seed or the fold. */
+    default int repeat() {
+        return 0;
+    }
+
     /** The number of the next iteration, counted from 0. After a failure or a pause it continues after the iteration of the {@link #checkpoint}; without a checkpoint it starts at 0 again. Use it as the start of the training loop. */
     int iteration();
 

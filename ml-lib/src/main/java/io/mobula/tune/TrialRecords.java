@@ -5,6 +5,7 @@ import io.mobula.tune.core.SweepState;
 import io.mobula.tune.core.TrialState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,6 @@ import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * All data of a sweep and its trials: the {@link SweepState}, and the configurations, metrics, checkpoints and nodes, which the state does not contain.
@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread safety: all methods from any thread. Memory: the metrics of all reports; the newest checkpoint of each trial that has not ended, and of the best {@code keep} trials that have.
  */
 final class TrialRecords<C, M> {
-    private final List<C> configs;
+    private final Proposals<C, M> proposals;
     private final Objective<M> objective;
+    private final int repeats;
     private final int keep;
-    private final List<String> ids;
     private final List<List<M>> reports = new ArrayList<>();
     /** For each trial, the nodes of its tasks by the number of the task. */
     private final List<SortedMap<Integer, String>> nodes = new ArrayList<>();
@@ -35,24 +35,27 @@ final class TrialRecords<C, M> {
     /** Whether cancelled trials may continue later, and so keep their checkpoints. */
     private boolean resumable;
 
-    TrialRecords(List<C> configs, Objective<M> objective, int keep, SweepState initial) {
-        this.configs = configs;
-        this.objective = objective;
+    TrialRecords(Proposals<C, M> proposals, Scoring<M> scoring, int keep, SweepState initial) {
+        this.proposals = proposals;
+        this.objective = scoring.first();
+        this.repeats = scoring.repeats();
         this.keep = keep;
         this.state = initial;
-        this.ids = ids(configs.size());
-        for (int trial = 0; trial < configs.size(); trial++) {
+        grow();
+    }
+
+    private void grow() {
+        while (reports.size() < state.trials().size()) {
             reports.add(new ArrayList<>());
             nodes.add(new TreeMap<>());
         }
     }
 
-    /** The names of the trials in a sweep of this size. */
-    static List<String> ids(int trials) {
-        int digits = Math.max(2, String.valueOf(trials - 1).length());
-        return IntStream.range(0, trials)
-                .mapToObj(trial -> Text.format("trial-%0" + digits + "d", trial))
-                .toList();
+    /** The name of a trial in a sweep of this size. */
+    static String id(int trial, int trials) {
+        String number = Integer.toString(trial);
+        int digits = Math.max(2, Integer.toString(trials - 1).length());
+        return "trial-" + "0".repeat(Math.max(0, digits - number.length())) + number;
     }
 
     /** Adds the data of a saved sweep. */
@@ -67,15 +70,15 @@ final class TrialRecords<C, M> {
     }
 
     String id(int trial) {
-        return ids.get(trial);
+        return id(trial, proposals.planned());
     }
 
     C config(int trial) {
-        return configs.get(trial);
+        return proposals.config(trial);
     }
 
-    int size() {
-        return configs.size();
+    int repeat(int trial) {
+        return trial % repeats;
     }
 
     synchronized SweepState state() {
@@ -84,6 +87,7 @@ final class TrialRecords<C, M> {
 
     synchronized void state(SweepState next) {
         state = next;
+        grow();
     }
 
     synchronized void setNode(int trial, int run, String node) {
@@ -107,29 +111,50 @@ final class TrialRecords<C, M> {
         TrialCheckpoint.State held = checkpoints.get(trial);
         if (held == null || held.iteration() != iteration) {
             throw new IllegalStateException("%s should continue from iteration %d, but its checkpoint is %s"
-                    .formatted(ids.get(trial), iteration, held == null ? "missing" : "of " + held.iteration()));
+                    .formatted(id(trial), iteration, held == null ? "missing" : "of " + held.iteration()));
         }
         return held;
     }
 
+    /** Gives a trial another checkpoint, and the configuration at a point. */
+    synchronized void replace(int trial, TrialCheckpoint.State checkpoint, List<Double> point) {
+        checkpoints.put(trial, checkpoint);
+        proposals.replace(trial, point);
+    }
+
     /** Deletes the checkpoints of ended trials, except those of the best ones. Returns the numbers of their trials. */
     synchronized List<Integer> dropCheckpoints() {
-        List<Integer> ended = new ArrayList<>();
-        for (int trial : checkpoints.keySet()) if (ended(trial) != null) ended.add(trial);
-        if (resumable)
-            ended.removeIf(trial -> TrialStatus.of(state.trials().get(trial).phase()) == TrialStatus.CANCELLED);
-        ended.sort((a, b) -> {
-            int counts = Boolean.compare(counts(b), counts(a));
-            int better = counts != 0 ? counts : Double.compare(newest(b), newest(a));
-            return better != 0 ? better : Integer.compare(a, b);
-        });
+        List<Integer> ended = checkpoints.keySet().stream()
+                .filter(trial -> sameConfig(trial).allMatch(this::isFinal))
+                .sorted(Comparator.<Integer>comparingLong(
+                                trial -> sameConfig(trial).filter(this::counts).count())
+                        .thenComparingDouble(this::meanScore)
+                        .thenComparing(this::counts)
+                        .thenComparingDouble(this::newest)
+                        .reversed()
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
         List<Integer> dropped = ended.subList(Math.min(keep, ended.size()), ended.size());
         dropped.forEach(checkpoints::remove);
         return dropped;
     }
 
-    private Phase.@Nullable Ended ended(int trial) {
-        return state.trials().get(trial).phase() instanceof Phase.Ended ended ? ended : null;
+    private IntStream sameConfig(int trial) {
+        int first = trial - repeat(trial);
+        return IntStream.range(first, first + repeats);
+    }
+
+    private boolean isFinal(int trial) {
+        TrialStatus status = TrialStatus.of(state.trials().get(trial).phase());
+        return status.hasEnded() && !(resumable && status == TrialStatus.CANCELLED);
+    }
+
+    private double meanScore(int trial) {
+        return sameConfig(trial)
+                .filter(this::counts)
+                .mapToDouble(this::newest)
+                .average()
+                .orElse(0);
     }
 
     private boolean counts(int trial) {
@@ -171,9 +196,9 @@ final class TrialRecords<C, M> {
         long used = it.usedNanos();
         if (it.phase() instanceof Phase.Running(long since)) used += Math.max(0, System.nanoTime() - since);
         return new Result<>(
-                ids.get(trial),
+                id(trial),
                 TrialStatus.of(it.phase()),
-                configs.get(trial),
+                proposals.config(trial),
                 reports.get(trial),
                 value,
                 attempts(it),
@@ -195,7 +220,8 @@ final class TrialRecords<C, M> {
 
     List<Result<C, M>> results() {
         List<Result<C, M>> all = new ArrayList<>();
-        for (int trial = 0; trial < size(); trial++) all.add(result(trial));
+        int size = state().trials().size();
+        for (int trial = 0; trial < size; trial++) all.add(result(trial));
         return all;
     }
 }

@@ -8,7 +8,9 @@ import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.workflow.Run;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -82,6 +84,68 @@ public final class Tuner<C, M> {
         return with(o -> o.search = search);
     }
 
+    /** Adds an objective that is maximized, see {@link #alsoMinimize}. */
+    public Tuner<C, M> alsoMaximize(Fn<M, ? extends Number> metric) {
+        return also(new Objective<>(metric, Objective.Direction.MAXIMIZE));
+    }
+
+    /** Adds an objective that is minimized. Adaptive searches then look for the {@linkplain Results#paretoFront Pareto front} of all objectives. The scheduler, the goal, the patience and {@link Results#best} use only the first objective. */
+    public Tuner<C, M> alsoMinimize(Fn<M, ? extends Number> metric) {
+        return also(new Objective<>(metric, Objective.Direction.MINIMIZE));
+    }
+
+    private Tuner<C, M> also(Objective<M> objective) {
+        if (!options.earlier.isEmpty())
+            throw new IllegalStateException("An objective cannot be added after learnFrom(…). Add it before");
+        return with(o -> o.furtherObjectives = Options.concat(o.furtherObjectives, List.of(objective)));
+    }
+
+    /** Adds a constraint between parameters, such as {@code where(c -> c.width() % c.heads() == 0)}. Configurations that break it are not tried, and do not count as trials. */
+    public Tuner<C, M> where(Fn<C, Boolean> constraint) {
+        return with(o -> o.constraints = Options.concat(o.constraints, List.of(constraint)));
+    }
+
+    /** Tries no configuration twice. If the search finds no new one, the sweep has fewer trials. Default: only with adaptive searches. */
+    public Tuner<C, M> distinct() {
+        return with(o -> o.distinct = true);
+    }
+
+    /**
+     * Tries these configurations before those of the search. They count towards {@link #trials}. A resumed sweep tries those next that it has not tried yet.
+     *
+     * <p>Failure: {@code IllegalArgumentException} if one is outside the search space.
+     */
+    public Tuner<C, M> startWith(List<C> configs) {
+        configs.forEach(options.space::checkRestorable);
+        return with(o -> o.known = Options.concat(o.known, configs));
+    }
+
+    /** Tells the search the results of an earlier sweep, so that it begins where that one has ended. They are not run again, and are not among the new results. Cancelled trials and those outside this search space are ignored. */
+    public Tuner<C, M> learnFrom(Results<C, M> earlier) {
+        List<Observation<C>> usable = earlier.observations(options.scoring()).stream()
+                .filter(seen -> seen.status() != TrialStatus.CANCELLED && options.space.contains(seen.config()))
+                .toList();
+        return with(o -> o.earlier = Options.concat(o.earlier, usable));
+    }
+
+    /** Runs this many trials for each of the {@link #trials} configurations, one for each seed or fold; {@link Trial#repeat} tells which. The search and the results then compare the means. Not possible with a {@link #scheduler}. Default 1. */
+    public Tuner<C, M> repeats(int count) {
+        check(count >= 1, "repeats", count, "1 or more");
+        return with(o -> o.repeats = count);
+    }
+
+    /** Ends the sweep when a trial has ended with this value of the objective or a better one. Unfinished trials are cancelled. Default no goal. */
+    public Tuner<C, M> goal(double value) {
+        check(Double.isFinite(value), "goal", value, "a finite number");
+        return with(o -> o.goal = OptionalDouble.of(value));
+    }
+
+    /** Starts no further trials when this many configurations after the best one have ended without beating it. Unfinished trials continue. Default no limit. */
+    public Tuner<C, M> patience(int configurations) {
+        check(configurations >= 1, "patience", configurations, "1 or more");
+        return with(o -> o.patience = OptionalInt.of(configurations));
+    }
+
     /** Sets the rule by which trials are stopped early. Default {@link Scheduler#fifo}, which stops none. */
     public Tuner<C, M> scheduler(Scheduler scheduler) {
         return with(o -> o.scheduler = scheduler);
@@ -134,7 +198,7 @@ public final class Tuner<C, M> {
 
     /** Adds a listener for the events of the sweep. It runs on the thread of the sweep and must not block. Its exceptions are logged and have no other effect. */
     public Tuner<C, M> listener(Consumer<? super SweepEvent<C, M>> listener) {
-        return with(o -> o.listen(listener));
+        return with(o -> o.listeners = Options.concat(o.listeners, List.of(listener)));
     }
 
     /** Sets what {@link #fit} writes to standard output. Default {@link Display#AUTO}. */
@@ -147,7 +211,7 @@ public final class Tuner<C, M> {
      *
      * <p>Inside a step of a workflow the name is valid only for that step: its attempts continue one sweep, and every other step and run starts a new one.
      *
-     * <p>Failure: the start throws {@link SweepException} if the sweep is already running, or was saved with another search space, objective, seed, search or scheduler.
+     * <p>Failure: the start throws {@link SweepException} if the sweep is already running, or was saved with another search space, objective, seed, search, scheduler or number of repeats. The space may have more choices than before.
      *
      * <p>Cost: each report waits until it is on disk with its checkpoint.
      */
@@ -204,6 +268,7 @@ public final class Tuner<C, M> {
 
     private WatchedSweep<C, M> begin(Mobula mobula, String name, Trainable<C, M> trainable) {
         if (name.isBlank()) throw new IllegalArgumentException("The name of a sweep is blank");
+        options.check();
         if (options.detached) checkDetached(mobula, name);
         var setup = new SweepSetup<>(mobula, name, trainable, options);
         return options.resume || options.detached

@@ -14,7 +14,10 @@ interface WatchedSweep<C, M> extends Sweep<C, M> {
         return Watcher.watch(this, display, REDRAW);
     }
 
-    Objective.Direction direction();
+    Scoring<M> scoring();
+
+    /** The number of trials, including those that have no configuration yet. */
+    int planned();
 
     /** Waits for the end of the sweep, at most this long. Returns whether it has ended. */
     boolean await(Duration atMost);

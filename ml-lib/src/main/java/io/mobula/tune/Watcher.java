@@ -2,8 +2,8 @@ package io.mobula.tune;
 
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.ShutdownTask;
+import io.mobula.tune.view.Columns;
 import io.mobula.tune.view.Frame;
-import io.mobula.tune.view.Row;
 import io.mobula.tune.view.SweepView;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +19,9 @@ final class Watcher<C, M> {
 
     /** How long the end of the program is delayed to save the results so far. */
     private static final Duration SAVE_LIMIT = Duration.ofSeconds(5);
+
+    /** Further metrics would push the configuration out of the window. */
+    private static final int MOST_METRICS = 2;
 
     private final WatchedSweep<C, M> sweep;
     private final SweepView view;
@@ -61,7 +64,7 @@ final class Watcher<C, M> {
     private void interrupted() {
         if (sweep.howToContinue().isEmpty() && sweep.isDone()) return;
         List<Result<C, M>> soFar = sweep.lastKnown();
-        PartialResults<C, M> partial = new PartialResults<>(frame(soFar), sweep.direction(), soFar);
+        PartialResults<C, M> partial = new PartialResults<>(frame(soFar), sweep.scoring(), soFar);
         synchronized (this) {
             interrupted = true;
             System.out.println(partial.summary());
@@ -70,11 +73,13 @@ final class Watcher<C, M> {
     }
 
     private Frame frame(List<Result<C, M>> results) {
-        List<Row> rows = results.stream().map(ResultTable::row).toList();
+        Columns columns = ResultTable.columns(sweep.scoring(), results, MOST_METRICS);
         return new Frame(
                 sweep.name(),
-                rows,
-                Results.find(results, sweep.direction()).map(ResultTable::row),
+                columns,
+                results.stream().map(result -> ResultTable.row(result, columns)).toList(),
+                sweep.planned(),
+                sweep.scoring().best(results).map(best -> ResultTable.row(best, columns)),
                 (System.nanoTime() - startNanos) / 1e9);
     }
 }

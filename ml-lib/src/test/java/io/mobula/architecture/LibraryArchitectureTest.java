@@ -117,6 +117,21 @@ class LibraryArchitectureTest {
     }
 
     @Test
+    void ourSearchesAndSchedulersUseOnlyWhatThoseOfUsersCan() {
+        String[] own = {"io.mobula.tune.search", "io.mobula.tune.schedule"};
+        for (String part : own) atLeast(7, part);
+        classes()
+                .that()
+                .resideInAnyPackage(own)
+                .and()
+                .haveNameNotMatching(".*\\.SchedulerPolicy.*")
+                .should()
+                .onlyDependOnClassesThat(resideInAnyPackage(own)
+                        .or(resideInAnyPackage("io.mobula.tune", "io.mobula.tune.point", "java..", "org.jspecify..")))
+                .check(all);
+    }
+
+    @Test
     void onlyServeKnowsNetty() {
         noClasses()
                 .that(not(resideInAnyPackage("io.mobula.serve..")))

@@ -47,8 +47,12 @@ class ResultsTest {
                 Optional.empty());
     }
 
+    private static Scoring<Epoch> scoring(Objective.Direction direction) {
+        return new Scoring<>(List.of(new Objective<>(Epoch::loss, direction)), 1);
+    }
+
     private static Results<Config, Epoch> minimize(List<Result<Config, Epoch>> all) {
-        return new Results<>("digits", Objective.Direction.MINIMIZE, all);
+        return new Results<>("digits", scoring(Objective.Direction.MINIMIZE), all);
     }
 
     private final Results<Config, Epoch> results = minimize(List.of(
@@ -72,8 +76,16 @@ class ResultsTest {
     }
 
     @Test
+    void severalBestTrialsComeInOrderAndWithoutFailures() {
+        assertEquals(
+                List.of("trial-01", "trial-02"),
+                results.best(2).stream().map(Result::id).toList());
+        assertEquals(3, results.best(10).size());
+    }
+
+    @Test
     void maximizeTurnsTheOrderAround() {
-        Results<Config, Epoch> up = new Results<>("digits", Objective.Direction.MAXIMIZE, results.all());
+        Results<Config, Epoch> up = new Results<>("digits", scoring(Objective.Direction.MAXIMIZE), results.all());
         assertEquals("trial-00", up.best().id());
     }
 

@@ -262,6 +262,7 @@ class ResumedSweepTest {
                 List.of(new SweepEntry.Report(Double.MIN_VALUE, Value.NOTHING)));
         Map.of(
                         "010101016101620701", new SweepEntry.Begun(Map.of("a", "b"), 7, true),
+                        "01030107020001", new SweepEntry.Configured(Map.of(7, List.of(0.0, Double.MIN_VALUE))),
                         "0102090101044c4f53540163020304050601016e0101000000",
                                 new SweepEntry.Progressed(Duration.ofNanos(9), List.of(change)))
                 .forEach((hex, entry) -> {

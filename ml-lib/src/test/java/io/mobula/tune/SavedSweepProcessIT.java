@@ -160,6 +160,22 @@ class SavedSweepProcessIT {
     }
 
     @Test
+    void aDetachedSweepKeepsTheOptionsOfItsSearch() throws Exception {
+        var tuner = Sweeps.tuner().search(Search.tpe()).trials(12).concurrency(1);
+        try (Mobula mobula = cluster.connect()) {
+            var guided = tuner.alsoMinimize(Epoch::epoch)
+                    .learnFrom(tuner.trials(3).fit(mobula, "before", learning(1)))
+                    .where(config -> config.width() != 2)
+                    .startWith(List.of(new Config(0.01, 1)))
+                    .patience(20)
+                    .scheduler(Scheduler.hyperBand(3));
+            assertEquals(
+                    outcome(guided.fit(mobula, "guided", learning(3))),
+                    outcome(guided.detached().fit(mobula, "guided", learning(3))));
+        }
+    }
+
+    @Test
     void aCancelledSweepContinuesDetachedOrInAProgram() throws Exception {
         Trace trace = Trace.in(folder);
         try (Mobula mobula = cluster.connect()) {

@@ -52,18 +52,15 @@ class SweepRecordingTest {
             var options = new Options<>(
                     SearchSpace.of(Config.class).check(), new Objective<>(Epoch::score, Objective.Direction.MAXIMIZE));
             var setup = new SweepSetup<>(
-                    mobula,
-                    "large",
-                    Sweeps.learning(1),
-                    options.with(o -> o.trials = OptionalInt.of(trials)),
-                    Collections.nCopies(trials, new Config(0.1, 1)));
+                    mobula, "large", Sweeps.learning(1), options.with(o -> o.trials = OptionalInt.of(trials)));
+            var proposals = new Proposals<>(setup.options(), Proposals.Saved.none());
             // Only the last four trials have started, so that the test stays small.
-            TrialState fresh = SweepState.initial(setup.rules()).trials().get(0);
+            TrialState fresh = TrialState.FRESH;
             List<TrialState> states = new ArrayList<>(Collections.nCopies(trials - 4, fresh));
             double[] scores = {2, 1, 3, 3};
             for (double score : scores) states.add(completed(score));
-            SweepState initial = SweepState.initial(setup.rules());
-            TrialRecords<Config, Epoch> records = setup.records(withTrials(initial, states));
+            SweepState initial = SweepState.initial(setup.rules(proposals), trials);
+            TrialRecords<Config, Epoch> records = setup.records(proposals, withTrials(initial, states));
             for (int i = 0; i < scores.length; i++) records.add(reported(trials - 4 + i, scores[i]));
 
             SweepProgress progress =
@@ -88,6 +85,7 @@ class SweepRecordingTest {
                 state.rules(),
                 1,
                 new Trials(chunks),
+                all.size(),
                 all.size(),
                 state.tally(),
                 0,

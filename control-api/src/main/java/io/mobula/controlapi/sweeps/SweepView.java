@@ -91,7 +91,7 @@ record SweepView(Recorded<SweepProgress> recorded) {
                 recorded.job(),
                 setup.objective(),
                 setup.maximize() ? "maximize" : "minimize",
-                setup.trials(),
+                progress.plannedTrials(),
                 progress.totals().ended(),
                 counts,
                 progress.totals().reports(),

@@ -14,6 +14,7 @@ import io.mobula.tune.Choice;
 import io.mobula.tune.Display;
 import io.mobula.tune.LogUniform;
 import io.mobula.tune.Results;
+import io.mobula.tune.Search;
 import io.mobula.tune.SearchSpace;
 import io.mobula.tune.Sweep;
 import io.mobula.tune.TrialStatus;
@@ -101,6 +102,27 @@ class SweepOperationsTest {
                 results.failures().getFirst().id(),
                 json.at("/firstFailure/trial").asString());
         assertTrue(json.at("/firstFailure/stack").asString().contains("SweepOperationsTest"), json::toString);
+    }
+
+    @Test
+    void anAdaptiveSweepThatEndsEarlyShowsTheTrialsThatItHad() {
+        int had = TUNER.search(Search.tpe())
+                .trials(500)
+                .patience(12)
+                .concurrency(1)
+                .fit(api.session(), "patient", (_, trial) -> trial.report(new Epoch(0, 1, 1)))
+                .all()
+                .size();
+        String path = await(
+                "sweeps",
+                "sweep.patient",
+                run -> run.at("/run/state").asString().equals("succeeded"));
+        JsonNode json = api.get(path).ok();
+        assertEquals(13, had);
+        assertEquals(had, json.get("trials").asInt());
+        assertEquals("{\"COMPLETED\":13}", json.get("counts").toString());
+        assertEquals("tpe()", json.at("/options/search").asString());
+        assertEquals(had, api.get(path + "/trials").ok().get("total").asInt());
     }
 
     @Test

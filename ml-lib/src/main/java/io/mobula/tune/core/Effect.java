@@ -1,5 +1,7 @@
 package io.mobula.tune.core;
 
+import java.util.List;
+
 /** An order of {@link SweepCore} to the code that runs the sweep. {@code run} is the number of a trial's task. */
 public sealed interface Effect {
     /**
@@ -19,6 +21,9 @@ public sealed interface Effect {
     /** End a task: by the reply to its open report, or by cancelling it if it has none. */
     record StopTrial(int trial, int run, String reason) implements Effect {}
 
+    /** Give a trial without a task the checkpoint of the donor, and the configuration at this point. */
+    record CopyTrial(int trial, int donor, List<Double> point) implements Effect {}
+
     /** Report to listeners that a trial has ended. Ordered once for each trial. */
     record Conclude(int trial, Ending ending, String cause) implements Effect {}
 
@@ -34,6 +39,8 @@ public sealed interface Effect {
         /** The time limit of the sweep was reached. */
         TIME_SPENT,
         /** The limit on the number of reports was reached. */
-        REPORTS_SPENT
+        REPORTS_SPENT,
+        /** A trial has reached the goal. */
+        GOAL_MET
     }
 }

@@ -33,6 +33,15 @@ public sealed interface Event {
     /** The number of trials that may run at the same time has changed. */
     record Resized(int concurrency, long nowNanos) implements Event {}
 
+    /** The search has chosen a configuration for further trials. This event or {@link SearchEnded} must come when {@link SweepState#needsTrial} holds. */
+    record TrialsAdded(int count, long nowNanos) implements Event {}
+
+    /** No further trials will be added. */
+    record SearchEnded(long nowNanos) implements Event {}
+
+    /** A trial has ended with a value that is good enough. */
+    record GoalMet(long nowNanos) implements Event {}
+
     /** The user has stopped the sweep. */
     record StopRequested(long nowNanos) implements Event {}
 

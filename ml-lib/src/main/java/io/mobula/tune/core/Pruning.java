@@ -3,7 +3,7 @@ package io.mobula.tune.core;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The rule by which trials are stopped early. */
+/** The settings of {@code fifo}, {@code asha} and {@code medianStopping}. Detached sweeps store them, so their names and components stay. */
 public sealed interface Pruning {
     /** No trial is stopped early. */
     record None() implements Pruning {}
@@ -60,6 +60,8 @@ public sealed interface Pruning {
         /** When all of its trials have reported or ended, so that the decision does not depend on their speed. */
         LOCKSTEP,
         /** Whenever another trial may run, from the scores that are known at that time. */
-        ASYNCHRONOUS
+        ASYNCHRONOUS,
+        /** For each trial, as soon as the trials with lower numbers can no longer change the decision. */
+        EAGER
     }
 }

@@ -37,16 +37,6 @@ public final class Scores {
         return values[iteration - 1];
     }
 
-    /** Returns the best score so far. Throws an exception if there is none. */
-    double best() {
-        return Arrays.stream(values).max().orElseThrow();
-    }
-
-    /** Returns the mean score of the first iterations, or of all if there are fewer. */
-    double mean(int iterations) {
-        return Arrays.stream(values).limit(iterations).average().orElseThrow();
-    }
-
     public List<Double> toList() {
         return Arrays.stream(values).boxed().toList();
     }

@@ -10,6 +10,8 @@ import java.util.OptionalLong;
  * The state of a sweep and all of its trials.
  *
  * @param concurrency the number of trials that may currently run at the same time
+ * @param trials the trials that have a configuration
+ * @param planned the number of trials, including those that the search has still to add
  * @param nextFresh the number of the first trial that was never started; trials start in the order of their numbers
  * @param tally the number of trials in each phase
  * @param reports the number of reports, without repeated ones
@@ -20,17 +22,19 @@ public record SweepState(
         SweepRules rules,
         int concurrency,
         Trials trials,
+        int planned,
         int nextFresh,
         Tally tally,
         long reports,
         OptionalLong openedNanos,
         Optional<Effect.Reason> finished) {
-    /** Returns the state before the first event. */
-    public static SweepState initial(SweepRules rules) {
+    /** Returns the state before the first event, in which this many trials have a configuration. */
+    public static SweepState initial(SweepRules rules, int configured) {
         return new SweepState(
                 rules,
                 rules.concurrency(),
-                Trials.fresh(rules.trials()),
+                Trials.fresh(configured),
+                rules.trials(),
                 0,
                 Tally.NONE,
                 0,
@@ -42,27 +46,37 @@ public record SweepState(
      * Returns the state in which an interrupted sweep waits for {@link Event.Opened}. No trial has a task, and cancelled trials are unfinished again.
      *
      * @param started the trials that were ever started, which are the first ones
+     * @param configured the number of trials that have a configuration
      * @param openedNanos the present time, less the time that the sweep has already run
      */
-    public static SweepState resumed(SweepRules rules, List<TrialState> started, long openedNanos) {
+    public static SweepState resumed(SweepRules rules, List<TrialState> started, int configured, long openedNanos) {
         List<TrialState> all = new ArrayList<>();
         Tally tally = Tally.NONE;
         long reports = 0;
         for (TrialState trial : started) {
-            all.add(trial.resumed(rules.pruning()));
+            all.add(trial.resumed());
             tally = tally.changed(TrialState.FRESH.phase(), all.getLast().phase());
             reports += trial.scores().size();
         }
-        all.addAll(Collections.nCopies(rules.trials() - started.size(), TrialState.FRESH));
+        all.addAll(Collections.nCopies(configured - started.size(), TrialState.FRESH));
         return new SweepState(
                 rules,
                 rules.concurrency(),
                 Trials.of(all),
+                rules.trials(),
                 started.size(),
                 tally,
                 reports,
                 OptionalLong.of(openedNanos),
                 Optional.empty());
+    }
+
+    /** Whether a further trial could start now, but has no configuration yet. */
+    public boolean needsTrial() {
+        return openedNanos.isPresent()
+                && nextFresh == trials.size()
+                && nextFresh < planned
+                && tally.running() < concurrency;
     }
 
     /** Returns the time of the next time limit or restart, at which {@link Event.Ticked} must come; empty if there is none. */
@@ -126,7 +140,7 @@ public record SweepState(
                     "the trials are in phases " + counted + ", but the stored counts are " + tally);
         if (tally.held() > rules.limits().maxHeld())
             throw new InvariantViolation("too many trials wait with their task: " + tally);
-        if (finished.isPresent() && tally.ended() != trials.size()) {
+        if (finished.isPresent() && tally.ended() != planned) {
             throw new InvariantViolation("the sweep finished before its trials: " + tally);
         }
     }

@@ -15,6 +15,7 @@ final class SweepTransition {
 
     private int concurrency;
     private Trials trials;
+    private int planned;
     private int nextFresh;
     private Tally tally;
     private long reports;
@@ -26,6 +27,7 @@ final class SweepTransition {
         this.nowNanos = nowNanos;
         this.concurrency = state.concurrency();
         this.trials = state.trials();
+        this.planned = state.planned();
         this.nextFresh = state.nextFresh();
         this.tally = state.tally();
         this.reports = state.reports();
@@ -34,8 +36,11 @@ final class SweepTransition {
     }
 
     Step<SweepState, Effect> step() {
-        return new Step<>(
-                new SweepState(rules, concurrency, trials, nextFresh, tally, reports, openedNanos, finished), effects);
+        return new Step<>(state(), effects);
+    }
+
+    private SweepState state() {
+        return new SweepState(rules, concurrency, trials, planned, nextFresh, tally, reports, openedNanos, finished);
     }
 
     void handle(Event event) {
@@ -43,7 +48,7 @@ final class SweepTransition {
             case Event.Opened _ -> {
                 if (openedNanos.isEmpty()) openedNanos = OptionalLong.of(nowNanos);
                 else if (reportsAreSpent()) closeForReports(); // a resumed sweep may have no budget left
-                else ticked();
+                else resumed();
             }
             case Event.TrialBegan(int trial, int run, var _) -> began(trial, run);
             case Event.TrialReported reported -> reported(reported);
@@ -51,6 +56,11 @@ final class SweepTransition {
             case Event.TrialFailed failed -> failed(failed);
             case Event.Ticked _ -> ticked();
             case Event.Resized resized -> concurrency = Math.max(1, resized.concurrency());
+            case Event.TrialsAdded(int count, var _) -> {
+                for (int i = 0; i < count; i++) trials = trials.withOneMore();
+            }
+            case Event.SearchEnded _ -> planned = trials.size();
+            case Event.GoalMet _ -> close(Effect.Reason.GOAL_MET, "another trial reached the goal");
             case Event.StopRequested _ -> close(Effect.Reason.STOP_REQUESTED, "the sweep was stopped");
         }
         settle();
@@ -59,6 +69,15 @@ final class SweepTransition {
     }
 
     // ---- events
+
+    /** Asks the scheduler again about the last report of each unfinished trial, because its answers are not saved. */
+    private void resumed() {
+        for (int trial = 0; trial < nextFresh; trial++) {
+            TrialState state = trials.get(trial);
+            if (!state.hasEnded() && state.scores().size() > 0) decide(trial, WaitMode.PAUSED);
+        }
+        ticked();
+    }
 
     private void began(int trial, int run) {
         TrialState state = trials.get(trial);
@@ -117,9 +136,10 @@ final class SweepTransition {
         if (report.checkpoint()) state = state.kept(iteration);
         put(trial, state);
         if (reportsAreSpent()) {
-            if (isLast(state)) stop(trial, Ending.COMPLETED, "");
+            if (rules.policy().afterReport(trial, state()) == Policy.Verdict.COMPLETE)
+                stop(trial, Ending.COMPLETED, "");
             closeForReports();
-        } else decide(trial, state);
+        } else decide(trial, WaitMode.HELD);
     }
 
     private boolean reportsAreSpent() {
@@ -130,27 +150,17 @@ final class SweepTransition {
         close(Effect.Reason.REPORTS_SPENT, "the sweep reached its limit of " + reports + " reports");
     }
 
-    private void decide(int trial, TrialState state) {
-        int iteration = state.scores().size();
-        switch (rules.pruning()) {
-            case Pruning.None() -> effects.add(new Effect.ContinueTrial(trial, state.run()));
-            case Pruning.Halving halving -> {
-                List<Integer> rungs = halving.rungs();
-                if (isLast(state)) stop(trial, Ending.COMPLETED, "");
-                else if (state.rung() < rungs.size() && iteration == rungs.get(state.rung())) {
-                    put(trial, state.to(new Phase.AtRung(WaitMode.HELD), nowNanos));
-                } else effects.add(new Effect.ContinueTrial(trial, state.run()));
+    /** @param mode whether the trial has a task that waits for the answer */
+    private void decide(int trial, WaitMode mode) {
+        TrialState state = trials.get(trial);
+        switch (rules.policy().afterReport(trial, state())) {
+            case CONTINUE -> {
+                if (mode == WaitMode.HELD) effects.add(new Effect.ContinueTrial(trial, state.run()));
             }
-            case Pruning.Median median -> {
-                if (Ranking.belowMedian(trials, nextFresh, state, median)) stop(trial, Ending.PRUNED, "");
-                else effects.add(new Effect.ContinueTrial(trial, state.run()));
-            }
+            case WAIT -> put(trial, state.to(new Phase.AtRung(mode), nowNanos));
+            case STOP -> stop(trial, Ending.PRUNED, "");
+            case COMPLETE -> stop(trial, Ending.COMPLETED, "");
         }
-    }
-
-    private boolean isLast(TrialState state) {
-        return rules.pruning() instanceof Pruning.Halving halving
-                && state.scores().size() >= halving.maxIterations();
     }
 
     private void ended(int trial, int run) {
@@ -233,48 +243,55 @@ final class SweepTransition {
 
     private void settle() {
         if (openedNanos.isEmpty() || finished.isPresent()) return;
-        if (rules.pruning() instanceof Pruning.Halving halving && halving.pace() == Pruning.Pace.LOCKSTEP) {
-            decideRung(halving);
-        }
-        while (tally.running() < concurrency && startNext()) {}
-        if (tally.running() == 0 && tally.atRung() > 0 && tally.atRung() + tally.ended() == trials.size()) {
-            // All unfinished trials wait at rungs, and none may continue. This only happens in an asynchronous sweep.
+        while (tally.running() < concurrency && (review() || startNext())) {}
+        if (tally.atRung() > 0 && tally.atRung() + tally.ended() == planned) {
+            // All unfinished trials wait, and the scheduler lets none continue.
             for (int trial = 0; trial < trials.size(); trial++) {
                 if (!trials.get(trial).hasEnded()) stop(trial, Ending.PRUNED, "");
             }
         }
-        if (tally.ended() == trials.size()) finish(Effect.Reason.ALL_ENDED);
+        if (tally.ended() == planned) finish(Effect.Reason.ALL_ENDED);
     }
 
-    /** Decides the lowest rung when all unfinished trials wait. Their rungs differ only if a resumed sweep got more trials. */
-    private void decideRung(Pruning.Halving halving) {
-        if (tally.atRung() == 0 || tally.atRung() + tally.ended() < trials.size()) return;
-        List<Integer> ranked = Ranking.atRung(trials);
-        int promoted = Math.max(1, ranked.size() / halving.reduction());
-        for (int rank = 0; rank < ranked.size(); rank++) {
-            int trial = ranked.get(rank);
-            if (rank < promoted) promote(trial);
-            else stop(trial, Ending.PRUNED, "");
+    /** Carries out the scheduler's orders for waiting trials. Returns false if there are none. */
+    private boolean review() {
+        if (tally.atRung() == 0 || tally.ready() > 0) return false;
+        List<Policy.Order> orders = rules.policy().review(state());
+        // Copies come first, because the checkpoint of a stopped donor may be deleted.
+        for (Policy.Order order : orders) if (order instanceof Policy.Order.Copy copy) copy(copy);
+        for (Policy.Order order : orders) {
+            int trial = order.trial();
+            WaitMode mode = waitMode(trial);
+            if (order instanceof Policy.Order.Stop) stop(trial, Ending.PRUNED, "");
+            else put(trial, trials.get(trial).promoted().to(new Phase.Ready(mode), nowNanos));
         }
+        return !orders.isEmpty();
     }
 
-    private void promote(int trial) {
+    private void copy(Policy.Order.Copy order) {
+        int trial = order.trial();
+        WaitMode mode = waitMode(trial);
         TrialState state = trials.get(trial);
-        if (!(state.phase() instanceof Phase.AtRung(WaitMode mode))) {
-            throw new InvariantViolation("trial " + trial + " should pass a rung but does not wait at one: " + state);
-        }
-        put(trial, state.promoted().to(new Phase.Ready(mode), nowNanos));
+        TrialState donor = trials.getOrFresh(order.donor());
+        int iteration = state.scores().size();
+        if (donor.hasEnded() || donor.checkpoint() != iteration)
+            throw new IllegalStateException("The scheduler has ordered trial " + trial + " to copy trial "
+                    + order.donor() + ", which has ended or has no checkpoint of iteration " + iteration
+                    + ". Copy only from a trial that waits with a checkpoint at the same iteration");
+        if (mode == WaitMode.HELD) effects.add(new Effect.PauseTrial(trial, state.run()));
+        put(trial, state.kept(iteration).to(new Phase.AtRung(WaitMode.PAUSED), nowNanos));
+        effects.add(new Effect.CopyTrial(trial, order.donor(), order.point()));
+    }
+
+    private WaitMode waitMode(int trial) {
+        if (trials.getOrFresh(trial).phase() instanceof Phase.AtRung(WaitMode mode)) return mode;
+        throw new IllegalStateException("The scheduler has given an order for trial " + trial
+                + ", which does not wait. Give at most one order for each waiting trial");
     }
 
     /** Starts or continues the next trial. Returns false if there is none. */
     private boolean startNext() {
         OptionalInt ready = firstReady();
-        if (ready.isEmpty() && rules.pruning() instanceof Pruning.Halving halving) {
-            if (halving.pace() == Pruning.Pace.ASYNCHRONOUS && tally.atRung() > 0) {
-                ready = Ranking.promotable(trials, nextFresh, halving);
-                ready.ifPresent(this::promote);
-            }
-        }
         if (ready.isPresent()) start(ready.getAsInt());
         else if (nextFresh < trials.size()) start(nextFresh++);
         else return false;
@@ -305,8 +322,7 @@ final class SweepTransition {
     private void releaseTask(int trial, int run) {
         TrialState state = trials.get(trial);
         if (state.run() != run || !state.phase().isHeld()) return;
-        boolean resumable = state.checkpoint() == state.scores().size();
-        if (!resumable && tally.held() <= rules.limits().maxHeld()) return;
+        if (!state.isResumable() && tally.held() <= rules.limits().maxHeld()) return;
         Phase paused = state.phase() instanceof Phase.AtRung
                 ? new Phase.AtRung(WaitMode.PAUSED)
                 : new Phase.Ready(WaitMode.PAUSED);
@@ -319,7 +335,8 @@ final class SweepTransition {
         for (int trial = 0; trial < trials.size(); trial++) {
             if (!trials.get(trial).hasEnded()) stop(trial, Ending.CANCELLED, cause);
         }
-        nextFresh = trials.size();
+        planned = trials.size();
+        nextFresh = planned;
         finish(reason);
     }
 

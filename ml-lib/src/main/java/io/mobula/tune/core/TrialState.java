@@ -1,6 +1,5 @@
 package io.mobula.tune.core;
 
-import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -9,7 +8,7 @@ import java.util.OptionalLong;
  * @param run the number of tasks that were started, which is also the number of the current one. Events of earlier tasks are ignored. 0 in phase Fresh
  * @param failures how often the user's code threw an exception
  * @param losses how often the task was lost
- * @param rung the next rung that the trial must pass, from 0
+ * @param rung how often the trial has waited for the scheduler and was allowed to continue
  * @param scores the score of each iteration, from its first report; repeated reports are ignored
  * @param checkpoint the latest iteration with a checkpoint; 0 if there is none
  * @param usedNanos the total running time, without the time since the trial last started to run
@@ -25,12 +24,17 @@ public record TrialState(
         int checkpoint,
         long usedNanos,
         OptionalLong firstNanos) {
-    static final TrialState FRESH =
+    public static final TrialState FRESH =
             new TrialState(new Phase.Fresh(), 0, 0, 0, 0, Scores.NONE, 0, 0, OptionalLong.empty());
 
     /** The number of the current attempt, from 1. */
     public int attempt() {
         return failures + losses + 1;
+    }
+
+    /** Whether the last report had a checkpoint. */
+    public boolean isResumable() {
+        return checkpoint > 0 && checkpoint == scores.size();
     }
 
     boolean hasEnded() {
@@ -44,12 +48,9 @@ public record TrialState(
     }
 
     /** Returns the state in which a started trial continues after its sweep was interrupted. */
-    TrialState resumed(Pruning pruning) {
+    TrialState resumed() {
         if (phase instanceof Phase.Ended ended && ended.ending() != Ending.CANCELLED) return this;
-        List<Integer> rungs = pruning instanceof Pruning.Halving halving ? halving.rungs() : List.of();
-        Phase next = rung < rungs.size() && scores.size() == rungs.get(rung)
-                ? new Phase.AtRung(Phase.WaitMode.PAUSED)
-                : new Phase.Ready(Phase.WaitMode.PAUSED);
+        Phase next = new Phase.Ready(Phase.WaitMode.PAUSED);
         return new TrialState(next, run, failures, losses, rung, scores, checkpoint, usedNanos, OptionalLong.empty());
     }
 

@@ -10,6 +10,8 @@ import java.util.List;
  * @param chunks lists of {@value #CHUNK} trials each; the last one may be shorter
  */
 public record Trials(List<List<TrialState>> chunks) {
+    public static final Trials NONE = new Trials(List.of());
+
     private static final int CHUNK = 64;
 
     static Trials fresh(int count) {
@@ -27,14 +29,15 @@ public record Trials(List<List<TrialState>> chunks) {
         return new Trials(List.copyOf(chunks));
     }
 
-    /** The numbers of the trials that differ from an earlier state of the same sweep. Shared chunks are skipped. */
+    /** The numbers of the trials that differ from an earlier state of the same sweep. Added trials count as changed once they are no longer fresh. Shared chunks are skipped. */
     public List<Integer> changedSince(Trials earlier) {
         List<Integer> changed = new ArrayList<>();
         for (int chunk = 0; chunk < chunks.size(); chunk++) {
             List<TrialState> now = chunks.get(chunk);
-            List<TrialState> before = earlier.chunks.get(chunk);
+            List<TrialState> before = chunk < earlier.chunks.size() ? earlier.chunks.get(chunk) : List.of();
             if (now.equals(before)) continue;
-            for (int i = 0; i < now.size(); i++) if (!now.get(i).equals(before.get(i))) changed.add(chunk * CHUNK + i);
+            for (int i = 0; i < now.size(); i++)
+                if (!now.get(i).equals(earlier.getOrFresh(chunk * CHUNK + i))) changed.add(chunk * CHUNK + i);
         }
         return changed;
     }
@@ -47,6 +50,19 @@ public record Trials(List<List<TrialState>> chunks) {
 
     public TrialState get(int trial) {
         return chunks.get(trial / CHUNK).get(trial % CHUNK);
+    }
+
+    /** Like {@link #get}, but a trial that was not added yet is fresh. */
+    public TrialState getOrFresh(int trial) {
+        return trial >= 0 && trial < size() ? get(trial) : TrialState.FRESH;
+    }
+
+    Trials withOneMore() {
+        List<List<TrialState>> all = new ArrayList<>(chunks);
+        List<TrialState> last = new ArrayList<>(size() % CHUNK == 0 ? List.of() : all.removeLast());
+        last.add(TrialState.FRESH);
+        all.add(List.copyOf(last));
+        return new Trials(List.copyOf(all));
     }
 
     Trials with(int trial, TrialState state) {

@@ -1,5 +1,5 @@
 /**
- * Random and quasi-random points, from which a search chooses configurations.
+ * Random and quasi-random points, from which a search chooses configurations, and the Pareto front of several scores.
  *
  * <p>May depend on: {@code java.base}. Concurrency: {@link io.mobula.tune.point.Halton} is immutable; a {@link io.mobula.tune.point.StableRandom} may only be used by one thread.
  *

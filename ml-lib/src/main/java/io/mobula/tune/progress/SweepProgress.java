@@ -90,10 +90,18 @@ public final class SweepProgress implements ProgressModel {
     public Headline headline() {
         return new Headline(
                 totals.ended(),
-                setup.trials(),
+                plannedTrials(),
                 best().map(row -> Map.<String, Object>of(
                                 setup.objective(), row.value().orElseThrow()))
                         .orElse(Map.of()));
+    }
+
+    /** The number of trials, which is less than in the setup if the search has ended early. */
+    public int plannedTrials() {
+        long counted = totals.counts().values().stream()
+                .mapToLong(count -> (Long) count)
+                .sum();
+        return counted > 0 ? (int) counted : setup.trials();
     }
 
     public Setup setup() {

@@ -10,10 +10,11 @@ import java.util.Optional;
  *
  * @param sweep the name of the sweep
  * @param rows all trials, in the order of their numbers
+ * @param planned the number of trials, including those that have no row yet
  * @param best the best trial so far; empty if none has reported
  * @param seconds the time since the start of the sweep
  */
-public record Frame(String sweep, List<Row> rows, Optional<Row> best, double seconds) {
+public record Frame(String sweep, Columns columns, List<Row> rows, int planned, Optional<Row> best, double seconds) {
     public Frame {
         rows = List.copyOf(rows);
     }
@@ -28,15 +29,16 @@ public record Frame(String sweep, List<Row> rows, Optional<Row> best, double sec
 
     /** Returns a line such as {@code digits: 12/24 ended, 4 running, 8 waiting, 1 failed, 3.2 s}. */
     public String counts() {
+        int trials = Math.max(planned, rows.size());
         long failed = count(Row.Kind.FAILED);
         return String.format(
                 Locale.ROOT,
                 "%s: %d/%d ended, %d running, %d waiting%s, %.1f s",
                 PrintableText.of(sweep),
                 ended(),
-                rows.size(),
+                trials,
                 count(Row.Kind.RUNNING),
-                count(Row.Kind.WAITING),
+                count(Row.Kind.WAITING) + trials - rows.size(),
                 failed == 0 ? "" : ", " + failed + " failed",
                 seconds);
     }

@@ -15,6 +15,9 @@ public final class LineView implements SweepView {
     /** The time of the next summary, in seconds since the start. It moves when a trial ends before. */
     private double due;
 
+    /** The last header that was printed. It changes if a trial has ended before the first report. */
+    private String header = "";
+
     private double pause = FIRST_PAUSE_SECONDS;
 
     public LineView(PrintStream out) {
@@ -40,8 +43,10 @@ public final class LineView implements SweepView {
         boolean shown = false;
         for (Row row : frame.rows()) {
             if (!row.hasEnded() || !told.add(row.trial())) continue;
-            if (told.size() == 1) out.println(Row.HEADER);
-            out.println(row.text());
+            String needed = frame.columns().header();
+            if (!needed.equals(header)) out.println(needed);
+            header = needed;
+            out.println(frame.columns().text(row));
             shown = true;
         }
         return shown;

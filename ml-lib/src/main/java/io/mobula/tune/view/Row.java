@@ -1,7 +1,6 @@
 package io.mobula.tune.view;
 
-import io.mobula.api.spi.PrintableText;
-import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalDouble;
 
 /**
@@ -12,6 +11,7 @@ import java.util.OptionalDouble;
  * @param kind the kind of state, which selects the style of the row
  * @param iteration the number of reported iterations
  * @param value the value of the objective in the last report
+ * @param metrics the last report
  * @param seconds the time that the trial has run
  * @param attempts the number of attempts
  * @param config the configuration in one line
@@ -23,6 +23,7 @@ public record Row(
         Kind kind,
         int iteration,
         OptionalDouble value,
+        Map<String, Object> metrics,
         double seconds,
         int attempts,
         String config,
@@ -35,36 +36,7 @@ public record Row(
         FAILED
     }
 
-    /** The names of the columns, aligned with {@link #text}. */
-    public static final String HEADER = String.format(
-            Locale.ROOT,
-            "%-10s  %-9s  %5s  %11s  %8s  %3s  %s",
-            "trial",
-            "state",
-            "iter",
-            "value",
-            "seconds",
-            "try",
-            "configuration");
-
     public boolean hasEnded() {
         return kind == Kind.ENDED || kind == Kind.FAILED;
-    }
-
-    /** Returns the trial as one line of the table. */
-    public String text() {
-        String shown = value.isPresent() ? String.format(Locale.ROOT, "%11.5g", value.getAsDouble()) : " ".repeat(11);
-        String why = cause.lines().findFirst().map(line -> ": " + line).orElse("");
-        return String.format(
-                        Locale.ROOT,
-                        "%-10s  %-9s  %5d  %s  %8.2f  %3d  %s",
-                        trial,
-                        word,
-                        iteration,
-                        shown,
-                        seconds,
-                        attempts,
-                        PrintableText.of(config + why))
-                .stripTrailing();
     }
 }

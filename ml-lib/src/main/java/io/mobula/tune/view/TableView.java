@@ -36,9 +36,10 @@ public final class TableView implements SweepView {
 
     private void draw(Frame frame, int room) {
         List<String> lines = new ArrayList<>();
-        lines.add(styled("\u001b[1m", Row.HEADER));
+        lines.add(styled("\u001b[1m", frame.columns().header()));
         List<Row> shown = shown(frame.rows(), room);
-        for (Row row : shown) lines.add(styled(style(row.kind()), row.text()));
+        for (Row row : shown)
+            lines.add(styled(style(row.kind()), frame.columns().text(row)));
         int hidden = frame.rows().size() - shown.size();
         if (hidden > 0) lines.add(styled("\u001b[2m", "  … and " + hidden + " more"));
         lines.add(styled("", frame.counts()));

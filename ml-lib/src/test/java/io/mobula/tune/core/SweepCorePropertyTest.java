@@ -1,5 +1,6 @@
 package io.mobula.tune.core;
 
+import static io.mobula.tune.core.SweepGame.policy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.tune.core.Pruning.Pace;
@@ -10,6 +11,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Runs thousands of random sweeps; {@link SweepGame} checks the invariants after each event. */
@@ -23,7 +26,7 @@ class SweepCorePropertyTest {
     }
 
     private static SweepRules rules(int trials, int concurrency, Pruning pruning, int maxHeld) {
-        return new SweepRules(trials, concurrency, pruning, RETRY, limits(maxHeld));
+        return new SweepRules(trials, concurrency, policy(pruning), RETRY, limits(maxHeld));
     }
 
     @Test
@@ -63,6 +66,22 @@ class SweepCorePropertyTest {
         assertEquals(true, outcomes.size() > 1);
     }
 
+    /** The numbers come from the release in which these rules were part of the state machine. */
+    @Test
+    void theFirstSchedulersDecideAsTheyAlwaysHave() {
+        World world = new World(27, 0.5, 0.02, 0.02, 0.1);
+        List<Integer> hashes = Stream.of(
+                        new Pruning.Halving(27, 1, 3, Pace.LOCKSTEP),
+                        new Pruning.Halving(27, 1, 3, Pace.ASYNCHRONOUS),
+                        new Pruning.Median(3, 2))
+                .map(pruning -> IntStream.range(0, 20)
+                        .mapToObj(game -> new SweepGame(rules(30, 1 + game % 5, pruning, game % 3), world, game).play())
+                        .toList()
+                        .hashCode())
+                .toList();
+        assertEquals(List.of(-297468863, 241432717, -1463636287), hashes);
+    }
+
     @Test
     void medianStoppingAlwaysEnds() {
         World world = new World(12, 0.3, 0.02, 0.02, 0.1);
@@ -77,7 +96,7 @@ class SweepCorePropertyTest {
         Limits limits = new Limits(OptionalLong.empty(), OptionalLong.of(40), OptionalLong.empty(), 3, 8);
         for (Pruning pruning : List.of(new Pruning.None(), new Pruning.Halving(20, 1, 4, Pace.LOCKSTEP))) {
             for (int game = 0; game < GAMES; game++) {
-                SweepGame play = new SweepGame(new SweepRules(24, 6, pruning, RETRY, limits), ROUGH, game);
+                SweepGame play = new SweepGame(new SweepRules(24, 6, policy(pruning), RETRY, limits), ROUGH, game);
                 play.play();
                 int reports = 0;
                 for (int trial = 0; trial < 24; trial++) {
@@ -93,7 +112,8 @@ class SweepCorePropertyTest {
     void aBudgetOfTimeEndsTheSweepAtTheNextTick() {
         Limits limits = new Limits(OptionalLong.of(300_000), OptionalLong.empty(), OptionalLong.empty(), 3, 8);
         for (int game = 0; game < GAMES; game++) {
-            SweepGame play = new SweepGame(new SweepRules(24, 6, new Pruning.None(), RETRY, limits), ROUGH, game);
+            SweepGame play =
+                    new SweepGame(new SweepRules(24, 6, policy(new Pruning.None()), RETRY, limits), ROUGH, game);
             play.play();
             assertEquals(Effect.Reason.TIME_SPENT, play.state.finished().orElseThrow());
         }

@@ -1,8 +1,13 @@
 package io.mobula.tune.core;
 
+import static io.mobula.tune.core.SweepGame.policy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.tune.Scheduler;
+import io.mobula.tune.Standing;
+import io.mobula.tune.Standings;
 import io.mobula.tune.core.Pruning.Pace;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,11 +18,11 @@ import org.junit.jupiter.api.Test;
 class SweepCoreTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private SweepState state = SweepState.initial(rules(2, 1, new Pruning.None(), RetryRules.NONE));
+    private SweepState state = SweepState.initial(rules(2, 1, new Pruning.None(), RetryRules.NONE), 2);
     private final List<String> effects = new ArrayList<>();
 
     private static SweepRules rules(int trials, int concurrency, Pruning pruning, RetryRules retry) {
-        return new SweepRules(trials, concurrency, pruning, retry, limits(OptionalLong.empty(), 64));
+        return new SweepRules(trials, concurrency, policy(pruning), retry, limits(OptionalLong.empty(), 64));
     }
 
     private static Limits limits(OptionalLong trialNanos, int maxHeld) {
@@ -25,7 +30,7 @@ class SweepCoreTest {
     }
 
     private void start(SweepRules rules) {
-        state = SweepState.initial(rules);
+        state = SweepState.initial(rules, rules.trials());
         happens(new Event.Opened(0));
     }
 
@@ -43,6 +48,7 @@ class SweepCoreTest {
                         case Effect.ContinueTrial(int t, var _) -> "continue " + t;
                         case Effect.PauseTrial(int t, var _) -> "pause " + t;
                         case Effect.StopTrial(int t, var _, var _) -> "stop " + t;
+                        case Effect.CopyTrial(int t, int donor, var _) -> t + " copies " + donor;
                         case Effect.Conclude(int t, Ending ending, var _) -> t + " " + ending;
                         case Effect.Finish(Effect.Reason reason) -> "finish " + reason;
                     });
@@ -123,7 +129,7 @@ class SweepCoreTest {
         start(new SweepRules(
                 2,
                 2,
-                new Pruning.Halving(4, 1, 2, Pace.LOCKSTEP),
+                policy(new Pruning.Halving(4, 1, 2, Pace.LOCKSTEP)),
                 RetryRules.NONE,
                 limits(OptionalLong.of(SECOND), 64)));
         happens(new Event.TrialBegan(0, 1, 0));
@@ -170,6 +176,66 @@ class SweepCoreTest {
                 List.of("stop 2", "2 PRUNED", "finish ALL_ENDED"),
                 happens(report(2, 2, 0.4, false)),
                 "0.5 is the median");
+    }
+
+    private void start(int trials, int concurrency, Scheduler scheduler) {
+        start(new SweepRules(
+                trials, concurrency, policy(scheduler), RetryRules.NONE, limits(OptionalLong.empty(), 64)));
+    }
+
+    @Test
+    void eagerHalvingWaitsOnlyWhileAnotherTrialCouldChangeTheDecision() {
+        start(4, 4, Scheduler.asha(4, 1, 2).eager());
+        assertEquals(List.of(), happens(report(1, 1, 5, false)));
+        assertEquals(List.of(), happens(report(2, 1, 4, false)));
+        // Two of the four continue. Whatever trial 0 reports, trial 1 is one of them and trial 3 is not.
+        assertEquals(List.of("stop 3", "3 PRUNED", "continue 1"), happens(report(3, 1, 3, false)));
+        assertEquals(List.of("continue 0", "stop 2", "2 PRUNED"), happens(report(0, 1, 9, false)));
+    }
+
+    @Test
+    void aCopyEndsTheTaskOfItsTrialAndRestartsIt() {
+        start(2, 2, Scheduler.populationBased(3, 1, "rate"));
+        happens(report(0, 1, 9, true));
+        assertEquals(
+                List.of("pause 1", "1 copies 0", "start 0 run 2 attempt 1 from 1", "start 1 run 2 attempt 1 from 1"),
+                happens(report(1, 1, 1, true)));
+    }
+
+    @Test
+    void ordersThatCannotBeCarriedOutAreRefused() {
+        record Ordering(List<Order> orders) implements Scheduler {
+            @Override
+            public Decision afterReport(Standing trial, Standings sweep) {
+                return Decision.WAIT;
+            }
+
+            @Override
+            public List<Order> review(Standings sweep) {
+                return orders;
+            }
+        }
+        for (List<Scheduler.Order> orders : List.<List<Scheduler.Order>>of(
+                List.of(new Scheduler.Order.Promote(1)),
+                List.of(new Scheduler.Order.Stop(-1)),
+                List.of(new Scheduler.Order.Stop(0), new Scheduler.Order.Promote(0)),
+                List.of(new Scheduler.Order.Copy(0, 7, List.of(0.5))),
+                List.of(new Scheduler.Order.Copy(0, -1, List.of(0.5))))) {
+            start(2, 2, new Ordering(orders));
+            var refusal = assertThrows(IllegalStateException.class, () -> happens(report(0, 1, 1, true)));
+            assertTrue(refusal.getMessage().startsWith("The scheduler has"), refusal::getMessage);
+        }
+    }
+
+    @Test
+    void aSweepWhoseSearchEndsFinishesWithTheTrialsThatItHas() {
+        state = SweepState.initial(rules(9, 2, new Pruning.None(), RetryRules.NONE), 1);
+        happens(new Event.Opened(0));
+        assertTrue(state.needsTrial());
+        assertEquals(List.of("start 1 run 1 attempt 1 from 0"), happens(new Event.TrialsAdded(1, 0)));
+        assertEquals(List.of("0 SILENT"), happens(new Event.TrialEnded(0, 1, 0)));
+        assertEquals(List.of(), happens(new Event.SearchEnded(0)));
+        assertEquals(List.of("1 SILENT", "finish ALL_ENDED"), happens(new Event.TrialEnded(1, 1, 0)));
     }
 
     @Test

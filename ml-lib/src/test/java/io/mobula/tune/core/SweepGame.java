@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.tune.Scheduler;
+import io.mobula.tune.SearchSpace;
+import io.mobula.tune.Uniform;
+import io.mobula.tune.schedule.SchedulerPolicy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,11 +56,34 @@ final class SweepGame {
     private int finishes;
     private long nowNanos;
     SweepState state;
+    /** The donor of each copy, by its trial and iteration. */
+    final Map<String, Integer> donors = new TreeMap<>();
 
     SweepGame(SweepRules rules, World world, long seed) {
         this.random = new Random(seed);
         this.world = world;
-        this.state = SweepState.initial(rules);
+        this.state = SweepState.initial(rules, rules.trials());
+    }
+
+    record Config(@Uniform(min = 0, max = 1) double rate) {}
+
+    static Policy policy(Scheduler scheduler) {
+        return new SchedulerPolicy<>(scheduler, SearchSpace.of(Config.class), 0, _ -> new Config(0.5), _ -> true);
+    }
+
+    static Policy policy(Pruning pruning) {
+        return policy(
+                switch (pruning) {
+                    case Pruning.None _ -> Scheduler.fifo();
+                    case Pruning.Halving rule -> new Scheduler.Asha(rule);
+                    case Pruning.Median rule -> new Scheduler.MedianStopping(rule);
+                });
+    }
+
+    /** Lets the trials get their configurations one by one, as with an adaptive search. */
+    SweepGame onDemand() {
+        state = SweepState.initial(state.rules(), 1);
+        return this;
     }
 
     /** The ending and the scores of each trial. */
@@ -91,6 +118,7 @@ final class SweepGame {
                     IntStream.range(0, state.nextFresh())
                             .mapToObj(state.trials()::get)
                             .toList(),
+                    state.trials().size(),
                     0);
         }
         return play();
@@ -167,6 +195,7 @@ final class SweepGame {
             assertTrue(!over || answers, () -> "after the end: " + effect);
             perform(effect);
         }
+        if (state.needsTrial()) send(new Event.TrialsAdded(1, nowNanos));
     }
 
     private void perform(Effect effect) {
@@ -189,6 +218,10 @@ final class SweepGame {
             case Effect.Conclude(int trial, Ending ending, var _) -> {
                 assertFalse(endings.containsKey(trial), () -> "trial " + trial + " ends again");
                 endings.put(trial, ending);
+            }
+            case Effect.CopyTrial(int trial, int donor, var _) -> {
+                assertTrue(tasks.stream().noneMatch(task -> task.trial == trial), "a copy has no task");
+                donors.put(trial + "@" + state.trials().get(trial).scores().size(), donor);
             }
             case Effect.Finish _ -> finishes++;
         }

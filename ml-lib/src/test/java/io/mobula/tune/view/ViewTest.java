@@ -9,11 +9,14 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
 class ViewTest {
+    private static final Columns COLUMNS = new Columns("value", List.of());
+
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
     private final PrintStream out = new PrintStream(written, true, StandardCharsets.UTF_8);
 
@@ -25,6 +28,7 @@ class ViewTest {
                 kind,
                 3,
                 failed ? OptionalDouble.empty() : OptionalDouble.of(0.5),
+                Map.of(),
                 1.5,
                 1,
                 "rate=0.1 width=64",
@@ -32,7 +36,7 @@ class ViewTest {
     }
 
     private static Frame frame(Row... rows) {
-        return new Frame("digits", List.of(rows), Optional.of(rows[0]), 2);
+        return new Frame("digits", COLUMNS, List.of(rows), rows.length, Optional.of(rows[0]), 2);
     }
 
     private static Terminal terminal(int lines, int columns, Terminal.Colors colors) {
@@ -62,7 +66,7 @@ class ViewTest {
     }
 
     private static Frame running(double seconds) {
-        return new Frame("digits", List.of(row(0, Row.Kind.RUNNING)), Optional.empty(), seconds);
+        return new Frame("digits", COLUMNS, List.of(row(0, Row.Kind.RUNNING)), 1, Optional.empty(), seconds);
     }
 
     @Test
@@ -76,8 +80,9 @@ class ViewTest {
 
     @Test
     void namesCannotControlTheTerminal() {
-        Row row = new Row("trial-00", "done", Row.Kind.ENDED, 1, OptionalDouble.of(1), 1, 1, "name=a\n\u001b[2J", "");
-        new LineView(out).finish(new Frame("di\rgits", List.of(row), Optional.of(row), 1));
+        Row row = new Row(
+                "trial-00", "done", Row.Kind.ENDED, 1, OptionalDouble.of(1), Map.of(), 1, 1, "name=a\n\u001b[2J", "");
+        new LineView(out).finish(new Frame("di\rgits", COLUMNS, List.of(row), 1, Optional.of(row), 1));
         assertEquals(4, text().lines().count(), text());
         assertFalse(text().contains("\u001b") || text().contains("\r"), text());
         assertTrue(text().contains("name=a\\n\\u001b[2J") && text().contains("di\\rgits"), text());
@@ -113,7 +118,8 @@ class ViewTest {
         List<Row> shown = TableView.shown(rows, 4);
         assertEquals(List.of(rows.get(18), rows.get(19), rows.get(20), rows.get(21)), shown);
         assertEquals(rows, TableView.shown(rows, 40));
-        new TableView(out, terminal(9, 120, Terminal.Colors.NONE)).show(new Frame("digits", rows, Optional.empty(), 1));
+        new TableView(out, terminal(9, 120, Terminal.Colors.NONE))
+                .show(new Frame("digits", COLUMNS, rows, rows.size(), Optional.empty(), 1));
         assertTrue(text().contains("  … and 36 more"), text());
     }
 }

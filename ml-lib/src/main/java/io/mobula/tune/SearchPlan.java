@@ -1,0 +1,48 @@
+package io.mobula.tune;
+
+import io.mobula.api.Fn;
+import io.mobula.api.Mobula;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+
+/** A {@link SweepPlan} with the options that guide the search. Runs store this record, so its name and components stay. */
+record SearchPlan<C, M>(
+        SweepPlan<C, M> sweep,
+        List<Objective<M>> furtherObjectives,
+        List<Fn<C, Boolean>> constraints,
+        boolean distinct,
+        List<C> known,
+        List<Observation<C>> earlier,
+        int repeats,
+        OptionalDouble goal,
+        OptionalInt patience) {
+    /** @param trials the number of trials, including repeats */
+    static <C, M> SearchPlan<C, M> of(SweepSetup<C, M> setup, int trials) {
+        Options<C, M> o = setup.options();
+        return new SearchPlan<>(
+                SweepPlan.of(setup, trials / o.repeats),
+                o.furtherObjectives,
+                o.constraints,
+                o.distinct,
+                o.known,
+                o.earlier,
+                o.repeats,
+                o.goal,
+                o.patience);
+    }
+
+    SweepSetup<C, M> setup(Mobula mobula, String name) {
+        Options<C, M> options = sweep.setup(mobula, name).options().with(o -> {
+            o.furtherObjectives = furtherObjectives;
+            o.constraints = constraints;
+            o.distinct = distinct;
+            o.known = known;
+            o.earlier = earlier;
+            o.repeats = repeats;
+            o.goal = goal;
+            o.patience = patience;
+        });
+        return new SweepSetup<>(mobula, name, sweep.trainable(), options);
+    }
+}

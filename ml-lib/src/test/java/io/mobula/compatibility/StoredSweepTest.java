@@ -1,0 +1,53 @@
+package io.mobula.compatibility;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.compatibility.EarlierSweep.Config;
+import io.mobula.compatibility.EarlierSweep.Epoch;
+import io.mobula.tune.Domain;
+import io.mobula.tune.Result;
+import io.mobula.tune.SearchSpace;
+import io.mobula.tune.Trainable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Continues the sweep that {@link EarlierSweep} left between its first and second rung. */
+class StoredSweepTest {
+    @Test
+    void itEndsLikeAnUninterruptedOneAndThenTakesAnotherChoice(@TempDir Path folder) throws IOException {
+        StoredData.unpack("0.1.0-sweep.zip", folder);
+        SearchSpace<Config> space = SearchSpace.of(Config.class);
+        var tuner = EarlierSweep.tuner(space);
+        Trainable<Config, Epoch> learning = EarlierSweep.learning("none");
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
+            List<Result<Config, Epoch>> stored =
+                    tuner.find(mobula, "earlier").orElseThrow().soFar();
+            assertEquals(
+                    List.of(2, 2, 1, 2, 1, 1, 1, 1),
+                    stored.stream().map(trial -> trial.reports().size()).toList());
+            assertEquals(new Config(0.06525473930370229, 2), stored.getFirst().config());
+
+            var expected = outcome(tuner.fit(mobula, "plain", learning).all());
+            assertEquals(
+                    expected,
+                    outcome(tuner.resume().fit(mobula, "earlier", learning).all()));
+
+            var wider = EarlierSweep.tuner(space.with(Config::width, Domain.choice(1, 2, 3, 4)));
+            var all = wider.trials(16).resume().fit(mobula, "earlier", learning).all();
+            assertEquals(expected, outcome(all.subList(0, 8)));
+            assertTrue(all.stream().anyMatch(trial -> trial.config().width() == 4));
+        }
+    }
+
+    private static List<List<?>> outcome(List<Result<Config, Epoch>> trials) {
+        return trials.stream()
+                .<List<?>>map(trial -> List.of(trial.status(), trial.config(), trial.reports()))
+                .toList();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.mobula.tune.search;
+
+import org.jspecify.annotations.NullMarked;
