@@ -38,8 +38,8 @@ class ProtocolFieldsTest {
     void fieldsAreOnlyAddedAndOnlyWithANewProtocolVersion() throws IOException {
         var listed = new TreeMap<String, Integer>();
         for (String line : Files.readAllLines(LIST)) {
-            String[] parts = line.split(SINCE, 2);
-            listed.put(parts[0], Integer.parseInt(parts[1]));
+            int end = line.lastIndexOf(SINCE);
+            listed.put(line.substring(0, end), Integer.parseInt(line.substring(end + SINCE.length())));
         }
         var now = new TreeSet<String>();
         files().values().forEach(file -> add(file.getMessageTypes(), file.getEnumTypes(), now));
