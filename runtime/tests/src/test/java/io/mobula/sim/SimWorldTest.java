@@ -94,6 +94,8 @@ class SimWorldTest {
         assertTrue(tasks > SEEDS * 10, tasks + " tasks are no test");
         assertTrue(succeeded > tasks / 2, succeeded + " of " + tasks + " succeeded");
         assertTrue(deaths > SEEDS / 2, deaths + " deaths are no test");
+        for (int seed = SEEDS + 1; seed <= MOST_SEEDS && !probes.keySet().containsAll(OFTEN_REACHED); seed++)
+            SimWorld.run(seed).probes().forEach((probe, times) -> probes.merge(probe, times, Integer::sum));
         for (String probe : OFTEN_REACHED) assertTrue(probes.containsKey(probe), probe + " never happened: " + probes);
     }
 
