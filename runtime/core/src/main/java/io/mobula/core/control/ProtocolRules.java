@@ -4,7 +4,7 @@ import io.mobula.core.control.ControlState.Member;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Decides which releases may join a cluster, and when its protocol version rises (CTL-20). */
+/** Decides which releases may join a cluster, and when its protocol version rises (CTL-21). */
 public final class ProtocolRules {
 
     private ProtocolRules() {}
