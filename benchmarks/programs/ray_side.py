@@ -27,7 +27,7 @@ with open(os.path.join(home.name, "ray_bootstrap_config.yaml"), "w", encoding="u
 import numpy as np
 import ray
 
-# On this machine alone, and without the dashboard, which Mobula's node does not have either.
+# On this machine alone, and without the dashboard, which Mobula's node starts only at the first request.
 ray.init = functools.partial(ray.init, _node_ip_address="127.0.0.1", include_dashboard=False)
 
 

@@ -95,16 +95,16 @@ final class DeploymentFile implements AutoCloseable {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(classes); // a new session sends this loader's class path to the nodes
         try {
-            deploy(
-                    entries.stream().filter(entry -> names.contains(entry.name)).toList(),
-                    terminal.mobula(),
-                    terminal.out());
+            deployEntries(
+                    entries.stream().filter(entry -> names.contains(entry.name)).toList(), terminal);
         } finally {
             thread.setContextClassLoader(before);
         }
     }
 
-    private void deploy(List<Entry> chosen, Mobula mobula, PrintWriter out) {
+    private void deployEntries(List<Entry> chosen, CommandProvider.Terminal terminal) {
+        Mobula mobula = terminal.mobula();
+        PrintWriter out = terminal.out();
         List<Entry> withTokens =
                 chosen.stream().map(entry -> withToken(entry, mobula)).toList();
         try (Serving serving = Serving.on(mobula)) {
@@ -114,6 +114,7 @@ final class DeploymentFile implements AutoCloseable {
                         .status()
                         .targetVersion();
                 serving.keep(); // not earlier, so that a first deploy that fails leaves no listener behind
+                terminal.recordChange("deploy", entry.name);
                 out.println("Deployed " + entry.name + ", version " + version + ".");
                 out.flush();
             }

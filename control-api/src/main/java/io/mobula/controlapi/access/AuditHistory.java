@@ -33,6 +33,6 @@ public record AuditHistory(AuditLog requests, Supplier<List<Event>> events) {
                         change.operation(),
                         Texts.unlessEmpty(change.subject()),
                         Optional.of("command of " + change.account()),
-                        200));
+                        change.operation().equals("drainNode") ? 202 : 200)); // a drain is recorded before it is tried
     }
 }

@@ -65,10 +65,7 @@ public final class Authenticator {
     /** Empty if the cookie is forged or expired, the browser has logged out, or its token was revoked. */
     public Optional<Caller> ofCookie(String cookie) throws InterruptedException {
         Optional<Login> login = Login.read(cookie, signingKey, clock.instant());
-        if (login.isEmpty()) return Optional.empty();
-        if (cache.get()
-                .filter(copy -> copy.endedLogins().contains(login.get().key()))
-                .isPresent()) return Optional.empty();
+        if (login.isEmpty() || cache.hasEnded(login.get().key())) return Optional.empty();
         return ofTokenId(login.get().tokenId());
     }
 

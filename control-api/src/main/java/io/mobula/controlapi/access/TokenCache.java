@@ -61,6 +61,12 @@ final class TokenCache {
         return youngerThan(USABLE);
     }
 
+    /** Whether the login is known to have ended. A copy of any age can tell, because no login begins again. */
+    boolean hasEnded(String login) throws InterruptedException {
+        var _ = get();
+        return copy.filter(known -> known.endedLogins.contains(login)).isPresent();
+    }
+
     private Optional<Copy> youngerThan(Duration age) {
         return copy.filter(
                 known -> Duration.between(known.readAt, clock.instant()).abs().compareTo(age) < 0);

@@ -13,6 +13,7 @@ import io.mobula.controlapi.operation.Backend;
 import io.mobula.report.ClusterUse;
 import io.mobula.report.Job;
 import io.mobula.report.NodeUse;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -76,7 +77,7 @@ public final class ClusterReads {
     }
 
     EventCache.Events events() {
-        return shared(target -> events.refresh(watch(), target), "events");
+        return shared(target -> events.refresh(() -> watch().events(target, Instant.EPOCH)), "events");
     }
 
     /** The events about changes that were made with the command line. There are none without a cluster. */

@@ -45,7 +45,7 @@ public final class EventOperations implements Operations {
         long since = request.query("since").map(EventOperations::epochMillis).orElse(Long.MIN_VALUE);
         var search = new TextSearch(request);
         EventCache.Events known = reads.events();
-        List<Event> matching = known.all().stream()
+        List<Event> matching = known.ofCluster().stream()
                 .filter(event -> event.epochMillis() >= since && SEVERITIES.indexOf(event.severity()) >= severity)
                 .filter(event ->
                         search.test(event.text()) || search.test(event.subject()) || search.test(event.source()))

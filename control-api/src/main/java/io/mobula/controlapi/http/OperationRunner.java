@@ -23,6 +23,8 @@ final class OperationRunner {
     private static final Duration HANDLER_LIMIT = Duration.ofMinutes(2);
     private static final String BEARER = "Bearer ";
 
+    private record Credentials(Optional<String> authorization, Optional<String> cookie) {}
+
     private final Api api;
     private final BrowserRules rules;
     private final LoginCookie cookie;
@@ -41,7 +43,8 @@ final class OperationRunner {
     }
 
     void run(Exchange exchange, Operation operation, Map<String, String> path) throws Exception {
-        Optional<Caller> caller = identify(exchange);
+        var credentials = new Credentials(exchange.header("Authorization"), cookie.read(exchange));
+        Optional<Caller> caller = identify(credentials);
         Semaphore places = caller.filter(Caller::isLoggedIn)
                 .map(known -> ofRoles.get(known.role()))
                 .orElse(anonymous);
@@ -51,21 +54,24 @@ final class OperationRunner {
         try {
             var request = new OperationRequest(exchange, operation, path, cookie);
             request.setCaller(caller);
-            send(exchange, callAndAudit(exchange, operation, request));
+            send(
+                    exchange,
+                    callAndAudit(exchange, operation, request),
+                    () -> identify(credentials).equals(caller));
         } finally {
             places.release();
         }
     }
 
     /** Empty if the caller may do nothing. A wrong token never counts as no token. */
-    private Optional<Caller> identify(Exchange exchange) throws InterruptedException {
-        Optional<String> header = exchange.header("Authorization");
+    private Optional<Caller> identify(Credentials credentials) throws InterruptedException {
+        Optional<String> header = credentials.authorization;
         if (header.isPresent())
             return header.get().regionMatches(true, 0, BEARER, 0, BEARER.length())
                     ? api.authenticator()
                             .ofToken(header.get().substring(BEARER.length()).strip())
                     : Optional.empty();
-        Optional<String> sent = cookie.read(exchange);
+        Optional<String> sent = credentials.cookie;
         Optional<Caller> login = sent.isPresent() ? api.authenticator().ofCookie(sent.get()) : Optional.empty();
         return login.isPresent() || rules.tokenNeeded() ? login : Optional.of(Caller.ANONYMOUS);
     }
@@ -130,14 +136,14 @@ final class OperationRunner {
         };
     }
 
-    private void send(Exchange exchange, Reply reply) throws Exception {
+    private void send(Exchange exchange, Reply reply, WebSockets.Permission permission) throws Exception {
         switch (reply) {
             case Reply.Json(int status, Object value) ->
                 exchange.send(status, RequestValidator.JSON, ApiJson.MAPPER.writeValueAsBytes(value));
             case Reply.Text text -> exchange.send(text);
             case Reply.Empty(int status) -> exchange.sendEmpty(status);
             case Reply.Download download -> exchange.send(download);
-            case Reply.WebSocket(var writer) -> webSockets.serve(exchange, writer);
+            case Reply.WebSocket(var writer) -> webSockets.serve(exchange, writer, permission);
         }
     }
 }

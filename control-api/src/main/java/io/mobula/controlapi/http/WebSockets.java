@@ -25,6 +25,11 @@ final class WebSockets {
     private static final Logger LOG = LoggerFactory.getLogger(WebSockets.class);
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
 
+    /** Checked before each message, because a token can be revoked while its socket is open. */
+    interface Permission {
+        boolean stillHolds() throws InterruptedException;
+    }
+
     private final WebSocketComponents components = new WebSocketComponents();
     private final Handshaker handshaker = Handshaker.newInstance();
 
@@ -34,8 +39,8 @@ final class WebSockets {
     }
 
     /** Completes the exchange, and runs the writer on this thread. */
-    void serve(Exchange exchange, Reply.MessageWriter writer) {
-        var socket = new Socket();
+    void serve(Exchange exchange, Reply.MessageWriter writer, Permission permission) {
+        var socket = new Socket(permission);
         var settings = new Configuration.ConfigurationCustomizer();
         settings.setIdleTimeout(Duration.ZERO); // a job may print nothing for hours
         if (!handshaker.upgradeRequest(
@@ -54,7 +59,12 @@ final class WebSockets {
 
     private static final class Socket implements FrameHandler, Reply.Messages {
         final CompletableFuture<CoreSession> opened = new CompletableFuture<>();
+        private final Permission permission;
         private volatile boolean closed;
+
+        Socket(Permission permission) {
+            this.permission = permission;
+        }
 
         @Override
         public void onOpen(CoreSession session, Callback callback) {
@@ -101,8 +111,13 @@ final class WebSockets {
         public void send(String text) throws IOException {
             CoreSession session = opened.join();
             var sent = new Callback.Completable();
-            session.sendFrame(new Frame(OpCode.TEXT, text), sent, false);
             try {
+                if (!permission.stillHolds()) {
+                    closed = true;
+                    session.close(CloseStatus.POLICY_VIOLATION, "The token is no longer valid", Callback.NOOP);
+                    return;
+                }
+                session.sendFrame(new Frame(OpCode.TEXT, text), sent, false);
                 sent.get(WRITE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             } catch (ExecutionException | TimeoutException | InterruptedException failed) {
                 if (failed instanceof InterruptedException)

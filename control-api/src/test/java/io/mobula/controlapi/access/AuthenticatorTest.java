@@ -88,6 +88,16 @@ class AuthenticatorTest {
     }
 
     @Test
+    void aLogoutHoldsWhileTheJournalIsDown() throws Exception {
+        String cookie = server.newCookie(Caller.CLUSTER);
+        server.logOut(cookie);
+        journalIsDown = true;
+        pass(TokenCache.USABLE.multipliedBy(2));
+
+        assertEquals(Optional.empty(), server.ofCookie(cookie));
+    }
+
+    @Test
     void recordsOfLogoutsAreDeletedWhenTheLoginWouldHaveExpired() throws Exception {
         server.logOut(server.newCookie(Caller.CLUSTER));
         pass(Authenticator.LOGIN_LIFETIME.plusSeconds(1));

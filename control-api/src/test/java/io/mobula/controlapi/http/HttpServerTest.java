@@ -16,11 +16,14 @@ import io.mobula.controlapi.ApiFixture.Client;
 import io.mobula.controlapi.access.AuditLog;
 import io.mobula.controlapi.access.Auditor;
 import io.mobula.controlapi.access.Authenticator;
+import io.mobula.controlapi.access.Caller;
 import io.mobula.controlapi.access.TokenStore;
 import io.mobula.controlapi.openapi.ApiDocument;
 import io.mobula.controlapi.operation.Handler;
 import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.Reply;
+import io.mobula.controlapi.operation.Role;
+import io.mobula.journal.FolderJournal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,6 +34,8 @@ import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +61,9 @@ class HttpServerTest {
     private static final String CUSTOM = "/api/things/custom";
     private static final String SCRIPT = "console.log(1);".repeat(100);
 
+    private static FolderJournal journal;
+    private static TokenStore tokens;
+    private static volatile Duration clockAhead = Duration.ZERO;
     private static Api api;
     private static HttpServer server;
     private static Client anonymous;
@@ -77,13 +85,15 @@ class HttpServerTest {
                 "getThing", request -> Reply.text("text/plain", request.path("id")),
                 "custom", request -> custom.handle(request));
         Supplier<Journal> none = () -> {
-            throw new IllegalStateException("this server has no journal");
+            throw new IllegalStateException("this server has no audit log");
         };
-        InstantSource clock = InstantSource.system();
+        InstantSource clock = () -> Instant.now().plus(clockAhead);
+        journal = FolderJournal.open(folder.resolve("journal"));
+        tokens = new TokenStore(() -> journal, clock);
         api = new Api(
                 ApiDocument.of(List.of(ApiDocument.part("common"), things)),
                 handlers,
-                new Authenticator(TOKEN, new TokenStore(none, clock), clock),
+                new Authenticator(TOKEN, tokens, clock),
                 new Auditor(new AuditLog(none), clock),
                 (_, _, _) -> {});
         server = HttpServer.start(
@@ -99,8 +109,9 @@ class HttpServerTest {
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
         server.close();
+        journal.close();
     }
 
     @Test
@@ -314,6 +325,26 @@ class HttpServerTest {
         assertEquals(
                 "403 ORIGIN_REFUSED",
                 stranger.post("/api/things", Map.of("name", "a")).problem());
+    }
+
+    @Test
+    void aWebSocketClosesWhenItsTokenIsRevoked() throws Exception {
+        String token = tokens.create("reader", Role.VIEWER, Caller.CLUSTER);
+        custom = _ -> Reply.webSocket(messages -> {
+            messages.send("one");
+            tokens.revoke("reader");
+            clockAhead = clockAhead.plusSeconds(3);
+            messages.send("two");
+        });
+        URI address = URI.create("ws://" + server.uri().getAuthority() + CUSTOM);
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            var received = new Received();
+            var builder = http.newWebSocketBuilder().header("Authorization", "Bearer " + token);
+            WebSocket socket = builder.buildAsync(address, received).join();
+            assertEquals("one 1008", received.all.join());
+            socket.abort();
+            http.shutdownNow();
+        }
     }
 
     @Test

@@ -12,11 +12,10 @@ final class NodeTraces {
     /** The variables for this process and for the node's drivers. A setting overrides its variable. */
     static Map<String, String> variables(NodeSetup setup) {
         MonitoringConfig.Traces settings = setup.config().monitoring().traces();
-        var variables = new TreeMap<>(TraceVariables.ofThisJvm());
-        settings.endpoint().ifPresent(url -> {
-            variables.put(TraceVariables.ENDPOINT, url.toString());
-            variables.put(TraceVariables.PROTOCOL, "http/protobuf");
-        });
+        Map<String, String> own = TraceVariables.ofThisJvm();
+        var variables = new TreeMap<>(settings.endpoint()
+                .map(url -> TraceVariables.withEndpoint(own, url.toString()))
+                .orElse(own));
         if (settings.sampleRatio() < 1) {
             variables.put(TraceVariables.SAMPLER, "parentbased_traceidratio");
             variables.put(TraceVariables.RATIO, Double.toString(settings.sampleRatio()));

@@ -51,6 +51,17 @@ public final class TraceVariables {
         return variables.containsKey(ENDPOINT) || variables.containsKey(BASE_ENDPOINT);
     }
 
+    /** The variables with this endpoint. Headers that were given for another endpoint are dropped. */
+    public static Map<String, String> withEndpoint(Map<String, String> variables, String endpoint) {
+        var changed = new TreeMap<>(variables);
+        String named = variables.getOrDefault(ENDPOINT, variables.getOrDefault(BASE_ENDPOINT, endpoint));
+        boolean isSame = (endpoint + "/").startsWith(named.endsWith("/") ? named : named + "/");
+        if (!isSame) OF_COLLECTOR.forEach(changed::remove);
+        changed.put(ENDPOINT, endpoint);
+        changed.put(PROTOCOL, "http/protobuf");
+        return changed;
+    }
+
     /** The variables of a driver: its own, and those of its node where it has none. */
     public static Map<String, String> ofDriver(Map<String, String> own, Map<String, String> ofNode) {
         if (nameCollector(own) || ofNode.isEmpty()) return own;

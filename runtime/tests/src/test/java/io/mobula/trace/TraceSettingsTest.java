@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,6 +66,20 @@ class TraceSettingsTest {
                 TraceVariables.ofDriver(variables("OTEL_SERVICE_NAME=shop", "OTEL_EXPORTER_OTLP_HEADERS=a=b"), node));
         Map<String, String> own = variables("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT=http://mine/");
         assertEquals(own, TraceVariables.ofDriver(own, node));
+    }
+
+    @Test
+    void headersForOneCollectorDoNotReachTheCollectorOfTheSetting() {
+        String headers = "OTEL_EXPORTER_OTLP_HEADERS";
+        var withOwn = variables("OTEL_EXPORTER_OTLP_ENDPOINT=http://one", headers + "=key=secret");
+        assertEquals(
+                List.of(true, true, false),
+                Stream.of(
+                                TraceVariables.withEndpoint(variables(headers + "=key=secret"), "http://one/v1/traces"),
+                                TraceVariables.withEndpoint(withOwn, "http://one/v1/traces"),
+                                TraceVariables.withEndpoint(withOwn, "http://one.example/v1/traces"))
+                        .map(variables -> variables.containsKey(headers))
+                        .toList());
     }
 
     @Test
