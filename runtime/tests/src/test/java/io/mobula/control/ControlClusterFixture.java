@@ -7,6 +7,11 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.NodeDescription;
+import io.mobula.core.directory.ActorRecord;
+import io.mobula.core.directory.DirectoryReply;
+import io.mobula.core.directory.DirectoryRequest;
+import io.mobula.core.directory.Sample;
+import io.mobula.core.directory.Sample.Spec;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import java.io.IOException;
@@ -193,5 +198,14 @@ abstract class ControlClusterFixture {
     void crash(Node node) {
         running.remove(node);
         node.control.abandon();
+    }
+
+    static Spec actor(long id, ProcessId job) {
+        return Spec.of(id).of(job);
+    }
+
+    static ActorRecord create(Node by, Spec spec) throws Exception {
+        var request = new DirectoryRequest.CreateActor(spec.spec(), Sample.FACTORY);
+        return ((DirectoryReply.Found) await(by.control.ask(request))).actor();
     }
 }

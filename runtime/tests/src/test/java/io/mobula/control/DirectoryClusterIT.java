@@ -13,7 +13,6 @@ import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.Sample;
-import io.mobula.core.directory.Sample.Spec;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
@@ -32,15 +31,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests how the control log places actors, and which nodes hear of them. */
 class DirectoryClusterIT extends ControlClusterFixture {
-    private static Spec actor(long id, ProcessId job) {
-        return Spec.of(id).of(job);
-    }
-
-    private static ActorRecord create(Node by, Spec spec) throws Exception {
-        var request = new DirectoryRequest.CreateActor(spec.spec(), Sample.FACTORY);
-        return ((DirectoryReply.Found) await(by.control.ask(request))).actor();
-    }
-
     private static boolean tells(ControlEvent event, Predicate<ActorRecord> wanted) {
         return event instanceof ControlEvent.Directed(DirectoryChange change)
                 && change.actors().stream().anyMatch(wanted);
