@@ -1,4 +1,4 @@
-import { useState, type FormEvent, type ReactNode } from 'react';
+import { useRef, useState, type FormEvent, type ReactNode } from 'react';
 import { toApiError } from '../api/error';
 import { refreshAll } from '../api/usePoll';
 import { useSession, type Role } from '../app/session';
@@ -39,6 +39,7 @@ export function ActionButton({
   const [asking, setAsking] = useState(false);
   const [busy, setBusy] = useState(false);
   const [failure, setFailure] = useState<string>();
+  const question = useRef<HTMLFormElement>(null);
   const obstacle = session.may(role) ? disabledBecause : `This needs the role ${role}. Your role is ${session.role}.`;
 
   async function run(form: FormData) {
@@ -48,7 +49,8 @@ export function ActionButton({
       setAsking(false);
       if (done) toast('good', done);
     } catch (error) {
-      if (confirm) setFailure(toApiError(error).message);
+      // The question may have closed while the request was under way.
+      if (question.current) setFailure(toApiError(error).message);
       else toast('bad', toApiError(error).message);
     } finally {
       setBusy(false);
@@ -82,7 +84,7 @@ export function ActionButton({
       </button>
       {asking && confirm && (
         <Dialog title={confirm.title} onClose={() => setAsking(false)}>
-          <form className="stack" onSubmit={submit}>
+          <form ref={question} className="stack" onSubmit={submit}>
             {typeof confirm.body === 'string' ? <p>{confirm.body}</p> : confirm.body}
             {failure && <Notice tone="bad">{failure}</Notice>}
             <div className="row dialog-buttons">

@@ -16,6 +16,9 @@ import {
   Table,
 } from '../../components';
 import { ABSENT, formatCount, formatDuration, toMillis } from '../../text/format';
+import { isScaledToZero, versionState } from './rollout';
+import { RolloutActions } from './RolloutActions';
+import { CandidateNotice, DecisionCard, RuleCard } from './RolloutCards';
 import { DeploymentBadge, formatRate, formatVersion, trafficColumns } from './ServingPage';
 import { TryCard } from './TryCard';
 
@@ -40,7 +43,7 @@ export function DeploymentPage({ name }: { name: string }) {
     <Page
       title={name}
       parents={[{ label: 'Serving', to: '/serving' }]}
-      badge={deployment && <DeploymentBadge state={deployment.state} />}
+      badge={deployment && <DeploymentBadge deployment={deployment} />}
       subtitle={
         deployment && <span className="wrap">{`Version ${formatVersion(deployment)} · ${deployment.type}`}</span>
       }
@@ -54,6 +57,7 @@ export function DeploymentPage({ name }: { name: string }) {
                 </option>
               ))}
             </select>
+            {details.data && <RolloutActions details={details.data} />}
             <ActionButton
               label="Remove"
               role="admin"
@@ -72,8 +76,13 @@ export function DeploymentPage({ name }: { name: string }) {
       <Loaded of={details}>
         {(data) => (
           <>
+            <CandidateNotice details={data} />
             <Traffic details={data} minutes={minutes} />
-            <ReplicaCard replicas={data.replicas} />
+            <ReplicaCard details={data} />
+            <div className="columns">
+              <RuleCard details={data} />
+              <DecisionCard decisions={data.decisions} />
+            </div>
             <div className="columns">
               <TryCard details={data} />
               <VersionCard details={data} />
@@ -126,7 +135,7 @@ function Traffic({ details: { deployment, history, versions }, minutes }: { deta
         <Stat
           label="Replicas ready"
           value={readyReplicas}
-          unit={`of ${targetReplicas}`}
+          unit={isScaledToZero(deployment) ? 'none needed' : `of ${targetReplicas}`}
           tone={readyReplicas < targetReplicas ? 'warn' : undefined}
         />
       </Stats>
@@ -162,7 +171,7 @@ function Traffic({ details: { deployment, history, versions }, minutes }: { deta
   );
 }
 
-function ReplicaCard({ replicas }: { replicas: Details['replicas'] }) {
+function ReplicaCard({ details: { replicas, deployment } }: { details: Details }) {
   return (
     <Card title="Replicas" flush>
       <Table
@@ -183,18 +192,20 @@ function ReplicaCard({ replicas }: { replicas: Details['replicas'] }) {
             cell: ({ traffic }) => formatCount(traffic.requests),
           },
         ]}
-        empty={<Empty title="No replicas" />}
+        empty={
+          isScaledToZero(deployment) ? (
+            <Empty title="Scaled to zero">The next request starts a replica and waits for it.</Empty>
+          ) : (
+            <Empty title="No replicas" />
+          )
+        }
       />
     </Card>
   );
 }
 
-function VersionCard({ details: { versions, deployment } }: { details: Details }) {
-  function stateOf({ version, problem }: Schemas['DeploymentVersion']) {
-    if (problem) return <StateBadge state="failed" />;
-    if (version === deployment.version) return <StateBadge state="serving" tone="good" />;
-    return <StateBadge state={version === deployment.targetVersion ? 'deploying' : 'replaced'} />;
-  }
+function VersionCard({ details }: { details: Details }) {
+  const { versions, deployment } = details;
   return (
     <Card title="Versions" flush>
       <Table
@@ -202,7 +213,7 @@ function VersionCard({ details: { versions, deployment } }: { details: Details }
         rows={versions}
         columns={[
           { header: 'Version', cell: ({ version }) => version },
-          { header: 'State', cell: stateOf },
+          { header: 'State', cell: (row) => <StateBadge {...versionState(row, details)} /> },
           { header: 'Deployed', cell: ({ deployedAt }) => <Ago time={deployedAt} /> },
           { header: 'Replicas', numeric: true, cell: ({ replicas }) => replicas },
           { header: 'Note', grow: true, wrap: true, wideOnly: true, cell: ({ problem }) => problem ?? '' },

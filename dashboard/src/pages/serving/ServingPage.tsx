@@ -3,6 +3,7 @@ import { useGet } from '../../api/useGet';
 import { path } from '../../app/router';
 import { Card, CopyButton, Empty, Page, Section, StateBadge, Table, type Column } from '../../components';
 import { formatDuration, formatNumber } from '../../text/format';
+import { isScaledToZero } from './rollout';
 
 /** A rate with three significant digits. */
 export function formatRate(perSecond: number): string {
@@ -30,8 +31,14 @@ export function trafficColumns<T extends { traffic: Schemas['ReplicaTraffic'] }>
   ];
 }
 
-export function DeploymentBadge({ state }: { state: Schemas['Deployment']['state'] }) {
-  return <StateBadge state={state} tone={state === 'RUNNING' ? 'good' : undefined} />;
+export function DeploymentBadge({ deployment }: { deployment: Schemas['Deployment'] }) {
+  const { state } = deployment;
+  return (
+    <StateBadge
+      state={isScaledToZero(deployment) ? 'scaled to zero' : state}
+      tone={state === 'RUNNING' ? 'good' : undefined}
+    />
+  );
 }
 
 export function formatVersion({ version, targetVersion }: Schemas['Deployment']): string {
@@ -52,7 +59,7 @@ export function ServingPage() {
             rowLink={({ name }) => path`/serving/${name}`}
             columns={[
               { header: 'Name', grow: true, cell: ({ name }) => name },
-              { header: 'State', cell: ({ state }) => <DeploymentBadge state={state} /> },
+              { header: 'State', cell: (row) => <DeploymentBadge deployment={row} /> },
               { header: 'Version', numeric: true, wideOnly: true, cell: formatVersion },
               {
                 header: 'Replicas',
