@@ -30,7 +30,7 @@ final class FoundSweep<C, M> implements WatchedSweep<C, M> {
     /** The run whose step has started this sweep. */
     private final Optional<String> parent;
 
-    /** Has the configurations of trials that have not started; null if they are chosen on demand. */
+    /** Has the configurations of trials that have not started; null if there are none, or if they are chosen on demand. */
     private @Nullable Proposals<C, M> proposals;
 
     private volatile int planned;
@@ -119,7 +119,8 @@ final class FoundSweep<C, M> implements WatchedSweep<C, M> {
     private synchronized List<Result<C, M>> read(RunSummary run) {
         boolean running = runs.isExecuted(run);
         history.refresh();
-        if (!options.choosesOnDemand() && planned != history.trials()) {
+        if (options.choosesOnDemand() || history.started().size() == history.trials()) proposals = null;
+        else if (proposals == null || planned != history.trials()) {
             OptionalInt count = OptionalInt.of(history.trials() / options.repeats);
             proposals = new Proposals<>(options.with(o -> o.trials = count), history.savedConfigs());
         }

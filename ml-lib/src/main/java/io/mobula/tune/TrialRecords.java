@@ -125,7 +125,7 @@ final class TrialRecords<C, M> {
     /** Deletes the checkpoints of ended trials, except those of the best ones. Returns the numbers of their trials. */
     synchronized List<Integer> dropCheckpoints() {
         List<Integer> ended = checkpoints.keySet().stream()
-                .filter(trial -> sameConfig(trial).allMatch(this::isFinal))
+                .filter(trial -> isFinal(trial) && sameConfig(trial).allMatch(this::isFinal))
                 .sorted(Comparator.<Integer>comparingLong(
                                 trial -> sameConfig(trial).filter(this::counts).count())
                         .thenComparingDouble(this::meanScore)

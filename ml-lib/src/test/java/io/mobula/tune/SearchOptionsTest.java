@@ -199,6 +199,20 @@ class SearchOptionsTest {
     }
 
     @Test
+    void aProgramFindsAFinishedSweepWithoutKnowingItsFirstConfigurations() {
+        var grid = Tuner.over(SearchSpace.of(Config.class)
+                        .with(Config::rate, Domain.uniform(0, 1).points(2)))
+                .maximize(Epoch::score)
+                .search(Search.grid())
+                .display(Display.NONE);
+        var results = grid.startWith(List.of(new Config(0.5, 1))).resume().fit(mobula, "between", learning(1));
+        assertEquals(9, results.all().size());
+        assertEquals(
+                outcome(results),
+                outcome(grid.find(mobula, "between").orElseThrow().results()));
+    }
+
+    @Test
     void aSweepLearnsFromAnEarlierOneWithoutRepeatingIt() {
         var tuner = SERIAL.search(new Doubling(0.1));
         var earlier = tuner.trials(2).fit(mobula, "earlier", learning(1));
