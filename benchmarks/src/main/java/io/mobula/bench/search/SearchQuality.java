@@ -4,6 +4,7 @@ import io.mobula.bench.search.CurveReplay.Outcome;
 import io.mobula.tune.Scheduler;
 import io.mobula.tune.Search;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -66,7 +67,7 @@ public final class SearchQuality {
             });
         row("mixed: seeds that found the best in " + LONG, entry -> found(mixed, entry.search()));
         row(
-                "suggestions per second at 100 / 1,000 trials",
+                "suggestions per CPU second at 100 / 1,000 trials",
                 entry -> rate(entry.search(), 100) + " / " + (entry.slow() ? "–" : rate(entry.search(), 1_000)));
     }
 
@@ -84,11 +85,16 @@ public final class SearchQuality {
         double rate = median(seeds(7).mapToDouble(seed -> {
             var run = TestFunctions.HARTMANN.start(search, seed);
             var _ = run.bestAfter(trials - margin);
-            long startNanos = System.nanoTime();
+            long startNanos = cpuNanos();
             var _ = run.bestAfter(trials + margin);
-            return 2e9 * margin / (System.nanoTime() - startNanos);
+            return 2e9 * margin / (cpuNanos() - startNanos);
         }));
         return String.format(Locale.ROOT, "%,.0f", rate);
+    }
+
+    /** A search uses one thread. Its CPU time depends less on other programs than the clock does. */
+    private static long cpuNanos() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 
     private static void schedulers(CurveTable curves) {
