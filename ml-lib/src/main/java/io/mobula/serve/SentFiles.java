@@ -9,11 +9,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +29,8 @@ record SentFiles(String id, List<Entry> entries) {
 
     /** Files are sent in pieces of this size, so that no process needs a whole file in its heap. */
     static final int PIECE_BYTES = 16 << 20;
+
+    private static final Duration FOREVER = Duration.ofDays(10_000);
 
     /** Each file with contents is at least one value in the entries of the control log. */
     private static final int MOST_ENTRIES = 1_000;
@@ -67,9 +71,24 @@ record SentFiles(String id, List<Entry> entries) {
         var pieces = new ArrayList<ObjectRef<byte[]>>();
         try (InputStream in = Files.newInputStream(path)) {
             for (byte[] piece = in.readNBytes(PIECE_BYTES); piece.length > 0; piece = in.readNBytes(PIECE_BYTES))
-                pieces.add(mobula.put(piece));
+                pieces.add(onNode(mobula, piece));
         }
         return new Entry(parts, Files.isExecutable(path) ? Kind.EXECUTABLE : Kind.FILE, pieces);
+    }
+
+    /** Moves a piece to the store of a node, because that of a program is small and does not spill to disk. */
+    private static ObjectRef<byte[]> onNode(Mobula mobula, byte[] piece) {
+        ObjectRef<byte[]> here = mobula.put(piece);
+        try {
+            // With retries, the program would keep the piece in order to run the task again.
+            ObjectRef<byte[]> there =
+                    mobula.task().name("send file").cpus(0).maxRetries(0).submit(() -> here.get());
+            mobula.await(List.of(there), 1, FOREVER);
+            if (there.state() != Future.State.SUCCESS) there.get();
+            return there;
+        } finally {
+            here.release();
+        }
     }
 
     /** Writes all files into an empty folder, and returns the given files and folders by their names. */
