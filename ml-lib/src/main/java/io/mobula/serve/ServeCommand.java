@@ -4,7 +4,6 @@ import io.mobula.api.Cluster;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.RolloutDetails;
-import io.mobula.serve.monitor.ServeMonitor;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -89,8 +88,10 @@ public final class ServeCommand implements CommandProvider {
     }
 
     private static Optional<RolloutDetails> rollout(String name, Terminal terminal) {
-        return new ServeMonitor(terminal.mobula().withNamespace(Serve.NAMESPACE))
-                .details(name)
+        return terminal.mobula()
+                .withNamespace(Serve.NAMESPACE)
+                .find(Controller.class, Controller.NAME)
+                .flatMap(controller -> RetriedCalls.get(() -> controller.call(c -> c.details(name))))
                 .map(DeploymentDetails::rollout);
     }
 
