@@ -25,11 +25,18 @@ const WAITING_STATES: State[] = ['FETCHING', 'WAITING', 'QUEUED', 'BLOCKED', 'DE
 const MAX_NAMES = 200;
 
 export function TaskTable({ scope }: { scope: Scope }) {
+  const [internal, setInternal] = useQueryParam('task-internal');
   return (
     <PagedTable
       label="Tasks"
       path="/api/v1/tasks"
-      params={{ query: scope }}
+      params={{ query: { ...scope, includeInternal: !!internal } }}
+      actions={
+        <label className="row muted" title="Calls that Mobula makes for itself, if they have not ended or have failed">
+          <input type="checkbox" checked={!!internal} onChange={() => setInternal(internal ? undefined : 'shown')} />
+          Show Mobula's own
+        </label>
+      }
       prefix="task-"
       filters={[
         { name: 'name', label: 'Search tasks' },
@@ -93,8 +100,9 @@ function threadsLink({ state, node, job }: Schemas['Task']) {
 export function TaskCounts({ job }: { job?: string }) {
   const [chosenJob] = useQueryParam('task-job');
   const [chosenName] = useQueryParam('task-name');
+  const [internal] = useQueryParam('task-internal');
   const groups = useGet('/api/v1/task-counts', {
-    query: { job: job ?? (chosenJob || undefined), limit: MAX_NAMES },
+    query: { job: job ?? (chosenJob || undefined), includeInternal: !!internal, limit: MAX_NAMES },
   }).data;
   if (!groups?.items.length) return null;
 

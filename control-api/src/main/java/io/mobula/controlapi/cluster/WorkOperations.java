@@ -95,8 +95,13 @@ public final class WorkOperations implements Operations {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
+    private Query taskQuery(ApiRequest request, int limit) {
+        Query all = reads.query(request, limit);
+        return request.query("includeInternal").map(Boolean::parseBoolean).orElse(true) ? all : all.withoutInternal();
+    }
+
     private Reply tasks(ApiRequest request) {
-        Query query = reads.query(request, request.paging().limit());
+        Query query = taskQuery(request, request.paging().limit());
         TaskPosition after = request.paging()
                 .cursor()
                 .map(cursor -> TaskPosition.ofCursor(cursor).orElseThrow(Paging::foreignCursor))
@@ -111,7 +116,7 @@ public final class WorkOperations implements Operations {
     }
 
     private Reply taskCounts(ApiRequest request) {
-        Query query = reads.query(request, 0);
+        Query query = taskQuery(request, 0);
         Found<TaskCount> found = reads.shared(target -> reads.watch().taskCounts(target, query), "task counts", query);
         List<TaskGroup> groups =
                 found.rows().stream()

@@ -267,6 +267,7 @@ paths:
       description: A task that changes its state between two pages may be listed twice or not at all. Each process keeps its latest 16,384 ended tasks.
       parameters:
         - { name: state, in: query, schema: { $ref: "#/components/schemas/TaskState" } }
+        - $ref: "#/components/parameters/IncludeInternal"
         - $ref: "#/components/parameters/OfJob"
         - $ref: "#/components/parameters/OnNode"
         - $ref: "#/components/parameters/NamePart"
@@ -283,6 +284,7 @@ paths:
       x-role: viewer
       summary: Count the tasks of each job and name by state, the largest groups first
       parameters:
+        - $ref: "#/components/parameters/IncludeInternal"
         - $ref: "#/components/parameters/OfJob"
         - $ref: "#/components/parameters/NamePart"
         - $ref: "common.yaml#/components/parameters/Limit"
@@ -426,6 +428,11 @@ components:
       in: query
       description: Only entries on the node with this name.
       schema: { type: string, minLength: 1, maxLength: 200 }
+    IncludeInternal:
+      name: includeInternal
+      in: query
+      description: With false, leaves out the calls that Mobula's libraries make for themselves. Such a call is listed until it ends, and afterwards only if it failed.
+      schema: { type: boolean, default: true }
     NamePart:
       name: name
       in: query

@@ -92,7 +92,7 @@ class ClusterOperationsProcessIT {
             assertTrue(groups.at("/items/0/counts/QUEUED").asInt() > 10_000, groups.toString());
             var listed = new ArrayList<String>();
             for (String cursor = ""; ; ) {
-                JsonNode page = api.get("/api/v1/tasks?state=QUEUED&limit=1000" + cursor)
+                JsonNode page = api.get("/api/v1/tasks?state=QUEUED&includeInternal=false&limit=1000" + cursor)
                         .ok();
                 listed.addAll(texts(page.get("items"), "/id"));
                 if (!page.has("nextCursor")) break;

@@ -14,10 +14,12 @@ import io.mobula.run.log.Failure;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One launch of an attempt at its host. All but {@link #run} is used under the host's lock. */
@@ -28,6 +30,7 @@ final class HostedStep {
     private static final long ANNOUNCE_MILLIS = 300;
 
     private static final long SAVE_RETRY_MILLIS = 5_000;
+    private static final int MOST_CAUSES = 100;
 
     final AttemptId id;
     private final Work work;
@@ -59,8 +62,8 @@ final class HostedStep {
         return beganMillis.isPresent();
     }
 
-    /** Runs the body on this thread and saves its result. Rethrows an {@link OutOfMemoryError} for the runtime. */
-    void run(RunStorage storage, Tracer tracer, Consumer<Ending> ended) {
+    /** Runs the body on this thread and saves its result. Reports a failure and then rethrows it, so that the task fails too. */
+    void run(RunStorage storage, Tracer tracer, Consumer<Ending> ended) throws Exception {
         var values = Values.waitingForNodes(storage, work.program().getClassLoader());
         var tracker = new ArtifactTracker(id, values);
         Optional<ThreadUsage> before = ThreadUsage.soFar();
@@ -84,8 +87,19 @@ final class HostedStep {
             ended.accept(new Ending.Succeeded(save(values, value)));
         } catch (Exception | Error thrown) {
             ended.accept(new Ending.Failed(values.failure(id.path(), thrown)));
-            if (thrown instanceof OutOfMemoryError memory) throw memory;
+            if (thrown instanceof OutOfMemoryError) throw thrown;
+            Failure why = stopped;
+            if (why != null && why.reason() == Failure.Reason.CANCELLED) return;
+            // The runtime would end this process, with its other steps, for an error that the body has survived.
+            if (isCausedByOutOfMemory(thrown)) throw new ExecutionException(thrown.toString(), null);
+            throw thrown;
         }
+    }
+
+    private static boolean isCausedByOutOfMemory(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .limit(MOST_CAUSES)
+                .anyMatch(OutOfMemoryError.class::isInstance);
     }
 
     /** Waits for room on the disk, because the body has had its effect and must not run again. */

@@ -63,7 +63,7 @@ final class StepHost implements AutoCloseable {
     /** The task of one launch. In another process, which replaces that of the host, it does nothing. */
     private record Start(String host, long ticket) implements Action {
         @Override
-        public void run() {
+        public void run() throws Exception {
             StepHost found = IN_PROCESS.get(host);
             if (found != null) found.execute(ticket);
         }
@@ -114,7 +114,7 @@ final class StepHost implements AutoCloseable {
         return next;
     }
 
-    private void execute(long ticket) {
+    private void execute(long ticket) throws Exception {
         HostedStep step;
         synchronized (this) {
             if (!table.begin(ticket, now())) return;

@@ -63,6 +63,7 @@ public final class ExecutorControl extends BaseControlClient {
      * @param onEnd called once, with the reason, when this process no longer belongs to the cluster; not called after
      * {@link #close}
      * @throws ConnectionException if the node does not answer, or refuses
+     * @throws SessionException if the job has ended
      */
     public static ExecutorControl enlist(
             Address node, Dialer dialer, ExecutorRegistration me, Duration timeout, Consumer<String> onEnd) {
@@ -75,8 +76,10 @@ public final class ExecutorControl extends BaseControlClient {
                 update -> ready.join().learn(update, onEnd));
         link.isWithItsNode(); // a starved node may be silent before it answers, too
         try {
-            ProcessId self = link.ask(new ToNode.Enlist(me), timeout, ToDriver.Enlisted.class)
-                    .self();
+            ToDriver.Answer answer = link.ask(new ToNode.Enlist(me), timeout);
+            if (answer instanceof ToDriver.Failed failed && failed.code().equals(ErrorCode.SESSION_CLOSED.name()))
+                throw new SessionException(ErrorCode.SESSION_CLOSED, "The job ended while its process started", null);
+            ProcessId self = Link.answer(ToDriver.Enlisted.class, answer, node).self();
             var control = new ExecutorControl(link, self);
             ready.complete(control);
             link.awaitState(control.viewed, timeout);

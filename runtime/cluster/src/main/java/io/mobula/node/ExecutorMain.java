@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.code.CommonPoolThreads;
 import io.mobula.config.ConfigSources;
@@ -49,6 +50,8 @@ public final class ExecutorMain {
             daemon.awaitStopped();
             end(daemon.declaredDead().isPresent() ? FAILED : daemon.exitCode());
         } catch (MobulaException failure) {
+            if (failure.code() == ErrorCode.SESSION_CLOSED)
+                System.exit(0); // a short job ends before its executor has started
             LOG.error("{}", failure.getMessage());
             System.exit(FAILED);
         }

@@ -9,6 +9,8 @@ import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.ActorEnd;
+import io.mobula.core.owner.InternalCalls;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -143,9 +145,15 @@ public final class ClusterNews {
             case ActorRecord.Dead dead -> {
                 Severity severity = severity(dead);
                 String how = severity == Severity.INFO ? " ended: " : " died: ";
-                news.add(new Notice(key, severity, subject, title + how + dead.why()));
+                news.add(new Notice(key, severity, subject, title + how + why(actor.spec(), dead)));
             }
         }
+    }
+
+    /** The actors that run workflows end with {@code kill()} when they have no more work. */
+    private static String why(ActorSpec spec, ActorRecord.Dead dead) {
+        boolean isDone = dead.cause() == ActorEnd.KILLED && InternalCalls.isWorkflowActor(spec.name());
+        return isDone ? "it is no longer needed" : dead.why();
     }
 
     private static Severity severity(ActorRecord.Dead dead) {

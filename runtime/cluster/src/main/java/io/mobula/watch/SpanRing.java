@@ -6,6 +6,7 @@ import io.mobula.core.id.TaskId;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Message;
 import io.mobula.core.message.Outcome;
+import io.mobula.core.owner.InternalCalls;
 import io.mobula.executor.BodyWatch;
 import io.mobula.report.EndedTasks;
 import io.mobula.report.Span;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -76,7 +78,9 @@ public final class SpanRing implements BodyWatch {
     // The offsets of the counters that follow the spans. Finished tasks, which are the most, need no counter.
     private static final int FAILED_COUNT = 0;
     private static final int CANCELLED_COUNT = 8;
-    private static final int FETCH_COUNT = 16;
+    /** Spans that are no tasks of a program: fetches, and Mobula's own calls. */
+    private static final int OTHER_COUNT = 16;
+
     private static final int COUNTER_BYTES = 24;
 
     private static final int NOBODY = -1;
@@ -154,7 +158,10 @@ public final class SpanRing implements BodyWatch {
         TaskId id = push.id();
         String name = push.work() instanceof EncodedWork work ? work.name() : "";
         Ending ending = ending(outcome);
-        if (ending != Ending.FINISHED) count(ending == Ending.FAILED ? FAILED_COUNT : CANCELLED_COUNT, 1);
+        if (kind != Kind.TASK && InternalCalls.contains(name)) {
+            if (!isWorthKeeping(outcome)) return;
+            count(OTHER_COUNT, 1);
+        } else if (ending != Ending.FINISHED) count(ending == Ending.FAILED ? FAILED_COUNT : CANCELLED_COUNT, 1);
         String error = ending == Ending.FAILED ? error(((Outcome.Failed) outcome).failure()) : "";
         int what = push.attempt() << WHAT_BITS | kind.code() << ENDING_BITS | ending.code();
         add(
@@ -166,6 +173,12 @@ public final class SpanRing implements BodyWatch {
                 what,
                 name,
                 error);
+    }
+
+    /** Mobula's own calls are kept only if they fail, because regular polls would overwrite the program's tasks. */
+    private static boolean isWorthKeeping(Outcome outcome) {
+        return ending(outcome) == Ending.FAILED
+                && !((Outcome.Failed) outcome).failure().type().equals(CancellationException.class.getName());
     }
 
     private static Ending ending(Outcome outcome) {
@@ -184,7 +197,7 @@ public final class SpanRing implements BodyWatch {
 
     /** Adds the fetch of an object from another process. */
     public void fetched(String object, long bytes, long startNanos, long endNanos, Ending ending) {
-        count(FETCH_COUNT, 1);
+        count(OTHER_COUNT, 1);
         int what = Kind.FETCH.code() << ENDING_BITS | ending.code();
         add(startNanos, endNanos - startNanos, bytes, 0, NOBODY, what, object, "");
     }
@@ -291,7 +304,7 @@ public final class SpanRing implements BodyWatch {
         long all = added(); // first, because a span is counted as failed before it is added
         long failed = count(FAILED_COUNT);
         long cancelled = count(CANCELLED_COUNT);
-        return new EndedTasks(Math.max(0, all - failed - cancelled - count(FETCH_COUNT)), failed, cancelled);
+        return new EndedTasks(Math.max(0, all - failed - cancelled - count(OTHER_COUNT)), failed, cancelled);
     }
 
     private long count(int counter) {

@@ -66,6 +66,29 @@ class ClusterNewsTest {
     }
 
     @Test
+    void aDeciderThatHasNoMoreWorkIsNotReportedAsKilled() {
+        begin();
+        var killed = new ActorRecord.Dead(ActorEnd.KILLED, "it was killed by node-1.1/6", Opaque.EMPTY);
+        var decider = new ActorSpec(
+                new ActorId(3, 4),
+                DRIVER,
+                DRIVER,
+                Optional.empty(),
+                "",
+                "decider-39ba1e3b159a5bed",
+                "Decider",
+                Demand.NONE,
+                Optional.empty(),
+                List.of(new ActorSpec.Lane("", 1)),
+                SPEC.policy());
+        assertEquals(
+                List.of("INFO Decider decider-39ba1e3b159a5bed ended: it is no longer needed"),
+                heard(new ControlEvent.Directed(
+                        new DirectoryChange(1, List.of(new ActorRecord(decider, 1, 1, killed)), List.of()))));
+        assertEquals(List.of("INFO Counter hits ended: it was killed by node-1.1/6"), actor(1, killed));
+    }
+
+    @Test
     void pastEventsAreNotReported() {
         news.isProcess(FIRST);
         assertEquals(List.of(), heard(new ControlEvent.Died(1, SECOND, Cause.UNREACHABLE, "silent")));

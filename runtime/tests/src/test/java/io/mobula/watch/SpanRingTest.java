@@ -100,6 +100,25 @@ class SpanRingTest {
         return new Outcome.Failed(new Failure.Application(() -> 0, List.of("a.B"), summary));
     }
 
+    private void endCall(String name, Outcome outcome) {
+        var work = new ArrivedWork(new BodyCode("a/A", "run", "()V", 6), new Encoded(new byte[0], List.of()), name);
+        ring.ranOn(HostedTasks.of(1, work), outcome, 0, 1);
+    }
+
+    @Test
+    void internalCallsAreNeverCountedAndAreKeptOnlyIfTheyFail() {
+        var finished = new Outcome.Inline(() -> 0, List.of());
+        var cancelled = new Failure.Application(() -> 0, List.of("java.util.concurrent.CancellationException"), "");
+        endCall("steps-39ba1e3b159a5bed-59-1.(lambda in poll)", new Outcome.Failed(cancelled));
+        endCall("replica mood#1.isProcessEnding", finished);
+        endCall("replica mood#1.report", threw(""));
+        endCall("replica mood#1.(lambda in send)", finished);
+        assertEquals(
+                List.of("replica mood#1.report", "replica mood#1.(lambda in send)"),
+                ring.latest(10).stream().map(Span::name).toList());
+        assertEquals(new EndedTasks(1, 0, 0), ring.ended());
+    }
+
     @Test
     void aFailedTaskKeepsTheBeginningOfItsError() {
         end(2, threw("a.B: " + "ä".repeat(200)));

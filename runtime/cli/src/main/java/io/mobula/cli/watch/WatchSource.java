@@ -27,9 +27,24 @@ public interface WatchSource {
      * @param job id of the job's driver
      * @param name text that the name must contain
      * @param limit largest number of rows
+     * @param includesInternal whether tasks include Mobula's own calls
      */
     record Query(
-            Optional<String> node, Optional<String> job, Optional<String> state, Optional<String> name, int limit) {
+            Optional<String> node,
+            Optional<String> job,
+            Optional<String> state,
+            Optional<String> name,
+            int limit,
+            boolean includesInternal) {
+        public Query(
+                Optional<String> node, Optional<String> job, Optional<String> state, Optional<String> name, int limit) {
+            this(node, job, state, name, limit, true);
+        }
+
+        public Query withoutInternal() {
+            return new Query(node, job, state, name, limit, false);
+        }
+
         public boolean matches(Actor actor) {
             return fits(job, actor.job())
                     && (node.isEmpty() || node.equals(actor.node()))

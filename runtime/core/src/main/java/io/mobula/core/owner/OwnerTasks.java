@@ -51,10 +51,11 @@ public final class OwnerTasks {
         return tasks.size() + abandoned.size();
     }
 
-    /** Number of tasks that end with their job and have no outcome yet. Cancelled tasks have one, and tasks of detached actors do not end with a job. */
+    /** Number of the program's tasks that end with their job and have no outcome yet. Cancelled tasks have one, and tasks of detached actors do not end with a job. */
     private long unended() {
         return tasks.inOrder().stream()
                 .filter(task -> task.state != State.CLOSING && task.options.lifetime() == Lifetime.JOB)
+                .filter(task -> !InternalCalls.contains(task.options.name()))
                 .count();
     }
 

@@ -1,0 +1,41 @@
+package io.mobula.core.owner;
+
+import java.util.regex.Pattern;
+
+/**
+ * Recognizes by their names the actor calls that Mobula's libraries make for themselves. Calls that run users' code,
+ * such as requests to a replica, are not among them.
+ */
+public final class InternalCalls {
+    private static final String WORKFLOW_ACTOR =
+            "(?:steps-\\p{XDigit}{8,}-\\d+-\\d+|decider-\\p{XDigit}{8,}|run-holder-[-\\p{XDigit}]{36})";
+    private static final Pattern WORKFLOW_ACTORS = Pattern.compile(WORKFLOW_ACTOR);
+    private static final Pattern CALLS = Pattern.compile("(?:" + WORKFLOW_ACTOR
+            + "|ingress \\S+:\\d+|starter .+ [-\\p{XDigit}]{36}|ReportInbox|train .+ attempt \\d+ mailbox)\\..+"
+            // Only the regular calls, because a program may also have an actor with this name.
+            + "|controller\\.(?:addresses|listeners|\\(lambda in (?:follow|details)\\))");
+    private static final Pattern REPLICA_CALLS =
+            Pattern.compile("replica .+#\\d+\\.(?:isProcessEnding|report|counts|drain|lives)");
+
+    /** Compared before the patterns, because every actor call is checked when it ends. */
+    private static final String[] BEGINNINGS = {
+        "steps-", "decider-", "run-holder-", "controller.", "ingress ", "starter ", "ReportInbox.", "train "
+    };
+
+    private InternalCalls() {}
+
+    /** @param name the name of a task or an actor call, such as {@code hits.increment} */
+    public static boolean contains(String name) {
+        // Requests are lambdas, whose names end with a bracket.
+        if (name.startsWith("replica "))
+            return !name.endsWith(")") && REPLICA_CALLS.matcher(name).matches();
+        for (String beginning : BEGINNINGS)
+            if (name.startsWith(beginning)) return CALLS.matcher(name).matches();
+        return false;
+    }
+
+    /** Whether an actor with this name is one of those that run workflows. */
+    public static boolean isWorkflowActor(String name) {
+        return WORKFLOW_ACTORS.matcher(name).matches();
+    }
+}
