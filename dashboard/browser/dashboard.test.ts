@@ -44,9 +44,11 @@ describe('the dashboard in Chromium', () => {
 
   test('a visitor without a token reads and cannot change anything', async () => {
     await page.goto('/jobs');
-    await shows('No jobs yet');
+    await shows('No jobs');
     assert.equal(await button('Submit a job').isDisabled(), true);
     assert.equal(await page.getByRole('link', { name: 'Tokens' }).count(), 0);
+    await page.goto('/audit');
+    await shows('Admins see all changes');
   });
 
   test('an admin submits a jar, and follows and searches its log', async () => {
@@ -141,6 +143,21 @@ describe('the dashboard in Chromium', () => {
     await button('Send').click();
     await page.locator('form pre').getByText(MARKUP).waitFor();
     assert.equal(await page.locator('main img').count(), 0);
+  });
+
+  test("the overview leads to a deployment, and from there to a replica's output", async () => {
+    await page.goto('/');
+    await page.getByRole('link', { name: 'echo', exact: true }).click();
+    await page.getByRole('table', { name: 'Replicas' }).getByRole('link', { name: 'Output' }).first().click();
+    await page.waitForURL(/\/logs\?job=driver-\d+&actor=/);
+  });
+
+  test('a program that is not in the list of jobs still has a page', async () => {
+    const visitor = (await newVisitor(browser, cluster.url)).page; // Chromium reports the 404 of the job as an error.
+    await visitor.goto('/jobs/driver-9999');
+    await visitor.getByText('The program is not connected').waitFor();
+    await visitor.getByRole('tab', { name: 'Task output' }).waitFor();
+    await visitor.close();
   });
 
   test('every page and tab loads, also on a phone without scrolling sideways', async () => {

@@ -61,11 +61,13 @@ export function chartOptions(
     ticks: { show: false },
   };
   const fromZero: uPlot.Range.Function = (_plot, _min, max) => [0, Math.max((max ?? 0) * 1.05, look.max ?? 0) || 1];
+  // A chart without data has no x axis, so the lowest label of the y axis needs room of its own.
+  const bottom: uPlot.PaddingSide = (_plot, side, sidesWithAxes) => (sidesWithAxes[side] ? 0 : 8);
   return {
     width,
     height: look.height,
     ms: 1,
-    padding: [8, look.time ? 26 : 16, 0, 0],
+    padding: [8, look.time ? 26 : 16, bottom, 0],
     legend: { show: false },
     cursor: { y: false, points: look.lines.length <= 10 ? { size: 6 } : { show: false } },
     scales: {

@@ -1,3 +1,4 @@
+import { useSession } from '../../app/session';
 import { Ago, Empty, Page, PagedTable, StateBadge } from '../../components';
 import { formatWord } from '../../text/format';
 
@@ -7,8 +8,9 @@ function outcome(status: number): string {
 }
 
 export function AuditPage() {
+  const isAdmin = useSession().may('admin');
   return (
-    <Page title="Audit log">
+    <Page title="Audit log" subtitle={!isAdmin && 'Changes to runs and jobs. Admins see all changes, with addresses.'}>
       <PagedTable
         label="Audit log"
         path="/api/v1/audit"
@@ -30,12 +32,12 @@ export function AuditPage() {
           { header: 'User', cell: (entry) => entry.user },
           { header: 'Action', cell: (entry) => formatWord(entry.operation) },
           { header: 'Subject', grow: true, cell: (entry) => entry.subject },
-          { header: 'From', wideOnly: true, cell: (entry) => entry.from },
+          isAdmin && { header: 'From', wideOnly: true, cell: (entry) => entry.from },
           { header: 'Result', cell: (entry) => <StateBadge state={outcome(entry.status)} /> },
         ]}
         empty={
           <Empty title="No entries">
-            Every change that is made through the dashboard, the control API or the command line appears here.
+            Changes that are made through the dashboard, the control API or the command line appear here.
           </Empty>
         }
       />

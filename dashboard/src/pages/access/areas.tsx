@@ -23,6 +23,5 @@ export const audit: Area = {
   label: 'Audit log',
   icon: 'shield',
   key: 'u',
-  needs: ['admin'],
   routes: [route('/audit', () => <AuditPage />)],
 };

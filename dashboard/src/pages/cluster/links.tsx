@@ -33,10 +33,15 @@ export function jobChoices(jobs: Schemas['Job'][]): Choice[] {
   return jobs.map(({ id, name }) => ({ value: id, label: isUnique(name) ? name : `${name} (${id})` }));
 }
 
-/** A link to the job with this id, or with this driver. */
+export function isDriverId(id: string): boolean {
+  return /^driver-\d{1,9}$/.test(id);
+}
+
+/** A link to the job with this id, or with this driver. A driver keeps its page after it has left the list of jobs. */
 export function JobLink({ id }: { id: string }) {
   const job = useKnownJobs().find((known) => known.driver === id || known.id === id);
-  return job ? <Link to={path`/jobs/${job.id}`}>{job.name}</Link> : <span className="mono muted">{id}</span>;
+  if (job) return <Link to={path`/jobs/${job.id}`}>{job.name}</Link>;
+  return isDriverId(id) ? <Link to={path`/jobs/${id}`}>{id}</Link> : <span className="mono muted">{id}</span>;
 }
 
 export function silentText(silent: string[]): string | undefined {

@@ -3,7 +3,7 @@ import { useGet } from '../../api/useGet';
 import { setQuery } from '../../app/router';
 import { ActionButton, Card, Code, Elapsed, Facts, Loaded, Notice, Page, StateBadge, Tabs } from '../../components';
 import { formatDateTime } from '../../text/format';
-import { nodeLink } from '../cluster/links';
+import { isDriverId, nodeLink } from '../cluster/links';
 import { JobLog, TaskLog } from '../logs/logs';
 import { ActorTable } from './ActorTable';
 import { GroupTable } from './GroupTable';
@@ -14,6 +14,8 @@ type Job = Schemas['Job'];
 
 export function JobPage({ id }: { id: string }) {
   const job = useGet('/api/v1/jobs/{id}', { path: { id } }, { until: ({ ended }) => ended !== undefined });
+  const driver = job.data?.driver ?? id;
+  if (job.error?.status === 404 && isDriverId(driver)) return <UnlistedProgram driver={driver} />;
   return (
     <Page
       title={job.data?.name ?? id}
@@ -22,6 +24,28 @@ export function JobPage({ id }: { id: string }) {
       actions={job.data?.state === 'RUNNING' && <Actions job={job.data} />}
     >
       <Loaded of={job}>{(data) => <Details job={data} />}</Loaded>
+    </Page>
+  );
+}
+
+/** A program that was started outside the cluster leaves the list of jobs when it ends. Its work stays on the nodes. */
+function UnlistedProgram({ driver }: { driver: string }) {
+  const events = useGet('/api/v1/events', { query: { search: `the job of ${driver} ` } }, { everyMillis: 10_000 });
+  const end = events.data?.items.find(({ subject }) => subject === driver);
+  const scope = { job: driver };
+  return (
+    <Page title={driver} parents={[{ label: 'Jobs', to: '/jobs' }]}>
+      <Notice tone="idle" title={end ? 'The program has ended' : 'The program is not connected'}>
+        {end && `${formatDateTime(end.time)}: ${end.text}. `}
+        This page shows what the nodes still have of its work.
+      </Notice>
+      <Tabs
+        tabs={[
+          { id: 'output', label: 'Task output', content: <TaskLog id={driver} /> },
+          { id: 'tasks', label: 'Tasks', content: <TaskTable scope={scope} /> },
+          { id: 'actors', label: 'Actors', content: <ActorTable scope={scope} /> },
+        ]}
+      />
     </Page>
   );
 }

@@ -36,8 +36,9 @@ export function JobsPage() {
           },
         ]}
         empty={
-          <Empty title="No jobs yet" command="mobula submit app.jar">
-            A job is a program that uses the cluster. Submit a jar, or start a program with MOBULA_ADDRESS set.
+          <Empty title="No jobs" command="mobula submit app.jar">
+            This page lists submitted jars, and programs that are connected now. A program that you start with
+            MOBULA_ADDRESS set leaves the list when it ends.
           </Empty>
         }
       />

@@ -68,7 +68,7 @@ export function TaskTable({ scope }: { scope: Scope }) {
         { header: 'Attempt', numeric: true, wideOnly: true, cell: (task) => task.attempt || undefined },
         { header: 'Time', numeric: true, cell: (task) => formatDuration(task.durationMillis) },
         { header: 'Ended', numeric: true, wideOnly: true, cell: (task) => task.ended && <Ago time={task.ended} /> },
-        { header: '', numeric: true, wideOnly: true, cell: threadsLink },
+        { header: '', numeric: true, wideOnly: true, cell: detailsLink },
       ]}
       empty={
         <Empty title="No tasks">
@@ -91,7 +91,8 @@ function nameAndError({ name, error }: Schemas['Task']) {
   );
 }
 
-function threadsLink({ state, node, job }: Schemas['Task']) {
+function detailsLink({ state, node, job }: Schemas['Task']) {
+  if (state === 'FAILED' && job) return <Link to={path`/logs?job=${job}`}>Output</Link>;
   const runs = state === 'RUNNING' || state === 'STUCK';
   return runs && node && job ? <Link to={path`/nodes/${node}?tab=diagnosis&process=${job}`}>Threads</Link> : '';
 }

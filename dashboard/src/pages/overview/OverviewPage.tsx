@@ -32,8 +32,10 @@ function OverviewPage() {
     { query: { state: 'FAILED', limit: MAX_SHOWN } },
     { ...onCluster, everyMillis: 5000 },
   );
+  const serving = useGet('/api/v1/serving', {}, { ...onCluster, everyMillis: 10_000 });
+  const deployments = serving.data?.deployments ?? [];
   const active = runs.data?.items ?? [];
-  const total = (runs.data?.total ?? 0) + (jobs.data?.total ?? 0);
+  const total = (runs.data?.total ?? 0) + (jobs.data?.total ?? 0) + deployments.length;
   const lists = (
     <>
       <Link to="/runs">All runs</Link>
@@ -58,7 +60,7 @@ function OverviewPage() {
       )}
       <div className="columns">
         <Section title="Running" hint={total > 0 && formatCount(total)} actions={lists} of={either(runs, jobs)} flush>
-          {() => <Running runs={active} jobs={jobs.data?.items ?? []} />}
+          {() => <Running runs={active} jobs={jobs.data?.items ?? []} deployments={deployments.slice(0, MAX_SHOWN)} />}
         </Section>
         <Section title="Waiting" of={either(runs, cluster)} flush>
           {() => (
@@ -123,11 +125,17 @@ interface RunningRow {
   name: string;
   kind: string;
   to: string;
-  since: string;
+  since?: string;
   steps?: ReactNode;
 }
 
-function Running({ runs, jobs }: { runs: ActiveRun[]; jobs: Schemas['Job'][] }) {
+interface RunningProps {
+  runs: ActiveRun[];
+  jobs: Schemas['Job'][];
+  deployments: Schemas['Deployment'][];
+}
+
+function Running({ runs, jobs, deployments }: RunningProps) {
   const { embedded } = useSession();
   const rows: RunningRow[] = [
     ...runs.map(({ run, progress }) => ({
@@ -136,10 +144,11 @@ function Running({ runs, jobs }: { runs: ActiveRun[]; jobs: Schemas['Job'][] }) 
       steps: progress && <StateBar parts={barParts(progress.states)} />,
     })),
     ...jobs.map(({ id, name, started }) => ({ name, kind: 'job', to: path`/jobs/${id}`, since: started })),
+    ...deployments.map(({ name }) => ({ name, kind: 'deployment', to: path`/serving/${name}` })),
   ];
   return (
     <Table
-      label="Running runs and jobs"
+      label="Runs, jobs and deployments"
       rows={rows}
       rowKey={(row) => row.to}
       rowLink={(row) => row.to}
@@ -147,10 +156,10 @@ function Running({ runs, jobs }: { runs: ActiveRun[]; jobs: Schemas['Job'][] }) 
         { header: 'Name', grow: true, cell: (row) => row.name },
         { header: 'Kind', cell: (row) => <Tag>{row.kind}</Tag> },
         { header: 'Steps', wideOnly: true, cell: (row) => row.steps },
-        { header: 'Duration', numeric: true, cell: (row) => <Elapsed from={row.since} /> },
+        { header: 'Duration', numeric: true, cell: (row) => row.since && <Elapsed from={row.since} /> },
       ]}
       empty={
-        <Empty title="Nothing runs" command={embedded ? undefined : 'mobula submit app.jar'}>
+        <Empty title="No active runs or jobs" command={embedded ? undefined : 'mobula submit app.jar'}>
           {embedded
             ? 'Start a workflow or a saved sweep in a program.'
             : 'Submit a jar, or start a program with MOBULA_ADDRESS set.'}

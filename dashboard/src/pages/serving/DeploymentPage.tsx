@@ -1,6 +1,7 @@
 import { api, type Schemas } from '../../api/client';
 import { useGet } from '../../api/useGet';
-import { navigate, useQueryParam } from '../../app/router';
+import { Link, navigate, path, useQueryParam } from '../../app/router';
+import { useSession } from '../../app/session';
 import {
   ActionButton,
   Ago,
@@ -24,6 +25,9 @@ import { TryCard } from './TryCard';
 
 type Details = Schemas['DeploymentDetails'];
 type Interval = Schemas['TrafficInterval'];
+
+/** The names of the actors of a deployment's replicas begin with this. */
+const actorPrefix = (deployment: string) => `replica ${deployment}#`;
 
 export function DeploymentPage({ name }: { name: string }) {
   const [minutes, setMinutes] = useQueryParam('minutes', '15');
@@ -105,6 +109,7 @@ function Traffic({ details: { deployment, history, versions }, minutes }: { deta
     y: history.map((interval) => of(interval) ?? null),
   });
   const { traffic, readyReplicas, targetReplicas } = deployment;
+  const { embedded } = useSession();
   const failed = versions[0]?.problem && versions[0];
   return (
     <>
@@ -125,7 +130,11 @@ function Traffic({ details: { deployment, history, versions }, minutes }: { deta
           value={formatCount(total('errors'))}
           unit={`in ${minutes} min`}
           tone={total('errors') > 0 ? 'bad' : undefined}
-        />
+        >
+          {total('errors') > 0 && !embedded && (
+            <Link to={path`/actors?actor-name=${actorPrefix(deployment.name)}`}>Output of the replicas</Link>
+          )}
+        </Stat>
         <Stat
           label="Refused or timed out"
           value={formatCount(total('refused'))}
@@ -172,6 +181,16 @@ function Traffic({ details: { deployment, history, versions }, minutes }: { deta
 }
 
 function ReplicaCard({ details: { replicas, deployment } }: { details: Details }) {
+  const { embedded } = useSession();
+  const actors = useGet(
+    '/api/v1/actors',
+    { query: { name: actorPrefix(deployment.name), limit: 1000 } },
+    { enabled: !embedded, everyMillis: 5000 },
+  );
+  function outputLink({ id }: Schemas['DeploymentReplica']) {
+    const actor = actors.data?.items.find(({ name }) => name === `replica ${id}`);
+    return actor ? <Link to={path`/logs?job=${actor.job}&actor=${actor.id}`}>Output</Link> : '';
+  }
   return (
     <Card title="Replicas" flush>
       <Table
@@ -191,6 +210,7 @@ function ReplicaCard({ details: { replicas, deployment } }: { details: Details }
             wideOnly: true,
             cell: ({ traffic }) => formatCount(traffic.requests),
           },
+          !embedded && { header: '', numeric: true, cell: outputLink },
         ]}
         empty={
           isScaledToZero(deployment) ? (

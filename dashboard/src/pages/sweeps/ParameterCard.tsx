@@ -12,12 +12,11 @@ export function ParameterCard({ id, everyMillis, where }: { id: string; everyMil
   const { trials = [], total = 0 } = coordinates.data ?? {};
   const sample =
     trials.length < total ? ` It shows ${formatCount(trials.length)} of ${formatCount(total)} trials.` : '';
+  // With up to ten trials, the best tenth is only the bold line.
+  const colors =
+    trials.length > 10 ? 'The best is bold, and the rest of the best tenth is orange.' : 'The best is bold.';
   return (
-    <Section
-      title="Parameters"
-      hint={`Drag along an axis to select trials. The best tenth is orange.${sample}`}
-      of={coordinates}
-    >
+    <Section title="Parameters" hint={`Drag along an axis to select trials. ${colors}${sample}`} of={coordinates}>
       {({ trials, axes }) =>
         trials.length === 0 ? (
           <Empty title="No trial has a value yet" />

@@ -194,6 +194,22 @@ class AccessTest {
     }
 
     @Test
+    void aTokenWithoutItsSchemeIsRefusedWithTheRemedy() {
+        var answer = open.anonymous().with("Authorization", "mobula_any").get(TOKENS);
+
+        assertEquals("401 TOKEN_INVALID", answer.problem());
+        assertTrue(answer.text().contains("Authorization: Bearer TOKEN"), answer.text());
+    }
+
+    @Test
+    void theRouteOfAnOperationWithASlashAtItsEndIsNotAPage() {
+        var answer = open.anonymous().get("/metrics/");
+
+        assertEquals("404 NOT_FOUND", answer.problem());
+        assertTrue(answer.text().contains("Leave out the slash"), answer.text());
+    }
+
+    @Test
     void aLoginCodeWorksOnce() {
         JsonNode code = open.as(Role.RUNNER).post("/api/v1/login-codes").ok().get("code");
 

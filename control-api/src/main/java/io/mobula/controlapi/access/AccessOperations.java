@@ -131,6 +131,13 @@ public final class AccessOperations implements Operations {
                 "The token is not known, or was revoked. Use the cluster's token, or create one with `mobula token create`.");
     }
 
+    public static ApiException missingScheme() {
+        return new ApiException(
+                401,
+                "TOKEN_INVALID",
+                "The header Authorization does not begin with `Bearer `. Send the token as `Authorization: Bearer TOKEN`.");
+    }
+
     private static ApiException invalidCode() {
         return new ApiException(
                 401,

@@ -67,13 +67,17 @@ final class OperationRunner {
     private Optional<Caller> identify(Credentials credentials) throws InterruptedException {
         Optional<String> header = credentials.authorization;
         if (header.isPresent())
-            return header.get().regionMatches(true, 0, BEARER, 0, BEARER.length())
+            return isBearer(header.get())
                     ? api.authenticator()
                             .ofToken(header.get().substring(BEARER.length()).strip())
                     : Optional.empty();
         Optional<String> sent = credentials.cookie;
         Optional<Caller> login = sent.isPresent() ? api.authenticator().ofCookie(sent.get()) : Optional.empty();
         return login.isPresent() || rules.tokenNeeded() ? login : Optional.of(Caller.ANONYMOUS);
+    }
+
+    private static boolean isBearer(String authorization) {
+        return authorization.regionMatches(true, 0, BEARER, 0, BEARER.length());
     }
 
     private Reply callAndAudit(Exchange exchange, Operation operation, OperationRequest request) throws Exception {
@@ -105,6 +109,8 @@ final class OperationRunner {
         if (operation.role().isEmpty()) return;
         Role needed = operation.role().get();
         if (caller.isPresent() && caller.get().role().includes(needed)) return;
+        if (hasToken && !isBearer(exchange.header("Authorization").orElseThrow()))
+            throw AccessOperations.missingScheme();
         if (!isLoggedIn) throw hasToken ? AccessOperations.invalidToken() : AccessOperations.missingToken();
         throw new ApiException(
                 403,

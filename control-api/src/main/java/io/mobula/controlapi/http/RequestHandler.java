@@ -86,6 +86,9 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         String path = exchange.rawPath();
         Optional<Router.Match> match = router.find(path);
         if (match.isEmpty()) {
+            if (path.endsWith("/")
+                    && router.find(path.substring(0, path.length() - 1)).isPresent())
+                throw ApiException.notFound("No operation has this path. Leave out the slash at its end.");
             if (path.equals("/api") || path.startsWith("/api/"))
                 throw ApiException.notFound("No operation has this path. /api/v1/openapi.json lists them.");
             if (exchange.method().equals("GET")) files.serve(exchange);

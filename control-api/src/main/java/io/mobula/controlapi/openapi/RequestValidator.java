@@ -77,14 +77,24 @@ public final class RequestValidator {
         JsonNode items = schemas.resolve(parameter.schema()).path("items");
         if (items.isMissingNode() && texts.size() > 1)
             throw invalid("The parameter " + parameter.name() + " is given more than once");
-        JsonNode value = items.isMissingNode() ? typed(texts.getFirst(), parameter.schema()) : array(texts, items);
+        JsonNode value = items.isMissingNode() ? queryValue(texts.getFirst(), parameter.schema()) : array(texts, items);
         check(parameter, value);
         return value;
     }
 
     private ArrayNode array(List<String> texts, JsonNode items) {
         return NODES.arrayNode()
-                .addAll(texts.stream().map(text -> typed(text, items)).toList());
+                .addAll(texts.stream().map(text -> queryValue(text, items)).toList());
+    }
+
+    /** A constant of an enum may be in either case. Handlers get the document's spelling. */
+    private JsonNode queryValue(String text, JsonNode schema) {
+        return schemas.resolve(schema)
+                .path("enum")
+                .valueStream()
+                .filter(constant -> constant.isString() && constant.asString().equalsIgnoreCase(text))
+                .findFirst()
+                .orElseGet(() -> typed(text, schema));
     }
 
     /** Reads the text as the schema's type. Text that is not of that type stays a string, which the schema refuses. */

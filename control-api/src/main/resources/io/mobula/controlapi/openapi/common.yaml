@@ -7,6 +7,7 @@ info:
 
     Send a token as `Authorization: Bearer TOKEN`. The `x-role` of each operation is the least role that may call it.
     Errors are problems as in RFC 9457. Lists are paged: pass the `nextCursor` of one page as the `cursor` of the next.
+    In a query, the constants of an enum may be in upper or lower case.
 security:
   - token: []
 components:

@@ -135,7 +135,7 @@ class HttpServerTest {
 
     @Test
     void listsArePagedByLimitAndCursor() {
-        String list = "/api/things?colour=red&colour=blue&limit=1";
+        String list = "/api/things?colour=red&colour=BLUE&limit=1"; // the case of a constant does not matter
 
         assertEquals(
                 "{\"items\":[\"red\"],\"total\":2,\"nextCursor\":\"1\"}",

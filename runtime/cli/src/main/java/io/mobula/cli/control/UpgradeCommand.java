@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
             "",
             "Install the new release beside the old one, and run its `mobula`. Each node finishes or moves its work, and restarts from the new installation. "
                     + "If it does not come up, it returns to the old one, and the command stops. Run the command again to continue, or run the old `mobula` to go back. "
+                    + "Once the cluster's protocol version has risen, you can go back only with a backup from before the upgrade. "
                     + "For a cluster on several machines, see docs/several-machines.md."
         },
         footer = {"", "Exit codes: 0 all nodes were upgraded, 1 a node was not upgraded, 2 wrong usage."})
