@@ -59,6 +59,9 @@ class PublicApiTest {
     private static final Set<String> IMPLEMENTED = Set.of(
             "io.mobula.api.Restorable",
             "io.mobula.serve.HealthCheck",
+            "io.mobula.tune.Scheduler",
+            "io.mobula.tune.Search",
+            "io.mobula.tune.Searcher",
             "io.mobula.api.resource.NodeProvider",
             "io.mobula.api.resource.NodeProvider$Pool");
 
