@@ -52,6 +52,7 @@ describe('the dashboard in Chromium', () => {
   });
 
   test('an admin submits a jar, and follows and searches its log', async () => {
+    await page.goto('/jobs');
     await logIn(cluster.token);
     await button('Submit a job').click();
     await page.getByLabel('Jar').setInputFiles(cluster.buildWorkload());

@@ -94,7 +94,8 @@ class ControlNodeProcessIT {
             first.destroyForcibly();
             first.onExit().get();
             assertEquals(200, sendUntilAnswered(https, audit).statusCode(), "the login outlives the server");
-            assertFalse(mobula("events").contains("the job of"), "the end of the server's session is no event");
+            String events = mobula("events"); // Commands are jobs too, but they end in order.
+            assertFalse(events.contains("was lost"), "the end of the server's session is no event: " + events);
             ProcessHandle second = server().orElseThrow();
             assertNotEquals(first.pid(), second.pid());
 

@@ -1,5 +1,5 @@
 /**
- * What the dashboard needs of serving beyond {@code ServeStatus}: recent traffic, past versions, and test requests.
+ * Gives the dashboard a deployment's recent traffic, its past versions, and test requests.
  * Internal: programs must not use it.
  *
  * <p>May depend on: the API, {@code serve.core}, {@code serve.http}. Concurrency: a {@code DeploymentHistory} belongs to
