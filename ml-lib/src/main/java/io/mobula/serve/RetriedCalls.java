@@ -2,8 +2,12 @@ package io.mobula.serve;
 
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorUnavailableException;
+import io.mobula.api.error.CodeException;
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.MobulaException;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Repeats calls to an actor while it moves to another node. Only for calls that may run twice. */
 final class RetriedCalls {
@@ -23,8 +27,23 @@ final class RetriedCalls {
             } catch (ActorUnavailableException moving) {
                 if (System.nanoTime() - end >= 0) throw moving;
                 pause(moving);
+            } catch (MobulaException failure) {
+                if (!isOfOtherRelease(failure) && !isOfOtherRelease(failure.getCause())) throw failure;
+                throw new ServeException(
+                        ServeException.Code.OTHER_RELEASE,
+                        "The deployments of this cluster were started with another release of Mobula, and keep serving"
+                                + " with it. To change them or to add one, remove all of them with `mobula serve remove"
+                                + " NAME`, then deploy them again",
+                        failure);
             }
         }
+    }
+
+    /** Whether the two sides of a call have different versions of a class of this library. */
+    private static boolean isOfOtherRelease(@Nullable Throwable failure) {
+        return failure instanceof CodeException code
+                && code.code() == ErrorCode.CLASS_NOT_SHIPPED
+                && String.valueOf(code.getMessage()).startsWith("Class io.mobula.serve.");
     }
 
     private static void pause(ActorUnavailableException moving) {

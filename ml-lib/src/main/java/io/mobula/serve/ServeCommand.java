@@ -87,12 +87,18 @@ public final class ServeCommand implements CommandProvider {
         return change(name, (serve, _) -> serve.promote(name, Integer.parseInt(percent)), Verb.PROMOTE, terminal);
     }
 
+    /** Empty also if the controller is of another release, because the rest of the status is still right then. */
     private static Optional<RolloutDetails> rollout(String name, Terminal terminal) {
-        return terminal.mobula()
-                .withNamespace(Serve.NAMESPACE)
-                .find(Controller.class, Controller.NAME)
-                .flatMap(controller -> RetriedCalls.get(() -> controller.call(c -> c.details(name))))
-                .map(DeploymentDetails::rollout);
+        try {
+            return terminal.mobula()
+                    .withNamespace(Serve.NAMESPACE)
+                    .find(Controller.class, Controller.NAME)
+                    .flatMap(controller -> RetriedCalls.get(() -> controller.call(c -> c.details(name))))
+                    .map(DeploymentDetails::rollout);
+        } catch (ServeException failure) {
+            if (failure.code() == ServeException.Code.OTHER_RELEASE) return Optional.empty();
+            throw failure;
+        }
     }
 
     private static int status(Terminal terminal) {

@@ -27,7 +27,9 @@ public final class ServeException extends RuntimeException {
         /** The deployment has no version to promote, or none to return to. */
         VERSION_MISSING,
         /** A canary or shadow lacks a route of the version that serves. Add the route, or deploy it as a plain update. */
-        ROUTE_MISSING
+        ROUTE_MISSING,
+        /** The cluster's deployments still run on another release of Mobula. Remove them, then deploy again. */
+        OTHER_RELEASE
     }
 
     private final Code code;
