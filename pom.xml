@@ -473,6 +473,13 @@
 
   <profiles>
     <profile>
+      <!-- Examples with real models, for `./mobula example`. Other builds do not download their large libraries. -->
+      <id>models</id>
+      <modules>
+        <!-- One example on each line: bin/common.sh reads this list. -->
+      </modules>
+    </profile>
+    <profile>
       <!-- Puts every module's jar into dist/lib for the launcher. The runtime copies its libraries there too. -->
       <id>dist</id>
       <properties>

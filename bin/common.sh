@@ -48,6 +48,9 @@ class_path() {
   joined_by : "${jars[@]}"
 }
 
+# Prints the folder of each example with a real model: the modules of the Maven profile `models`.
+model_examples() { sed -n 's|.*<module>\(examples/models/.*\)</module>.*|\1|p' "$root/pom.xml"; }
+
 # Sets `aot` to the flags for the AOT cache of the command. Nodes use another cache, which JvmCommand selects. If a jar was copied, Java ignores the cache without an error.
 aot_flags() {
   aot=()
