@@ -2,6 +2,7 @@ package io.mobula.train;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ObjectRef;
+import io.mobula.api.resource.Resources;
 import io.mobula.train.checkpoint.CheckpointFormat;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.train.collective.Endpoint;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param scope whether the checkpoints of all ranks are kept, or only that of rank 0
  * @param limits how long to wait for other ranks
  * @param mailbox the actor that receives the reports
+ * @param resources the resources that are reserved for this rank
  */
 record Assignment(
         String run,
@@ -30,7 +32,8 @@ record Assignment(
         CheckpointFormat format,
         Checkpoints.Scope scope,
         Limits limits,
-        ActorHandle<Mailbox> mailbox) {
+        ActorHandle<Mailbox> mailbox,
+        Resources resources) {
     /**
      * The checkpoint that a rank starts from.
      *

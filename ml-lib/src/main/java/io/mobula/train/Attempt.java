@@ -183,7 +183,8 @@ final class Attempt<R extends @Nullable Object> {
                     settings.scope(),
                     new Assignment.Limits(
                             settings.limits().start(), settings.limits().hang()),
-                    reports());
+                    reports(),
+                    settings.each());
             int self = rank;
             ObjectRef<R> end = workers.get(rank).call(worker -> worker.run(assignment, loop));
             callbacks.on(end, outcome -> ended(self, outcome));

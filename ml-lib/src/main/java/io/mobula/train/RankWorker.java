@@ -4,6 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorException;
 import io.mobula.api.error.TaskFailedException;
+import io.mobula.api.resource.Resources;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.train.collective.Collective;
 import io.mobula.train.collective.CollectiveException;
@@ -50,6 +51,11 @@ final class RankWorker implements Worker {
     @Override
     public String node() {
         return assignment.node();
+    }
+
+    @Override
+    public Resources resources() {
+        return assignment.resources();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mobula.train;
 
+import io.mobula.api.resource.Resources;
 import io.mobula.train.collective.Collective;
 import java.util.Optional;
 
@@ -37,6 +38,11 @@ public interface Worker {
 
     /** The name of the node that runs this rank. */
     String node();
+
+    /** The resources that are reserved for this rank. Use its CPUs as the number of threads of a native library. */
+    default Resources resources() {
+        return Resources.cpus(1);
+    }
 
     /**
      * The number of reports that the run has completed, including those before a restart. A loop that reports once per

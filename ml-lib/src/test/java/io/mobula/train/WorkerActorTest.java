@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.train.checkpoint.CheckpointFormat;
 import io.mobula.train.checkpoint.Checkpoints;
@@ -36,7 +37,8 @@ class WorkerActorTest {
                     CheckpointFormat.standard(),
                     Checkpoints.Scope.RANK_0,
                     new Assignment.Limits(LONG, LONG),
-                    mobula.start(Mailbox::new));
+                    mobula.start(Mailbox::new),
+                    Resources.cpus(1));
             Thread aborter = Thread.ofVirtual().start(() -> {
                 while (self.rankPosition().stack().isEmpty()) Thread.onSpinWait();
                 self.abort("rank 1 is gone");
