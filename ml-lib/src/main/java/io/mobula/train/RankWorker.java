@@ -49,6 +49,11 @@ final class RankWorker implements Worker {
     }
 
     @Override
+    public String host() {
+        return assignment.group().get(rank()).host();
+    }
+
+    @Override
     public String node() {
         return assignment.node();
     }

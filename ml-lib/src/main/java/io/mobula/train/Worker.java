@@ -36,6 +36,11 @@ public interface Worker {
     /** The number of this rank among the ranks on the same node, from 0. Use it to choose a GPU, for example. */
     int localRank();
 
+    /** The address at which the other ranks reach this one, for a library with its own connections. */
+    default String host() {
+        return Hosts.LOOPBACK;
+    }
+
     /** The name of the node that runs this rank. */
     String node();
 
