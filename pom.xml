@@ -477,6 +477,7 @@
       <id>models</id>
       <modules>
         <!-- One example on each line: bin/common.sh reads this list. -->
+        <module>examples/models/hub</module>
       </modules>
     </profile>
     <profile>
