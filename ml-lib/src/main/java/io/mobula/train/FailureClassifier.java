@@ -10,6 +10,7 @@ import io.mobula.train.collective.CollectiveException;
 import io.mobula.train.core.Failure;
 import io.mobula.train.core.Failure.Kind;
 import io.mobula.train.core.Failure.Remedy;
+import io.mobula.train.data.DataException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,10 @@ final class FailureClassifier {
     private static Remedy userRemedy(Throwable cause, Retry retry) {
         // A value that cannot be encoded cannot be encoded after a restart either.
         if (cause instanceof CheckpointException) return Remedy.NONE;
+        if (cause instanceof DataException data)
+            return data.reason() == DataException.Reason.SHARD_UNREADABLE && data.getCause() != null
+                    ? userRemedy(data.getCause(), retry)
+                    : Remedy.NONE;
         // The same loop would use up the memory again.
         if (cause instanceof OutOfMemoryError && !retry.on().contains(OutOfMemoryError.class)) return Remedy.NONE;
         boolean named = retry.on().isEmpty() || retry.on().stream().anyMatch(type -> type.isInstance(cause));

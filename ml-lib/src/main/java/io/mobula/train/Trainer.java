@@ -24,15 +24,14 @@ import org.jspecify.annotations.Nullable;
  * Result<Net> result = Trainer.workers(2).resources(Resources.cpus(1)).strategy(Strategy.SPREAD)
  *     .retry(Retry.times(3)).checkpoints(Checkpoints.in(Path.of("runs")).keepHighest(3, Epoch.class, Epoch::accuracy))
  *     .fit(mobula, "digits", worker -> {
- *       Net net = worker.checkpoint(Net.class).orElseGet(Net::new);
- *       Digits shard = data.get().shard(worker.rank(), worker.size());
+ *       Net net = worker.checkpoint(Net.class, new Net());
  *       for (int epoch = worker.iteration(); epoch < 20; epoch++) {
- *         for (Digits batch : shard.batches(64)) {
- *           float[] gradient = net.gradient(batch);
- *           worker.collective().allReduce(gradient, Op.MEAN);
+ *         for (Batch<Digit> batch : worker.batches(data, 128).epoch(epoch)) {
+ *           float[] gradient = net.meanGradient(batch.rows());
+ *           batch.average(gradient);
  *           net.step(gradient, 0.1);
  *         }
- *         worker.report(new Epoch(epoch, net.accuracy(shard)), net);
+ *         worker.report(new Epoch(epoch, net.accuracy(test)), net);
  *       }
  *       return net;
  *     });

@@ -1,23 +1,26 @@
 package io.mobula.train;
 
 import io.mobula.api.resource.Resources;
+import io.mobula.train.checkpoint.ModelShape;
 import io.mobula.train.collective.Collective;
+import io.mobula.train.data.Batches;
+import io.mobula.train.data.Dataset;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * One rank of a training run, as its loop sees it: the loop uses it to share arrays, to report, and to load
- * checkpoints.
+ * One rank of a training run, as its loop sees it: the loop uses it to read data, to share arrays, to report,
+ * and to load checkpoints.
  *
  * {@snippet :
- * Net net = worker.checkpoint(Net.class).orElseGet(() -> new Net(width));
- * Digits shard = data.get().shard(worker.rank(), worker.size());
+ * Net net = worker.checkpoint(Net.class, new Net(width));
  * for (int epoch = worker.iteration(); epoch < 20; epoch++) {
- *   for (Digits batch : shard.batches(64)) {
- *     float[] gradient = net.gradient(batch);
- *     worker.collective().allReduce(gradient, Op.MEAN);
+ *   for (Batch<Digit> batch : worker.batches(data, 128).epoch(epoch)) {
+ *     float[] gradient = net.meanGradient(batch.rows());
+ *     batch.average(gradient);
  *     net.step(gradient, rate);
  *   }
- *   worker.report(new Epoch(epoch, net.accuracy(shard)), net);
+ *   worker.report(new Epoch(epoch, net.accuracy(test)), net);
  * }
  * }
  *
@@ -60,6 +63,38 @@ public interface Worker {
      * own value if the values of all ranks are kept. Each call returns a new copy.
      */
     <S> Optional<S> checkpoint(Class<S> type);
+
+    /**
+     * The value of the last committed checkpoint, or {@code fresh} if there is none.
+     *
+     * <p>Failure: {@code CheckpointException} if the checkpoint belongs to another model: it has another class, or its
+     * {@code float[]} and {@code double[]} differ in number or length from those of {@code fresh}. Parts that are null
+     * or empty in {@code fresh} are not compared.
+     *
+     * @param fresh the state at the start of the training
+     */
+    default <S> S checkpoint(Class<S> type, S fresh) {
+        Optional<S> saved = checkpoint(type);
+        saved.ifPresent(value -> ModelShape.check(fresh, value));
+        return saved.orElse(fresh);
+    }
+
+    /**
+     * This rank's part of each batch of a data set. All ranks get the same number of batches.
+     *
+     * @param batchRows the rows of a batch on all ranks together, so that it does not depend on their number
+     */
+    default <T> Batches<T> batches(Dataset<T> data, int batchRows) {
+        return data.batches(collective(), batchRows);
+    }
+
+    /**
+     * Loads all of this rank's rows of a data set at once. The ranks get almost equal numbers; if there are more ranks
+     * than rows, some get none.
+     */
+    default <T> List<T> share(Dataset<T> data) {
+        return data.share(collective());
+    }
 
     /** Like {@link #report(Record, Object)}, without a checkpoint. */
     void report(Record metrics);

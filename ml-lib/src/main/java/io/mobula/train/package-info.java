@@ -3,8 +3,8 @@
  * saves checkpoints.
  *
  * <p>Start with {@link io.mobula.train.Trainer}; {@link io.mobula.train.Worker} is what a training loop uses. There are
- * three packages below this one: {@code collective} exchanges arrays between workers, {@code checkpoint} stores values
- * in a folder, {@code core} makes the decisions of a run.
+ * these packages below this one: {@code data} reads data sets, {@code collective} exchanges arrays between workers,
+ * {@code checkpoint} stores values in a folder, {@code core} makes the decisions of a run.
  *
  * <p>May depend on: {@code io.mobula.api}, slf4j; {@code run} and {@code workflow} for saved runs.
  *

@@ -50,6 +50,7 @@ class PublicApiTest {
             "io.mobula.train",
             "io.mobula.train.checkpoint",
             "io.mobula.train.collective",
+            "io.mobula.train.data",
             "io.mobula.tune",
             "io.mobula.workflow");
     /**

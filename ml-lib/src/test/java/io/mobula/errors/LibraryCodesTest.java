@@ -6,6 +6,7 @@ import io.mobula.serve.ServeException;
 import io.mobula.train.TrainException;
 import io.mobula.train.checkpoint.CheckpointException;
 import io.mobula.train.collective.CollectiveException;
+import io.mobula.train.data.DataException;
 import io.mobula.tune.SweepException;
 import io.mobula.workflow.WorkflowException;
 import java.io.IOException;
@@ -35,6 +36,7 @@ class LibraryCodesTest {
         add(known, "", SweepException.Code.values(), SweepException.class);
         known.add(new Row(TrainException.CODE, TrainException.class.getSimpleName()));
         add(known, "CHECKPOINT_", CheckpointException.Reason.values(), CheckpointException.class);
+        add(known, "DATA_", DataException.Reason.values(), DataException.class);
         add(known, "COLLECTIVE_", CollectiveException.Reason.values(), CollectiveException.class);
         add(known, "", ServeException.Code.values(), ServeException.class);
         add(known, "", WorkflowException.Code.values(), WorkflowException.class);

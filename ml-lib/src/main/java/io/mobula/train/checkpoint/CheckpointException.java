@@ -26,7 +26,9 @@ public final class CheckpointException extends RuntimeException {
         /** A file of the checkpoint is missing or damaged. */
         CORRUPT,
         /** The files are intact, but cannot be decoded as the requested class. */
-        NOT_READABLE
+        NOT_READABLE,
+        /** The checkpoint has the requested class, but arrays of other lengths. */
+        OTHER_MODEL
     }
 
     private final Reason reason;

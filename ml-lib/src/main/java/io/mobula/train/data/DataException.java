@@ -1,0 +1,31 @@
+package io.mobula.train.data;
+
+import org.jspecify.annotations.Nullable;
+
+/** A data set cannot be read; the message names the shard, the cause and the remedy. */
+public final class DataException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** The kind of failure. Each kind has its own remedy. */
+    public enum Reason {
+        /** No shard has a row. */
+        EMPTY,
+        /** The loader of a shard has failed; its exception is the cause. */
+        SHARD_UNREADABLE,
+        /** A shard has another number of rows than when the data set was created. */
+        SHARD_CHANGED,
+        /** A position within an epoch belongs to a data set with other shards or another seed. */
+        OTHER_POSITION
+    }
+
+    private final Reason reason;
+
+    DataException(Reason reason, String message, @Nullable Throwable cause) {
+        super(message + " [DATA_" + reason + "]", cause);
+        this.reason = reason;
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+}
