@@ -3,7 +3,6 @@ package io.mobula.serve;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorUnavailableException;
 import io.mobula.api.error.CodeException;
-import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -31,19 +30,18 @@ final class RetriedCalls {
                 if (!isOfOtherRelease(failure) && !isOfOtherRelease(failure.getCause())) throw failure;
                 throw new ServeException(
                         ServeException.Code.OTHER_RELEASE,
-                        "The deployments of this cluster were started with another release of Mobula, and keep serving"
-                                + " with it. To change them or to add one, remove all of them with `mobula serve remove"
-                                + " NAME`, then deploy them again",
+                        "The deployments of this cluster run on another release of Mobula than this program, and keep"
+                                + " serving. Upgrade the nodes if they are older. Otherwise end the program that"
+                                + " started serving, then run `mobula cluster restart --rolling`",
                         failure);
             }
         }
     }
 
-    /** Whether the two sides of a call have different versions of a class of this library. */
+    /** Whether the other side of a call lacks a class, a field or a method of this library. */
     private static boolean isOfOtherRelease(@Nullable Throwable failure) {
         return failure instanceof CodeException code
-                && code.code() == ErrorCode.CLASS_NOT_SHIPPED
-                && String.valueOf(code.getMessage()).startsWith("Class io.mobula.serve.");
+                && String.valueOf(code.getMessage()).contains(RetriedCalls.class.getPackageName() + ".");
     }
 
     private static void pause(ActorUnavailableException moving) {

@@ -7,6 +7,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodTransform;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,10 +18,12 @@ import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
-/** Makes an installation of a later release from this one: each jar of Mobula gets another name, version and hash, and the newest protocol version is one higher. */
+/** Makes an installation of a later release from this one: each jar of Mobula gets another name, version and hash, and the newest protocol version and the revision of serving are higher. */
 final class NextRelease {
     static final String NAME = "99.0.0";
     static final int PROTOCOL = ThisRelease.newestProtocol() + 1;
+    static final String SERVE_REVISION_FILE = "io/mobula/serve/revision.txt";
+    static final String SERVE_REVISION = "9999";
 
     private NextRelease() {}
 
@@ -55,6 +58,7 @@ final class NextRelease {
                     String name = entry.getName();
                     if (name.equals(JarFile.MANIFEST_NAME) || leftOut.contains(name)) continue;
                     byte[] bytes = jar.getInputStream(entry).readAllBytes();
+                    if (name.equals(SERVE_REVISION_FILE)) bytes = SERVE_REVISION.getBytes(StandardCharsets.US_ASCII);
                     out.putNextEntry(new JarEntry(name));
                     out.write(name.endsWith("/ThisRelease.class") ? withNextProtocol(bytes) : bytes);
                 }

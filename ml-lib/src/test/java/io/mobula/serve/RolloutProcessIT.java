@@ -51,7 +51,8 @@ class RolloutProcessIT {
             Autoscaling toZero =
                     Autoscaling.between(0, 1).window(Duration.ofSeconds(1)).downAfter(Duration.ofSeconds(1));
             model(serve, files, "two").autoscale(toZero).deploy(Model::new);
-            while (!serve.status().deployments().getFirst().replicas().isEmpty()) Thread.sleep(50);
+            ServeFixture.until(
+                    () -> serve.status().deployments().getFirst().replicas().isEmpty());
             model(serve, files, "three").shadow(100).deploy(Model::new);
             serve.promote("model", 10);
             before = rollout(mobula);

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the folder of a cluster contains of serving must stay readable. */
+/** The records of serving in the folder of a cluster must stay readable. */
 class StoredFormsTest {
     /** A snapshot of the controller, an entry of a routing table and blueprints, written by a release without scaling. */
     private static final String EARLIER = """

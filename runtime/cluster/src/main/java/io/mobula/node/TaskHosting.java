@@ -83,7 +83,8 @@ final class TaskHosting implements AutoCloseable {
 
     /** @param durable the durable values on this node's disk; none in an executor, which uses those of its node */
     TaskHosting(NodeParts node, Optional<NodeValues> durable) {
-        loaders = new JobLoaders(node.code());
+        loaders = new JobLoaders(
+                node.code(), job -> node.control().published().deaths().contains(job));
         StoredValues stored = stored(node, durable);
         var runs = new ClusterRunStorage.Services(
                 stored, node.peers().journal(), node.setup().secret(), ClusterRunStorage.JobStarter.NONE);

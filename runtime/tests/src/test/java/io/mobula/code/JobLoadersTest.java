@@ -42,7 +42,7 @@ class JobLoadersTest {
         Path b = Sources.compile(dir, Map.of("b/B.java", "package b; public class B {}"));
         code = ShippedCode.of(List.of(a, b));
         store = CodeStore.open(dir.resolve("code"), Bytes.of(CAPACITY_BYTES), List.of());
-        loaders = new JobLoaders(store);
+        loaders = new JobLoaders(store, _ -> false);
     }
 
     private void fetch(Manifest.Entry entry, OutputStream out) throws IOException {

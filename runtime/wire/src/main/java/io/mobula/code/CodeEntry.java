@@ -84,6 +84,34 @@ sealed interface CodeEntry extends AutoCloseable {
         public void close() {}
     }
 
+    /** Only the files of an entry whose paths begin with {@code folder}. */
+    record Subfolder(CodeEntry whole, String folder) implements CodeEntry {
+        @Override
+        public Optional<byte[]> read(String name) throws IOException {
+            return name.startsWith(folder) ? whole.read(name) : Optional.empty();
+        }
+
+        @Override
+        public Optional<URL> url(String name) {
+            return name.startsWith(folder) ? whole.url(name) : Optional.empty();
+        }
+
+        @Override
+        public Optional<Manifest> manifest() throws IOException {
+            return whole.manifest();
+        }
+
+        @Override
+        public URL location() {
+            return whole.location();
+        }
+
+        @Override
+        public void close() throws IOException {
+            whole.close();
+        }
+    }
+
     record Jar(Path path, JarFile jar) implements CodeEntry {
         @Override
         public Optional<byte[]> read(String name) throws IOException {

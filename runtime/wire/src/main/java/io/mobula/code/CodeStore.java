@@ -72,6 +72,10 @@ public final class CodeStore implements BlobSource {
         return new Manifest(entries);
     }
 
+    NewerServing newerServing() {
+        return new NewerServing(localJars);
+    }
+
     /** Whether this is one of the jars that every node of this distribution has. */
     public boolean isLocalJar(String sha256) {
         return localJars.find(sha256).isPresent();

@@ -68,7 +68,8 @@ public final class JobLoader extends ClassLoader implements Closeable {
         return open(
                 job,
                 entries,
-                entries.stream().map(path -> path.getFileName().toString()).toList());
+                entries.stream().map(path -> path.getFileName().toString()).toList(),
+                NewerServing.NONE);
     }
 
     /**
@@ -86,10 +87,11 @@ public final class JobLoader extends ClassLoader implements Closeable {
     }
 
     /** @param names the names of the entries for messages */
-    static JobLoader open(String job, List<Path> paths, List<String> names) throws IOException {
+    static JobLoader open(String job, List<Path> paths, List<String> names, NewerServing serving) throws IOException {
         var entries = new ArrayList<CodeEntry>();
         try {
             for (Path path : paths) entries.add(CodeEntry.open(path));
+            serving.addTo(entries);
             return new JobLoader(job, entries, LoadFailures.listed(names));
         } catch (IOException e) {
             for (CodeEntry opened : entries) opened.close();

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The class loaders of the jobs whose code runs in this process (CODE-5).
@@ -18,11 +19,14 @@ import java.util.Optional;
  */
 public final class JobLoaders implements AutoCloseable {
     private final CodeStore store;
+    private final Predicate<ProcessId> driverIsDead;
     private final Map<ProcessId, LoaderSlot> slots = new HashMap<>();
     private final EndedJobs<ProcessId> ended = new EndedJobs<>();
 
-    public JobLoaders(CodeStore store) {
+    /** @param driverIsDead whether only the detached actors of a job are left; then it may get {@link NewerServing} */
+    public JobLoaders(CodeStore store, Predicate<ProcessId> driverIsDead) {
         this.store = store;
+        this.driverIsDead = driverIsDead;
     }
 
     /** Gives access to the job's class loader until it is closed. */
@@ -48,10 +52,11 @@ public final class JobLoaders implements AutoCloseable {
     }
 
     private Use enter(ProcessId job, Manifest code, LoaderSlot.BlobLookup lookup) throws IOException {
+        NewerServing serving = driverIsDead.test(job) ? store.newerServing() : NewerServing.NONE;
         LoaderSlot slot;
         synchronized (this) {
             if (ended.contains(job)) throw new IllegalStateException("job " + job + " has ended");
-            slot = slots.computeIfAbsent(job, LoaderSlot::new);
+            slot = slots.computeIfAbsent(job, _ -> new LoaderSlot(job, serving));
             slot.enter();
         }
         Optional<Use> use = Optional.empty();

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class LoaderSlot {
     private final ProcessId job;
+    private final NewerServing serving;
     private Optional<JobLoader> loader = Optional.empty();
     private final List<BlobUse> blobs = new ArrayList<>();
 
@@ -27,8 +28,9 @@ final class LoaderSlot {
         BlobUse obtain(Manifest.Entry entry) throws IOException;
     }
 
-    LoaderSlot(ProcessId job) {
+    LoaderSlot(ProcessId job, NewerServing serving) {
         this.job = job;
+        this.serving = serving;
     }
 
     void enter() {
@@ -55,7 +57,7 @@ final class LoaderSlot {
             }
             List<String> names =
                     code.entries().stream().map(Manifest.Entry::name).toList();
-            loader = Optional.of(JobLoader.open(job.toString(), paths, names));
+            loader = Optional.of(JobLoader.open(job.toString(), paths, names, serving));
             return loader.get();
         } finally {
             if (loader.isEmpty()) releaseBlobs();

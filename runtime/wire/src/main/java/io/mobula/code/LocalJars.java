@@ -37,6 +37,13 @@ final class LocalJars {
                 .findFirst();
     }
 
+    /** The jars whose names have one of these beginnings. */
+    List<Path> withNames(List<String> beginnings) {
+        return jars.stream()
+                .filter(jar -> beginnings.stream().anyMatch(jar.getFileName().toString()::startsWith))
+                .toList();
+    }
+
     private Map<String, Path> known() {
         if (byHash.isPresent()) return byHash.get();
         synchronized (this) {
