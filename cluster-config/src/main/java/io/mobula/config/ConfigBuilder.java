@@ -251,6 +251,7 @@ final class ConfigBuilder {
                 values.integer("control.pekko-port", PORT),
                 values.integer("control.raft-port", PORT),
                 values.duration("control.node-timeout", time(Duration.ofMillis(500), Duration.ofMinutes(10))),
+                values.duration("control.heartbeat-interval", time(Duration.ofMillis(100), Duration.ofSeconds(10))),
                 values.duration("control.gossip-interval", time(Duration.ofMillis(500), Duration.ofMinutes(10))));
     }
 

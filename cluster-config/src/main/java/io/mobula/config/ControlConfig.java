@@ -9,6 +9,7 @@ import java.util.List;
  * @param nodes nodes that keep the log when the cluster first starts, the same list on every node; empty for a cluster of one node
  * @param controlNode whether this node is one of them
  * @param nodeTimeout shortest silence after which a node is declared dead
+ * @param heartbeatInterval longest time between two heartbeats of a node
  * @param gossipInterval interval at which the node exchanges the list of members with a random other node
  */
 public record ControlConfig(
@@ -17,6 +18,7 @@ public record ControlConfig(
         int pekkoPort,
         int raftPort,
         Duration nodeTimeout,
+        Duration heartbeatInterval,
         Duration gossipInterval) {
 
     public ControlConfig {

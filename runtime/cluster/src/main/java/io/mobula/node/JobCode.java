@@ -117,7 +117,8 @@ final class JobCode implements NodeSessions.Code {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the lookup of " + job + " was interrupted", e);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("could not look up " + job + " in the control log: " + e, e);
+            Throwable cause = e instanceof ExecutionException ? e.getCause() : e;
+            throw new IllegalStateException("could not look up " + job + " in the control log: " + cause, cause);
         }
     }
 

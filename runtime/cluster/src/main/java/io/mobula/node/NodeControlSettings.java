@@ -54,8 +54,10 @@ final class NodeControlSettings {
 
     private static ControlSettings.Timing timing(MobulaConfig config) {
         Duration timeout = config.control().nodeTimeout();
-        var limits =
-                new SilenceLimits(timeout.toNanos(), config.driver().grace().toNanos());
+        var limits = new SilenceLimits(
+                timeout.toNanos(),
+                config.driver().grace().toNanos(),
+                config.control().heartbeatInterval().toNanos());
         return new ControlSettings.Timing(
                 timeout,
                 config.driver().grace(),

@@ -1,6 +1,8 @@
 package io.mobula.node;
 
 import io.mobula.api.Cluster.Traffic;
+import io.mobula.api.error.ConnectionException;
+import io.mobula.api.error.ErrorCode;
 import io.mobula.code.CodeStore;
 import io.mobula.code.JobLoaders;
 import io.mobula.config.MobulaConfig;
@@ -119,13 +121,25 @@ final class TaskHosting implements AutoCloseable {
                 .name("mobula-prepare")
                 .start(() -> {
                     try {
-                        var _ = sessions.of(job);
+                        while (!tryToLoad(job)) LOG.warn("Still waiting for the control log to describe {}", job);
                     } catch (RuntimeException | LinkageError e) {
                         LOG.debug("Could not load the code of {}; its first task tries again", job, e);
                     } finally {
                         done.run();
                     }
                 });
+    }
+
+    /** False if the control log did not answer. The executor must not get tasks then, because they would fail too. */
+    private boolean tryToLoad(ProcessId job) {
+        try {
+            var _ = sessions.of(job);
+            return true;
+        } catch (IllegalStateException failure) {
+            if (failure.getCause() instanceof ConnectionException cause
+                    && cause.code() == ErrorCode.CONNECTION_TIMED_OUT) return false;
+            throw failure;
+        }
     }
 
     private static StoredValues stored(NodeParts node, Optional<NodeValues> durable) {

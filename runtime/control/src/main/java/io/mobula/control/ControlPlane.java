@@ -166,7 +166,8 @@ public final class ControlPlane {
         if (!keepsLog.complete(null)) return;
         var limits = new SilenceLimits(
                 settings.timing().nodeTimeout().toNanos(),
-                settings.timing().driverGrace().toNanos());
+                settings.timing().driverGrace().toNanos(),
+                settings.timing().heartbeat().toNanos());
         var setup = new ControlLeader.Setup(
                 system,
                 replica.orElseThrow(),

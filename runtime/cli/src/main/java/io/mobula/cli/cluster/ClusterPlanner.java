@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,12 @@ final class ClusterPlanner {
     private static final int PORTS_PER_NODE = 3;
 
     private static final int CROWDED_NODES_PER_CPU = 3;
+
+    /** Heartbeats of all nodes in a second, for each CPU: on 2 CPUs, one every 2 s from each of 32 nodes. */
+    private static final int HEARTBEATS_PER_CPU_SECOND = 8;
+
+    private static final int HEARTBEATS_PER_TIMEOUT = 6;
+    private static final long LONGEST_HEARTBEAT_MILLIS = 10_000;
 
     /** Pairs of nodes for each second of the gossip interval: 4 s for 8 nodes, 64 s for 32. */
     private static final int PAIRS_PER_GOSSIP_SECOND = 16;
@@ -165,7 +172,21 @@ final class ClusterPlanner {
     private NodePlan.Crowding crowding(int nodes) {
         int spares = base.executor().spares();
         boolean crowded = nodes > CROWDED_NODES_PER_CPU * base.node().cpus();
-        return new NodePlan.Crowding(gossipInterval(nodes), crowded && spares == 1 ? 0 : spares);
+        Duration heartbeat = base.control().heartbeatInterval();
+        Duration timeout = base.control().nodeTimeout();
+        Duration needed = heartbeatInterval(nodes);
+        if (needed.compareTo(heartbeat) > 0) {
+            heartbeat = needed;
+            timeout = Collections.max(List.of(timeout, needed.multipliedBy(HEARTBEATS_PER_TIMEOUT)));
+        }
+        return new NodePlan.Crowding(timeout, heartbeat, gossipInterval(nodes), crowded && spares == 1 ? 0 : spares);
+    }
+
+    /** The leader gets no more CPU time than any other process. If heartbeats need more, it falls behind and answers nothing in time. */
+    private Duration heartbeatInterval(int nodes) {
+        double seconds =
+                nodes / (HEARTBEATS_PER_CPU_SECOND * Math.max(1, base.node().cpus()));
+        return Duration.ofMillis(Math.min(Math.round(1_000 * seconds), LONGEST_HEARTBEAT_MILLIS));
     }
 
     /** Gossip connects every node with every other in the end. On one machine, that must happen slowly enough to leave the CPUs to the nodes' work. */

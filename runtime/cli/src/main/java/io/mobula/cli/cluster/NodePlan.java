@@ -22,7 +22,7 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
     record Share(double cpus, long memoryBytes, long storeBytes, long heapBytes, Crowding crowding) {}
 
     /** Settings that leave CPU time to the control plane when many nodes share the machine. */
-    record Crowding(Duration gossipInterval, int spareExecutors) {}
+    record Crowding(Duration nodeTimeout, Duration heartbeatInterval, Duration gossipInterval, int spareExecutors) {}
 
     NodePlan {
         control = List.copyOf(control);
@@ -60,6 +60,8 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
                   control {
                     pekko-port = %d
                     raft-port = %d
+                    node-timeout = %d ms
+                    heartbeat-interval = %d ms
                     gossip-interval = %d ms
                     nodes = [
                 %s    ]
@@ -77,6 +79,8 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
                 share.crowding().spareExecutors(),
                 ports.pekko(),
                 ports.raft(),
+                share.crowding().nodeTimeout().toMillis(),
+                share.crowding().heartbeatInterval().toMillis(),
                 share.crowding().gossipInterval().toMillis(),
                 peers);
     }

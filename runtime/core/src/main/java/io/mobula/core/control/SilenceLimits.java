@@ -4,8 +4,9 @@ package io.mobula.core.control;
  * All limits for the silence of nodes and drivers (CTL-15, CTL-16). They follow from the node timeout.
  *
  * @param driverGraceNanos how long a driver may be without a node that reports it, in a cluster without delays
+ * @param heartbeatNanos interval of a node's heartbeats; shortened so that four fit into each of the other times
  */
-public record SilenceLimits(long nodeTimeoutNanos, long driverGraceNanos) {
+public record SilenceLimits(long nodeTimeoutNanos, long driverGraceNanos, long heartbeatNanos) {
     /** Node timeouts that a node gets if its port is open. Also the most that a node gets whose machine does not answer. */
     private static final int TIMEOUTS_IF_LISTENING = 3;
 
@@ -24,11 +25,12 @@ public record SilenceLimits(long nodeTimeoutNanos, long driverGraceNanos) {
         if (nodeTimeoutNanos <= 0 || driverGraceNanos <= 0)
             throw new IllegalArgumentException(
                     "timeouts must be positive: " + nodeTimeoutNanos + " ns, " + driverGraceNanos + " ns");
+        heartbeatNanos = Math.min(heartbeatNanos, Math.min(nodeTimeoutNanos, driverGraceNanos) / 4);
     }
 
-    /** Interval of a node's heartbeats. */
-    public long heartbeatNanos() {
-        return Math.min(nodeTimeoutNanos / 4, 500 * MS);
+    /** Limits with the default interval of heartbeats. */
+    public SilenceLimits(long nodeTimeoutNanos, long driverGraceNanos) {
+        this(nodeTimeoutNanos, driverGraceNanos, 500 * MS);
     }
 
     /** Interval of the leader's checks. */

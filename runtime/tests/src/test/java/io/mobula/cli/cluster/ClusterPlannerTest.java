@@ -50,11 +50,14 @@ class ClusterPlannerTest {
     @Test
     void aCrowdedMachineLeavesCpuTimeToTheControlPlane() {
         assertEquals(
-                new NodePlan.Crowding(Duration.ofSeconds(1), 1),
+                new NodePlan.Crowding(Duration.ofSeconds(3), Duration.ofMillis(500), Duration.ofSeconds(1), 1),
                 plan(3, "node.cpus=2").getFirst().share().crowding());
         assertEquals(
-                new NodePlan.Crowding(Duration.ofSeconds(4), 0),
+                new NodePlan.Crowding(Duration.ofSeconds(3), Duration.ofMillis(500), Duration.ofSeconds(4), 0),
                 plan(8, "node.cpus=2").getFirst().share().crowding());
+        assertEquals(
+                new NodePlan.Crowding(Duration.ofSeconds(12), Duration.ofSeconds(2), Duration.ofSeconds(64), 0),
+                plan(32, "node.cpus=2").getFirst().share().crowding());
     }
 
     @Test
