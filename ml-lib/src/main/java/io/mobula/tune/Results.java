@@ -72,7 +72,7 @@ public final class Results<C, M> {
     /**
      * Estimates for each parameter the share of the differences between trials that it explains by itself, from 0 to 1. The highest comes first. Empty with fewer than 10 ended trials.
      *
-     * <p>The estimate describes the trials that were run. An adaptive search soon keeps the most important parameters near their best values, which lowers their shares.
+     * <p>The estimate describes the trials that were run. An adaptive search soon keeps the most important parameters near their best values, which lowers their shares. It also moves parameters together, so the shares can add up to more than 1.
      */
     public SequencedMap<String, Double> importance() {
         SequencedMap<String, Double> shares = new LinkedHashMap<>();
