@@ -21,6 +21,7 @@
     <module>control-api</module>
     <module>testkit</module>
     <module>s3</module>
+    <module>xgboost</module>
     <module>examples</module>
     <module>benchmarks</module>
   </modules>
@@ -57,6 +58,7 @@
     <version.ratis>3.3.0</version.ratis>
     <version.scala>2.13</version.scala>
     <version.slf4j>2.0.20</version.slf4j>
+    <version.xgboost>3.4.0</version.xgboost>
 
     <!-- Flags for every JVM of the project; docs/adr/0002 gives the reasons. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
@@ -477,6 +479,7 @@
       <id>models</id>
       <modules>
         <!-- One example on each line: bin/common.sh reads this list. -->
+        <module>examples/models/xgboost-sweep</module>
         <module>examples/models/hub</module>
       </modules>
     </profile>

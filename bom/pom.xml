@@ -52,6 +52,11 @@
         <artifactId>mobula-s3</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.mobula</groupId>
+        <artifactId>mobula-xgboost</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <!-- The parts of mobula-runtime. -->
       <dependency>
         <groupId>io.mobula</groupId>

@@ -1,0 +1,131 @@
+package io.mobula.xgboost;
+
+import io.mobula.api.resource.Resources;
+import io.mobula.train.Worker;
+import io.mobula.tune.Trial;
+import io.mobula.xgboost.BoostingException.Code;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import ml.dmlc.xgboost4j.java.XGBoostError;
+
+/**
+ * Trains one XGBoost model: on all ranks of a training run together, or in one trial of a sweep.
+ *
+ * {@snippet :
+ * Boosting boosting = Boosting.of(Map.of("objective", "binary:logistic", "max_depth", 6)).rounds(500).earlyStopping(20);
+ * Model model = Trainer.workers(2).retry(Retry.times(3))
+ *     .<Model>fit(mobula, "churn", worker -> boosting.train(worker,
+ *         training.get().shard(worker.rank(), worker.size()),
+ *         validation.get().shard(worker.rank(), worker.size())))
+ *     .value();
+ * }
+ *
+ * <p>Each round is reported as a {@link Round}. Checkpoints are {@code byte[]} in XGBoost's own format, which
+ * {@link Model#of} reads. After a restart or a pause, the training continues from the last one.
+ *
+ * <p>Immutable: each option method returns a new object. A lambda may capture it.
+ *
+ * <p>Failure: {@link BoostingException}.
+ */
+public final class Boosting {
+    private static final Schedule DEFAULT = new Schedule(100, OptionalInt.empty(), 10);
+
+    private final Map<String, List<String>> parameters;
+    private final Schedule schedule;
+
+    private Boosting(Map<String, List<String>> parameters, Schedule schedule) {
+        this.parameters = parameters;
+        this.schedule = schedule;
+    }
+
+    /**
+     * @param parameters XGBoost's own, such as {@code objective} and {@code max_depth}. {@code eval_metric} may be a
+     *     list. The training refuses a parameter that XGBoost would ignore
+     */
+    public static Boosting of(Map<String, ?> parameters) {
+        return new Boosting(Parameters.of(parameters), DEFAULT);
+    }
+
+    /** The largest number of rounds, including those of a checkpoint. Default 100. */
+    public Boosting rounds(int count) {
+        return with(new Schedule(positive("rounds", count), schedule.patience(), schedule.checkpointEvery()));
+    }
+
+    /**
+     * Ends the training when this many rounds after the best one have not improved the main metric on the validation
+     * rows. The returned model then ends with the best round. Default: off.
+     */
+    public Boosting earlyStopping(int rounds) {
+        var patience = OptionalInt.of(positive("earlyStopping", rounds));
+        return with(new Schedule(schedule.rounds(), patience, schedule.checkpointEvery()));
+    }
+
+    /** The number of rounds between checkpoints. The last round always has one. Default 10. */
+    public Boosting checkpointEvery(int rounds) {
+        return with(new Schedule(schedule.rounds(), schedule.patience(), positive("checkpointEvery", rounds)));
+    }
+
+    private Boosting with(Schedule next) {
+        return new Boosting(parameters, next);
+    }
+
+    private static int positive(String option, int rounds) {
+        if (rounds < 1) throw new IllegalArgumentException(option + "(" + rounds + "): it must be 1 or more");
+        return rounds;
+    }
+
+    /**
+     * Trains together with the other ranks, each on its own rows, and returns the same model on all. All ranks must call
+     * it with the same options. XGBoost gets as many threads as the rank has CPUs, unless {@code nthread} is set.
+     *
+     * <p>Security: the ranks exchange histograms over XGBoost's own connections, without TLS or authentication.
+     */
+    public Model train(Worker worker, Rows training, Rows validation) throws IOException, InterruptedException {
+        NativeLibrary.load();
+        double cpus = worker.resources().amount(Resources.CPU);
+        Optional<byte[]> checkpoint = worker.checkpoint(byte[].class);
+        try (var thread = new NativeThread("xgboost-rank-" + worker.rank())) {
+            var run = new Training(thread, Parameters.withDefaults(parameters, cpus), training, validation);
+            DataShape.check(run.shape().gather(worker.collective()));
+            ModelKind kind = run.check(checkpoint);
+            if (worker.size() > 1) RabitGroup.join(worker, thread);
+            return run.run(
+                    schedule,
+                    kind,
+                    checkpoint,
+                    (round, saved) ->
+                            saved.ifPresentOrElse(bytes -> worker.report(round, bytes), () -> worker.report(round)));
+        } catch (XGBoostError e) {
+            RabitGroup.throwIfPeerLost(e);
+            throw failed(e);
+        }
+    }
+
+    /**
+     * Trains in a trial of a sweep, whose scheduler may stop or pause it after any round. XGBoost gets one thread, unless
+     * {@code nthread} is set.
+     */
+    public Model train(Trial<Round> trial, Rows training, Rows validation) throws IOException, InterruptedException {
+        NativeLibrary.load();
+        Optional<byte[]> checkpoint = trial.checkpoint(byte[].class);
+        try (var thread = new NativeThread("xgboost-" + trial.id())) {
+            var run = new Training(thread, Parameters.withDefaults(parameters, 1), training, validation);
+            DataShape.check(List.of(run.shape()));
+            return run.run(
+                    schedule,
+                    run.check(checkpoint),
+                    checkpoint,
+                    (round, saved) ->
+                            saved.ifPresentOrElse(bytes -> trial.report(round, bytes), () -> trial.report(round)));
+        } catch (XGBoostError e) {
+            throw failed(e);
+        }
+    }
+
+    private static BoostingException failed(XGBoostError error) {
+        return NativeLibrary.failure(Code.XGBOOST_FAILED, "XGBoost could not train", error);
+    }
+}

@@ -1,0 +1,78 @@
+package io.mobula.xgboost;
+
+import io.mobula.xgboost.BoostingException.Code;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import ml.dmlc.xgboost4j.java.Booster;
+import ml.dmlc.xgboost4j.java.DMatrix;
+import ml.dmlc.xgboost4j.java.XGBoost;
+import ml.dmlc.xgboost4j.java.XGBoostError;
+
+/**
+ * A trained model in XGBoost's own file format, UBJSON. It holds no native memory, and can be sent to other processes.
+ *
+ * <p>Thread safety: immutable.
+ */
+public final class Model {
+    private final byte[] bytes;
+
+    private Model(byte[] bytes) {
+        this.bytes = bytes;
+    }
+
+    /** The model in these bytes: a checkpoint of {@link Boosting}, or the contents of a model file. */
+    public static Model of(byte[] bytes) {
+        return new Model(bytes.clone());
+    }
+
+    public byte[] bytes() {
+        return bytes.clone();
+    }
+
+    /** Writes a file that XGBoost opens in every language. Give it the ending {@code .ubj}. */
+    public void save(Path file) throws IOException {
+        Files.write(file, bytes);
+    }
+
+    /** Loads the model into native memory. Call {@code dispose()} on the booster when you are done. */
+    public Booster open() {
+        NativeLibrary.load();
+        try {
+            return XGBoost.loadModel(bytes);
+        } catch (XGBoostError e) {
+            throw NativeLibrary.failure(Code.XGBOOST_FAILED, "XGBoost could not read the model", e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Returns the prediction for each row: one number, or one for each class with {@code multi:softprob}.
+     *
+     * <p>Cost: each call loads the model. A service should {@link #open} it once.
+     */
+    public float[][] predict(Rows rows) {
+        Booster booster = open();
+        try {
+            DMatrix matrix = rows.toMatrix();
+            try {
+                return matrix.rowNum() == 0 ? new float[0][] : booster.predict(matrix);
+            } finally {
+                matrix.dispose();
+            }
+        } catch (XGBoostError e) {
+            throw NativeLibrary.failure(Code.XGBOOST_FAILED, "XGBoost could not predict", e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            booster.dispose();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "Model[" + bytes.length + " bytes]";
+    }
+}

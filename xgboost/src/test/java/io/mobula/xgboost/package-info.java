@@ -1,0 +1,4 @@
+@NullMarked
+package io.mobula.xgboost;
+
+import org.jspecify.annotations.NullMarked;
