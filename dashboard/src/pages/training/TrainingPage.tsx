@@ -149,7 +149,13 @@ function AttemptCard({ attempts }: { attempts: Training['attempts'] }) {
             numeric: true,
             cell: ({ fromStep = 0, toStep }) => toStep && `${formatCount(fromStep + 1)}–${formatCount(toStep)}`,
           },
-          { header: 'Failure or nodes', grow: true, wrap: true, cell: ({ cause, nodes }) => cause ?? nodes.join(', ') },
+          { header: 'Ranks', numeric: true, cell: ({ size }) => size },
+          {
+            header: 'Cause or nodes',
+            grow: true,
+            wrap: true,
+            cell: ({ cause, resizeReason, nodes }) => cause ?? resizeReason ?? nodes.join(', '),
+          },
         ]}
       />
     </Card>

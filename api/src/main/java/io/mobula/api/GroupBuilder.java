@@ -4,6 +4,7 @@ import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Sets the options of a placement group and reserves it. A placement group is a set of resources that are reserved
@@ -43,4 +44,12 @@ public interface GroupBuilder {
      * the group can never fit, otherwise when the time is up.
      */
     PlacementGroup reserve(Duration atMost);
+
+    /**
+     * Like {@link #reserve}, but does not wait for other actors and groups to end, or for nodes to join. It still waits
+     * for running tasks that use the resources, and for processes to start.
+     *
+     * @return empty as soon as it is known that there is no room, or when the time is up
+     */
+    Optional<PlacementGroup> tryReserve(Duration atMost);
 }

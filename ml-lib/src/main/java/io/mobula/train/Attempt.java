@@ -2,16 +2,15 @@ package io.mobula.train;
 
 import io.mobula.api.ActorBuilder;
 import io.mobula.api.ActorHandle;
-import io.mobula.api.GroupBuilder;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Outcome;
 import io.mobula.api.error.ActorException;
-import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.PlacementException;
 import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.spi.NodeSockets;
+import io.mobula.train.GroupRoom.MissingNodes;
 import io.mobula.train.WorkerActor.RankPosition;
 import io.mobula.train.collective.Endpoint;
 import io.mobula.train.collective.Token;
@@ -26,7 +25,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +43,6 @@ final class Attempt<R extends @Nullable Object> {
     private static final Logger LOG = LoggerFactory.getLogger(Attempt.class);
     /** The time that ranks have to say where they are. */
     private static final Duration WHEREABOUTS = Duration.ofSeconds(2);
-    /** How often to check whether a lost node is back. */
-    private static final Duration NODE_LOOK = Duration.ofMillis(500);
     /** The number of random characters in the names of actors. */
     private static final int DRAWN = 8;
 
@@ -62,6 +58,7 @@ final class Attempt<R extends @Nullable Object> {
     private final TrainSettings settings;
     private final Consumer<TrainEvent> events;
     private final RefCallbacks callbacks;
+    private final GroupRoom room;
     private final List<ActorHandle<WorkerActor>> workers = new ArrayList<>();
     private final SortedMap<Integer, Endpoint> endpoints = new TreeMap<>();
     /** The reports of the current step, by rank. */
@@ -93,6 +90,7 @@ final class Attempt<R extends @Nullable Object> {
         this.settings = settings;
         this.events = events;
         this.callbacks = new RefCallbacks(mobula);
+        this.room = new GroupRoom(mobula, run, settings);
     }
 
     /** Waits for the next event of this attempt, but no longer than {@code atMost}, and reports it. */
@@ -105,34 +103,19 @@ final class Attempt<R extends @Nullable Object> {
                 .ifPresent(text -> events.accept(new TrainEvent.CallsUneven(number, text)));
     }
 
-    void reserve() {
-        try {
-            group = reserved(System.nanoTime() + settings.limits().start().toNanos());
-            nodes = placed().bundles().stream().map(PlacementGroup.Bundle::node).toList();
-            events.accept(new TrainEvent.GroupReserved(number));
-        } catch (PlacementException e) {
-            events.accept(new TrainEvent.GroupRefused(number, FailureClassifier.ofPlacement(e, number)));
-        }
-    }
-
     /**
      * Reserves the resources. If a later attempt no longer fits into the cluster, a node was lost and may come back, so
-     * this method waits for it until the deadline. So does a step of a run, which may be the restart after such a loss.
+     * this method waits for it until the start timeout. So does a step of a run, which may be the restart after such a
+     * loss.
      */
-    private PlacementGroup reserved(long deadlineNanos) {
-        GroupBuilder wanted = mobula.group()
-                .name("train " + run)
-                .strategy(settings.strategy())
-                .bundles(settings.workers(), settings.each());
-        while (true) {
-            try {
-                return wanted.reserve(Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime())));
-            } catch (PlacementException e) {
-                boolean mayComeBack = number > 1 || StepContext.find().isPresent();
-                boolean again = mayComeBack && e.code() == ErrorCode.PLACEMENT_INFEASIBLE;
-                if (!again || System.nanoTime() - deadlineNanos >= 0) throw e;
-                LockSupport.parkNanos(NODE_LOOK.toNanos());
-            }
+    void reserve() {
+        boolean mayComeBack = number > 1 || StepContext.find().isPresent();
+        try {
+            group = room.reserve(mayComeBack ? MissingNodes.AWAIT : MissingNodes.FAIL);
+            nodes = placed().bundles().stream().map(PlacementGroup.Bundle::node).toList();
+            events.accept(new TrainEvent.GroupReserved(number, nodes.size()));
+        } catch (PlacementException e) {
+            events.accept(new TrainEvent.GroupRefused(number, FailureClassifier.ofPlacement(e, number)));
         }
     }
 
@@ -140,7 +123,7 @@ final class Attempt<R extends @Nullable Object> {
         Token token = Token.random();
         List<PlacementGroup.Bundle> bundles = placed().bundles();
         boolean oneNode = nodes.stream().distinct().count() == 1;
-        for (int rank = 0; rank < settings.workers(); rank++) {
+        for (int rank = 0; rank < bundles.size(); rank++) {
             PlacementGroup.Bundle bundle = bundles.get(rank);
             String node = nodes.get(rank);
             String host = oneNode ? Hosts.LOOPBACK : Hosts.of(node, mobula.cluster());
@@ -153,7 +136,12 @@ final class Attempt<R extends @Nullable Object> {
             int self = rank;
             callbacks.on(worker.call(WorkerActor::endpoint), outcome -> started(self, node, outcome));
         }
-        mailbox = mobula.actor().name(label + " mailbox").start(Mailbox::new);
+        // Beside a rank, so that the group depends on no further node.
+        mailbox = mobula.actor()
+                .name(label + " mailbox")
+                .cpus(0)
+                .in(bundles.getFirst())
+                .start(Mailbox::new);
     }
 
     private void started(int rank, String node, Outcome<Endpoint> outcome) {
@@ -224,9 +212,9 @@ final class Attempt<R extends @Nullable Object> {
                     next.release(); // the reports hold refs to the checkpoints
                     takeReports();
                 }
-                // No event is needed: the reports of the ranks fail, too.
+                // No event is needed: rank 0 is lost with the mailbox, and the reports of the others fail.
                 case Outcome.Failure<List<RankReport>>(MobulaException error) ->
-                    LOG.warn(
+                    LOG.debug(
                             "Training run {} can no longer receive reports from its workers: {}",
                             run,
                             error.getMessage());
@@ -266,8 +254,8 @@ final class Attempt<R extends @Nullable Object> {
         reports().send(box -> box.release(step));
     }
 
-    void abort(Failure failure) {
-        String why = failure.text();
+    /** Ends the loops, whatever they wait for. */
+    void abort(String why) {
         for (int rank = 0; rank < workers.size(); rank++) {
             if (values.containsKey(rank) || errors.containsKey(rank)) continue;
             ActorHandle<WorkerActor> worker = workers.get(rank);

@@ -2,6 +2,7 @@ package io.mobula.train;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
+import io.mobula.api.Task;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
@@ -18,11 +19,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The workflow of a detached training run: one step, which resumes the saved run on a node. Runs store this record and
- * its {@link Plan}, so their names and components stay.
+ * The workflow of a detached training run: one step, which resumes the saved run on a node. If that node is drained, an
+ * elastic run continues in a further step. Runs store this record and its plans, so their names and components stay.
  */
 record DetachedTraining(String name) implements Workflow.Durable<@Nullable Void, @Nullable Void> {
-    /** The slot of the {@link Plan}. */
+    /** The slot of the {@link Plan} or {@link ElasticPlan}. */
     static final String PLAN = "plan";
 
     /** Failures of Mobula are retried here. Those of the ranks are left to {@link Trainer#retry}. */
@@ -43,7 +44,7 @@ record DetachedTraining(String name) implements Workflow.Durable<@Nullable Void,
         static Plan of(TrainLoop<?> loop, TrainSettings settings) {
             return new Plan(
                     loop,
-                    settings.workers(),
+                    settings.size().most(),
                     settings.each(),
                     settings.strategy(),
                     settings.retry(),
@@ -51,9 +52,9 @@ record DetachedTraining(String name) implements Workflow.Durable<@Nullable Void,
                     settings.limits().start());
         }
 
-        TrainSettings settings() {
+        TrainSettings settings(GroupSize size) {
             return new TrainSettings(
-                    workers,
+                    size,
                     each,
                     strategy,
                     retry,
@@ -64,24 +65,52 @@ record DetachedTraining(String name) implements Workflow.Durable<@Nullable Void,
         }
     }
 
+    /** The plan of an elastic group, which has at most {@code plan.workers()}. */
+    record ElasticPlan(Plan plan, int fewest) {}
+
+    /** Ends the step between two attempts, because its node is being drained. */
+    static final class LeaderDrained extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /** The value for the slot {@link #PLAN}. */
+    static Record plan(TrainLoop<?> loop, TrainSettings settings) {
+        Plan plan = Plan.of(loop, settings);
+        return settings.size().isElastic()
+                ? new ElasticPlan(plan, settings.size().fewest())
+                : plan;
+    }
+
     @Override
     public @Nullable Void run(Steps w, @Nullable Void input) {
         String run = name;
-        w.task("train").cpus(0).retry(RETRY).run(() -> {
-            execute(run);
-        });
-        return null;
+        Task<Boolean> lead = () -> execute(run);
+        // The step of an earlier release has no result.
+        for (int moves = 0; ; moves++) {
+            String step = moves == 0 ? "train" : "train after move " + moves;
+            if (!Objects.equals(w.task(step).cpus(0).retry(RETRY).run(lead), true)) return null;
+        }
     }
 
-    private static void execute(String name) {
+    /** Returns whether the run must continue on another node. */
+    private static boolean execute(String name) {
         Mobula mobula = Mobula.current();
         RunStorage storage = RunStorage.of(mobula);
         RunLease lease = new AttachedRuns(mobula, storage)
                 .claimForStep(StepContext.current().run());
         var values = new Values(storage, Thread.currentThread().getContextClassLoader());
-        var plan = (Plan) Objects.requireNonNull(
+        Object stored = Objects.requireNonNull(
                 values.load(lease.data().get(PLAN).orElseThrow().value()));
+        Plan plan = stored instanceof ElasticPlan elastic ? elastic.plan : (Plan) stored;
+        GroupSize size = stored instanceof ElasticPlan elastic
+                ? GroupSize.elastic(elastic.fewest, plan.workers)
+                : GroupSize.fixed(plan.workers);
         var journal = new TrainJournal(name, lease, new TrainLog(lease.data(), plan.loop()), Trainer.Mode.DETACHED);
-        var _ = journal.<@Nullable Object>resume(mobula, plan.loop(), plan.settings(), Optional.empty());
+        try {
+            var _ = journal.<@Nullable Object>resume(mobula, plan.loop(), plan.settings(size), Optional.empty());
+            return false;
+        } catch (LeaderDrained drained) {
+            return true;
+        }
     }
 }

@@ -36,7 +36,8 @@ final class FailureClassifier {
     private static Failure ofCollective(int rank, CollectiveException cause) {
         String text = String.valueOf(cause.getMessage());
         return switch (cause.reason()) {
-            case PEER_LOST, PEER_LEFT, ABORTED, NOT_JOINED, INTERRUPTED ->
+            case PEER_LOST, ABORTED -> new Failure(Kind.COLLATERAL, OptionalInt.of(rank), text, Remedy.REGROUP);
+            case PEER_LEFT, NOT_JOINED, INTERRUPTED ->
                 new Failure(Kind.COLLATERAL, OptionalInt.of(rank), text, Remedy.RESTART);
             case TIMED_OUT -> new Failure(Kind.LATE, OptionalInt.of(rank), text, Remedy.RESTART);
             case MISMATCH -> {
@@ -55,7 +56,7 @@ final class FailureClassifier {
     private static Remedy systemRemedy(MobulaException error) {
         return error.code() == ErrorCode.SESSION_CLOSED || error.code() == ErrorCode.TASK_CANCELLED
                 ? Remedy.NONE
-                : Remedy.RESTART;
+                : Remedy.REGROUP;
     }
 
     private static Remedy userRemedy(Throwable cause, Retry retry) {
@@ -69,6 +70,16 @@ final class FailureClassifier {
         if (cause instanceof OutOfMemoryError && !retry.on().contains(OutOfMemoryError.class)) return Remedy.NONE;
         boolean named = retry.on().isEmpty() || retry.on().stream().anyMatch(type -> type.isInstance(cause));
         return named ? Remedy.RESTART : Remedy.NONE;
+    }
+
+    /** What to do about the failure that has ended a run, as a sentence without its full stop. */
+    static String advice(Failure failure, @Nullable Throwable thrown) {
+        if (thrown instanceof OutOfMemoryError)
+            return "The model and its batches must fit into the heap that the ranks of a node share. Raise"
+                    + " executor.heap (without a cluster: -Xmx), put fewer ranks on a node, or make them smaller";
+        if (failure.remedy() != Remedy.NONE) return "Fix the cause, or allow more restarts: retry(Retry.times(…))";
+        boolean certain = thrown == null || thrown instanceof CheckpointException;
+        return "A restart would not help" + (certain ? "" : ", or retry(…) does not name this exception");
     }
 
     static Throwable causeOf(MobulaException error) {
@@ -85,6 +96,7 @@ final class FailureClassifier {
     static Failure ofPlacement(PlacementException error, int attempt) {
         boolean mistaken = attempt == 1 && error.code() == ErrorCode.PLACEMENT_INFEASIBLE;
         Remedy remedy = mistaken ? Remedy.NONE : Remedy.RESTART;
+        if (error.code() == ErrorCode.GROUP_REMOVED) remedy = Remedy.REGROUP; // a node died just after the reservation
         return new Failure(
                 Kind.PRIMARY, OptionalInt.empty(), "the workers could not be placed: " + error.detail(), remedy);
     }

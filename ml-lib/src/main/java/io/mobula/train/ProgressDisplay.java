@@ -20,7 +20,7 @@ final class ProgressDisplay implements AutoCloseable {
     private final ShutdownTask shutdown;
 
     private ProgressDisplay(String run, TrainSettings settings, Supplier<String> remedy) {
-        this.lines = new ProgressLines(run, settings.workers(), System.out::println);
+        this.lines = new ProgressLines(run, settings.size(), System.out::println);
         this.ticker = Thread.ofVirtual().name("train-progress").start(this::tick);
         this.shutdown =
                 ShutdownTask.register("train-progress", LAST_WORDS, () -> lines.interrupted(seconds(), remedy.get()));
@@ -47,6 +47,10 @@ final class ProgressDisplay implements AutoCloseable {
 
     void heard(Progress progress) {
         lines.heard(progress, seconds());
+    }
+
+    void resizing(String reason) {
+        lines.resizing(reason, seconds());
     }
 
     private void tick() {

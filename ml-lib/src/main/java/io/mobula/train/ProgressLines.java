@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * The lines that a training run prints: at its start, when its loops begin, for its first report, from time to time,
- * and at its end.
+ * before a change of its size, and at its end.
  *
  * <p>Times are in seconds since the start.
  *
@@ -21,7 +21,6 @@ final class ProgressLines {
     private static final int SHOWN_NODES = 4;
 
     private final String run;
-    private final String workers;
     private final Consumer<String> out;
 
     /** The current activity of the run. */
@@ -31,17 +30,17 @@ final class ProgressLines {
     private double pause = FIRST_PAUSE;
     private long step;
 
-    ProgressLines(String run, int workers, Consumer<String> out) {
+    ProgressLines(String run, GroupSize size, Consumer<String> out) {
         this.run = PrintableText.of(run);
-        this.workers = workers == 1 ? "1 worker" : workers + " workers";
         this.out = out;
-        this.now = "starting " + this.workers;
+        this.now = "starting " + size.text();
     }
 
     synchronized void heard(Progress progress, double seconds) {
         switch (progress) {
             case Progress.Started(int attempt, long fromStep, List<String> nodes) -> {
-                now = (attempt == 1 ? "" : "attempt " + attempt + ": ") + workers + " on " + names(nodes)
+                now = (attempt == 1 ? "" : "attempt " + attempt + ": ")
+                        + GroupSize.fixed(nodes.size()).text() + " on " + names(nodes)
                         + (fromStep == 0 ? "" : ", from step " + fromStep);
                 print(seconds);
             }
@@ -60,6 +59,11 @@ final class ProgressLines {
             }
             case Progress.Committed _, Progress.NotSaved _ -> {}
         }
+    }
+
+    synchronized void resizing(String reason, double seconds) {
+        now = "resizing after step " + step + ": " + PrintableText.of(reason);
+        print(seconds);
     }
 
     /** Prints a line if it is time for one. The caller should do this at least once a second. */

@@ -42,8 +42,14 @@ final class RunCheckpoints implements AutoCloseable {
     private RunCheckpoints(@Nullable CheckpointStore store, TrainSettings settings) {
         this.store = store;
         this.policy = settings.checkpoints();
-        this.newest =
-                store == null ? new Saved(0, Collections.emptySortedMap()) : read(store.resume(settings.workers()));
+        this.newest = store == null ? new Saved(0, Collections.emptySortedMap()) : read(resume(store, settings.size()));
+    }
+
+    /** The checkpoint must fit every size that the group may get. */
+    private static Optional<Checkpoint> resume(CheckpointStore store, GroupSize size) {
+        Optional<Checkpoint> newest = store.resume(size.most());
+        boolean perRank = newest.filter(found -> found.ranks().size() > 1).isPresent();
+        return perRank && size.fewest() < size.most() ? store.newest(size.fewest()) : newest;
     }
 
     static RunCheckpoints open(TrainSettings settings, String run) {

@@ -90,7 +90,7 @@ final class SavedTraining<R extends @Nullable Object> {
     }
 
     private TrainLog handOver() {
-        var plan = new Value(storage.save(DetachedTraining.Plan.of(loop, settings), "training run " + name), false);
+        var plan = new Value(storage.save(DetachedTraining.plan(loop, settings), "training run " + name), false);
         RunLease lease = claim();
         try {
             TrainLog log = read(lease.data().id());
@@ -131,7 +131,7 @@ final class SavedTraining<R extends @Nullable Object> {
 
     private TrainLog read(String id) {
         var log = new TrainLog(new RunData(storage, id), loop);
-        log.refresh(_ -> {});
+        log.refresh();
         return log;
     }
 

@@ -27,7 +27,7 @@ final class TrainJournal {
     /** Trains from the saved checkpoint on, unless the result is saved already. */
     <R extends @Nullable Object> Result<R> resume(
             Mobula mobula, TrainLoop<? extends R> loop, TrainSettings settings, Optional<ProgressDisplay> display) {
-        log.refresh(_ -> {});
+        log.refresh();
         Optional<Result<R>> saved = log.result();
         if (saved.isPresent()) return saved.get();
         lease.onCancel(() -> cancelled = true);
@@ -58,6 +58,10 @@ final class TrainJournal {
 
     void attemptFailed(Progress.AttemptFailed event) {
         write(log.attemptFailed(event));
+    }
+
+    void resizing(String reason) {
+        write(log.resizing(reason));
     }
 
     void committed(Report report, RunCheckpoints.Saved checkpoint) {

@@ -27,6 +27,7 @@ final class TrainLog {
     private static final int COMMITTED = 3;
     private static final int ATTEMPT_FAILED = 4;
     private static final int FINISHED = 5;
+    private static final int RESIZING = 6;
 
     /** The slot of the newest checkpoint. */
     private static final String CHECKPOINT = "checkpoint";
@@ -36,6 +37,9 @@ final class TrainLog {
     private final NavigableMap<Long, Report> reports = new TreeMap<>();
     private Optional<Value> results = Optional.empty();
     private int restarts;
+    /** The attempts of the latest call of {@code fit} that did not follow a failure. */
+    private int resizes;
+
     private long entriesRead;
 
     TrainLog(RunData data, TrainLoop<?> loop) {
@@ -76,14 +80,23 @@ final class TrainLog {
         return entry(kind(ATTEMPT_FAILED).number(event.attempt()).text(event.cause()));
     }
 
+    Transaction resizing(String reason) {
+        return entry(kind(RESIZING).text(reason));
+    }
+
     Transaction finished(Result<?> result) {
         Value ofRanks = values.save(result.values(), "the result of " + id());
         return entry(kind(FINISHED).number(result.restarts()).value(ofRanks), ofRanks);
     }
 
-    /** Reads the entries that are new, and tells the listener of them. */
-    void refresh(Consumer<Progress> listener) {
-        entriesRead = data.read(entriesRead, in -> read(in, listener));
+    /** Reads the entries that are new. */
+    void refresh() {
+        refresh(_ -> {}, _ -> {});
+    }
+
+    /** @param resizing gets the reason whenever the group is about to change its size */
+    void refresh(Consumer<Progress> listener, Consumer<String> resizing) {
+        entriesRead = data.read(entriesRead, in -> read(in, listener, resizing));
     }
 
     /** The reports that were read, by step. */
@@ -109,12 +122,13 @@ final class TrainLog {
                         slot.iteration(), new TreeMap<>(Map.of(0, (byte[]) load(slot.value())))));
     }
 
-    private void read(RecordReader in, Consumer<Progress> listener) {
+    private void read(RecordReader in, Consumer<Progress> listener, Consumer<String> resizing) {
         int kind = in.smallNumber();
         switch (kind) {
             case STARTED -> {
                 var started = new Progress.Started(in.smallNumber(), in.number(), in.list(RecordReader::text));
-                restarts = started.attempt() - 1;
+                if (started.attempt() == 1) resizes = 0;
+                restarts = Math.max(0, started.attempt() - 1 - resizes);
                 reports.tailMap(started.fromStep(), false).clear();
                 listener.accept(started);
             }
@@ -128,6 +142,10 @@ final class TrainLog {
                 listener.accept(new Progress.Reported(report));
             }
             case ATTEMPT_FAILED -> listener.accept(new Progress.AttemptFailed(in.smallNumber(), in.text()));
+            case RESIZING -> {
+                resizes++;
+                resizing.accept(in.text());
+            }
             case FINISHED -> {
                 restarts = in.smallNumber();
                 results = Optional.of(in.value());

@@ -32,6 +32,7 @@ final class TrainRecording implements ProgressSource {
 
     TrainRecording(String name, TrainSettings settings, Trainer.Mode mode) {
         Map<String, Object> options = new LinkedHashMap<>();
+        if (settings.size().isElastic()) options.put("elastic", settings.size().text());
         options.put("resources", PlainValues.resources(settings.each()));
         options.put("strategy", settings.strategy().name().toLowerCase(Locale.ROOT));
         options.put("restarts allowed", (long) settings.retry().times());
@@ -43,7 +44,8 @@ final class TrainRecording implements ProgressSource {
         String parent = mode == Trainer.Mode.DETACHED
                 ? ""
                 : StepContext.find().map(StepContext::run).orElse("");
-        queue.add(new TrainUpdate.Setup(PlainValues.message(name), settings.workers(), options, parent));
+        queue.add(
+                new TrainUpdate.Setup(PlainValues.message(name), settings.size().fewest(), options, parent));
     }
 
     void add(TrainUpdate update) {

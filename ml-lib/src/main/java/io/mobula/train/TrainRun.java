@@ -2,6 +2,7 @@ package io.mobula.train;
 
 import io.mobula.api.ActorBuilder;
 import io.mobula.api.Mobula;
+import io.mobula.api.TaskContext;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.WaitInterruptedException;
@@ -54,6 +55,8 @@ final class TrainRun<R extends @Nullable Object> {
     private final NavigableMap<Long, Report> reports = new TreeMap<>();
 
     private @Nullable Attempt<R> attempt;
+    /** Set while the loops of an elastic group run. */
+    private @Nullable ResizeWatch resizeWatch;
     /** The exceptions of the ranks in the last attempt. */
     private SortedMap<Integer, Throwable> lastErrors = new TreeMap<>();
 
@@ -108,8 +111,8 @@ final class TrainRun<R extends @Nullable Object> {
             while (result == null) {
                 if (cancelled || (journal != null && journal.isCancelled()))
                     throw TrainException.stopped(
-                            name, "was cancelled", state.history().attempt() - 1);
-                TrainEvent event = next();
+                            name, "was cancelled", state.history().restarts());
+                TrainEvent event = next(state);
                 state = perform(machine.next(state, event, System.nanoTime()));
             }
             recorder.finish(RunSummary.State.SUCCEEDED, "");
@@ -123,19 +126,20 @@ final class TrainRun<R extends @Nullable Object> {
         }
     }
 
-    private TrainEvent next() {
-        if (events.isEmpty()) await();
+    private TrainEvent next(TrainState state) {
+        if (events.isEmpty()) await(state);
         TrainEvent event = events.poll();
         return event == null ? new TrainEvent.Tick() : event;
     }
 
-    private void await() {
+    private void await(TrainState state) {
         Attempt<R> current = attempt;
         if (current != null) {
             current.await(TICK);
             return;
         }
-        LockSupport.parkNanos(TICK.toNanos());
+        long leftNanos = state instanceof TrainState.Pausing pause ? pause.untilNanos() - System.nanoTime() : 0;
+        LockSupport.parkNanos(Math.min(leftNanos, TICK.toNanos()));
         if (Thread.currentThread().isInterrupted()) {
             throw new WaitInterruptedException(
                     ErrorCode.WAIT_INTERRUPTED, "Training run " + name + " was interrupted between two attempts", null);
@@ -150,6 +154,7 @@ final class TrainRun<R extends @Nullable Object> {
     private void perform(TrainEffect effect, TrainState state) {
         switch (effect) {
             case TrainEffect.ReserveGroup(int number) -> {
+                if (isLeaderDrained()) throw new DetachedTraining.LeaderDrained();
                 positionsOfRanks = "";
                 earlierCommitNanos = 0;
                 commitNanos = 0;
@@ -161,18 +166,30 @@ final class TrainRun<R extends @Nullable Object> {
             case TrainEffect.RunLoops(int number, long fromStep) -> begin(number, fromStep);
             case TrainEffect.CommitCheckpoint(int number, long step) -> commit(number, step);
             case TrainEffect.ReleaseRanks(int _, long step) -> release(step);
+            case TrainEffect.DismissRanks(int _, long step, String reason) -> dismiss(step, reason);
             case TrainEffect.Abort(int _, Failure failure) -> abort(failure);
             case TrainEffect.TellFailure(int number, Failure failure) -> tellFailure(number, failure);
             case TrainEffect.Dispose _ -> dispose();
-            case TrainEffect.Finish _ -> finish(state.history().attempt() - 1);
-            case TrainEffect.GiveUp(Failure failure) ->
-                throw givenUp(failure, state.history().attempt() - 1);
+            case TrainEffect.Finish _ -> finish(state.history().restarts());
+            case TrainEffect.GiveUp(Failure failure) -> throw givenUp(failure, state.history());
         }
     }
 
     /** Only detached actors can make calls after the end of their program. Such ranks still end with their group. */
     private ActorBuilder workerOptions() {
         return journal != null && journal.isDetached() ? mobula.actor().detached() : mobula.actor();
+    }
+
+    /** The node that leads a detached, elastic run. Such a run moves to another node if this one is drained. */
+    private Optional<String> movableLeader() {
+        boolean movable = settings.size().isElastic() && journal != null && journal.isDetached();
+        return movable ? Optional.of(TaskContext.current().node()) : Optional.empty();
+    }
+
+    private boolean isLeaderDrained() {
+        return movableLeader().stream()
+                .anyMatch(leader -> mobula.cluster().draining().stream()
+                        .anyMatch(node -> node.name().equals(leader)));
     }
 
     private void begin(int number, long fromStep) {
@@ -182,6 +199,8 @@ final class TrainRun<R extends @Nullable Object> {
         if (journal != null) journal.started(started);
         recording.add(new TrainUpdate.Started(System.currentTimeMillis(), fromStep, started.nodes()));
         tell(started);
+        if (settings.size().isElastic())
+            resizeWatch = new ResizeWatch(new GroupRoom(mobula, name, settings), started.nodes(), movableLeader());
     }
 
     private void commit(int number, long step) {
@@ -208,10 +227,29 @@ final class TrainRun<R extends @Nullable Object> {
         refusal.ifPresent(cause -> LOG.warn("{} Training continues without it", cause.getMessage()));
         tell(refusal.<Progress>map(cause -> new Progress.NotSaved(step, cause))
                 .orElseGet(() -> new Progress.Committed(step)));
+        if (resizeWatch != null) {
+            resizeWatch.allowGrowth();
+            resizeWatch.reason().ifPresent(reason -> events.add(new TrainEvent.ResizeWanted(number, reason)));
+        }
         events.add(new TrainEvent.Committed(number, step));
     }
 
     private void release(long step) {
+        Report report = complete(step);
+        current().release(step);
+        tell(new Progress.Reported(report));
+    }
+
+    private void dismiss(long step, String reason) {
+        tell(new Progress.Reported(complete(step)));
+        current().abort("a new group continues from step " + step + ", because " + reason);
+        if (journal != null) journal.resizing(reason);
+        recording.add(new TrainUpdate.Resizing(PlainValues.message(reason)));
+        display.ifPresent(shown -> shown.resizing(reason));
+    }
+
+    /** Records a step that all ranks have reported. */
+    private Report complete(long step) {
         Report report = current().report(step);
         reports.put(step, report);
         if (journal != null) journal.reported(report);
@@ -223,15 +261,14 @@ final class TrainRun<R extends @Nullable Object> {
                         .toList());
         earlierCommitNanos += commitNanos;
         commitNanos = 0;
-        current().release(step);
-        tell(new Progress.Reported(report));
+        return report;
     }
 
     private void abort(Failure failure) {
         // If a rank was late in a collective call, the text of the failure already says where it was.
         boolean atReport = failure.kind() == Failure.Kind.LATE && failure.rank().isEmpty();
         positionsOfRanks = atReport ? ". " + current().hang().detail() : "";
-        current().abort(failure);
+        current().abort(failure.text());
     }
 
     private void tellFailure(int number, Failure failure) {
@@ -260,20 +297,20 @@ final class TrainRun<R extends @Nullable Object> {
         tell(new Progress.Finished(restarts));
     }
 
-    private TrainException givenUp(Failure failure, int restarts) {
+    private TrainException givenUp(Failure failure, TrainState.History history) {
         String cause = failure.text() + positionsOfRanks;
-        boolean spent = failure.remedy() == Failure.Remedy.RESTART;
-        String allowed = restarts + " of " + settings.retry().times() + " restarts";
-        String remedy = spent
-                ? "Fix the cause, or allow more restarts: retry(Retry.times(…))"
-                : "A restart would not help, or retry(…) does not name this exception";
+        Throwable thrown =
+                failure.rank().isEmpty() ? null : lastErrors.get(failure.rank().getAsInt());
+        int losses = history.ends().losses();
+        String allowed = history.ends().retries() + " of " + settings.retry().times() + " restarts"
+                + (losses == 0 ? "" : ", and " + losses + " more for lost workers since its last checkpoint");
         return new TrainException(
                 "Training run " + name + " failed after " + allowed + ": " + cause + (cause.endsWith(".") ? " " : ". ")
-                        + remedy + ". [" + TrainException.CODE + " run="
+                        + FailureClassifier.advice(failure, thrown) + ". [" + TrainException.CODE + " run="
                         + name + " step="
                         + checkpoints.newest().step() + "]",
-                restarts,
-                failure.rank().isEmpty() ? null : lastErrors.get(failure.rank().getAsInt()));
+                history.restarts(),
+                thrown);
     }
 
     private void tell(Progress progress) {
@@ -300,6 +337,8 @@ final class TrainRun<R extends @Nullable Object> {
         Attempt<R> over = attempt;
         if (over == null) return;
         attempt = null;
+        if (resizeWatch != null) resizeWatch.close();
+        resizeWatch = null;
         lastErrors = over.causes();
         over.dispose();
     }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /** The options of a {@link Trainer}. */
 record TrainSettings(
-        int workers,
+        GroupSize size,
         Resources each,
         Strategy strategy,
         Retry retry,
@@ -33,7 +33,7 @@ record TrainSettings(
 
     Plan plan() {
         return new Plan(
-                workers,
+                size.kind(),
                 scope() == Checkpoints.Scope.EVERY_RANK ? Plan.CheckpointRanks.EVERY_RANK : Plan.CheckpointRanks.RANK_0,
                 new Plan.Restarts(
                         retry.times(),
@@ -56,30 +56,30 @@ record TrainSettings(
     }
 
     TrainSettings withEach(Resources next) {
-        return new TrainSettings(workers, next, strategy, retry, checkpoints, limits, listener, display);
+        return new TrainSettings(size, next, strategy, retry, checkpoints, limits, listener, display);
     }
 
     TrainSettings withStrategy(Strategy next) {
-        return new TrainSettings(workers, each, next, retry, checkpoints, limits, listener, display);
+        return new TrainSettings(size, each, next, retry, checkpoints, limits, listener, display);
     }
 
     TrainSettings withRetry(Retry next) {
-        return new TrainSettings(workers, each, strategy, next, checkpoints, limits, listener, display);
+        return new TrainSettings(size, each, strategy, next, checkpoints, limits, listener, display);
     }
 
     TrainSettings withCheckpoints(Optional<Checkpoints> next) {
-        return new TrainSettings(workers, each, strategy, retry, next, limits, listener, display);
+        return new TrainSettings(size, each, strategy, retry, next, limits, listener, display);
     }
 
     TrainSettings withLimits(Limits next) {
-        return new TrainSettings(workers, each, strategy, retry, checkpoints, next, listener, display);
+        return new TrainSettings(size, each, strategy, retry, checkpoints, next, listener, display);
     }
 
     TrainSettings withListener(Consumer<? super Progress> next) {
-        return new TrainSettings(workers, each, strategy, retry, checkpoints, limits, next, display);
+        return new TrainSettings(size, each, strategy, retry, checkpoints, limits, next, display);
     }
 
     TrainSettings withDisplay(Trainer.Display next) {
-        return new TrainSettings(workers, each, strategy, retry, checkpoints, limits, listener, next);
+        return new TrainSettings(size, each, strategy, retry, checkpoints, limits, listener, next);
     }
 }

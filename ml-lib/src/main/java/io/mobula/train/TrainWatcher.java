@@ -38,7 +38,9 @@ record TrainWatcher(String name, TrainSettings settings, AttachedRuns runs, Trai
         while (true) {
             RunSummary run = summary();
             boolean running = runs.isExecuted(run);
-            log.refresh(progress -> TrainRun.tell(name, settings, display, progress));
+            log.refresh(
+                    progress -> TrainRun.tell(name, settings, display, progress),
+                    reason -> display.ifPresent(shown -> shown.resizing(reason)));
             // The holder of a run ends just after the run, so the summary counts only if it is still current.
             if (!running && run.equals(summary()))
                 return log.<R>result().orElseThrow(() -> TrainException.stopped(name, how(run), log.restarts()));

@@ -74,9 +74,30 @@ public final class Trainer {
     /** A trainer with this many workers. */
     public static Trainer workers(int count) {
         if (count < 1) throw new IllegalArgumentException("A group of " + count + " workers: there must be 1 or more");
+        return of(GroupSize.fixed(count));
+    }
+
+    /**
+     * A trainer with an elastic group: it has as many workers as the cluster has room for, within these limits.
+     *
+     * <p>If workers are lost, a new group continues from the last checkpoint, also without {@link #retry}. If a node is
+     * drained or room for more workers appears, a new group takes over at the next checkpoint, and no step is repeated.
+     * So the loop must report checkpoints, and must work with any {@code size()}, as {@link Worker#batches} does.
+     *
+     * <p>Failure: {@code fit} throws {@code IllegalStateException} with {@code Checkpoints.perRank()}, unless both
+     * limits are equal.
+     */
+    public static Trainer workers(int fewest, int most) {
+        if (fewest < 1 || most < fewest)
+            throw new IllegalArgumentException("A group of " + fewest + " to " + most
+                    + " workers: the minimum must be 1 or more, and the maximum no less than the minimum");
+        return of(GroupSize.elastic(fewest, most));
+    }
+
+    private static Trainer of(GroupSize size) {
         return new Trainer(
                 new TrainSettings(
-                        count,
+                        size,
                         Resources.cpus(1),
                         Strategy.PACK,
                         Retry.none(),
@@ -256,6 +277,11 @@ public final class Trainer {
     }
 
     private <R extends @Nullable Object> Result<R> fitPlain(Mobula mobula, String name, TrainLoop<? extends R> loop) {
+        GroupSize size = settings.size();
+        if (size.fewest() < size.most() && settings.scope() == Checkpoints.Scope.EVERY_RANK)
+            throw new IllegalStateException("Training run " + name + " cannot have " + size.text()
+                    + " with perRank(): a checkpoint with a value for each rank fits only one number of ranks. Use a"
+                    + " fixed number, or gather the whole state on rank 0");
         try (var checkpoints = RunCheckpoints.open(settings, name)) {
             Optional<ProgressDisplay> display = ProgressDisplay.open(name, settings);
             try {

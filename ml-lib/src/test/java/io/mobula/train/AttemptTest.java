@@ -24,7 +24,7 @@ class AttemptTest {
 
     private static Remedy refusal(Mobula mobula, int number) {
         var settings = new TrainSettings(
-                2,
+                GroupSize.fixed(2),
                 Resources.cpus(10_000),
                 Strategy.PACK,
                 Retry.none(),

@@ -109,6 +109,30 @@ class DataTrainingTest {
     }
 
     @Test
+    void aCheckpointOfAnotherModelIsRefusedAndStaysUsable() {
+        Trainer trainer = trainer(2)
+                .retry(Retry.times(1))
+                .checkpoints(Checkpoints.in(folder).resume());
+        assertEquals(3, trainer.fit(mobula, "net", worker -> widthOf(worker, 3)).value());
+
+        var wider = assertThrows(TrainException.class, () -> trainer.fit(mobula, "net", w -> widthOf(w, 4)));
+        assertTrue(wider.getMessage().contains("a float[3] in the checkpoint, but a float[4]"), wider.getMessage());
+        assertEquals(0, wider.restarts());
+        var other = assertThrows(
+                TrainException.class, () -> trainer.fit(mobula, "net", w -> w.checkpoint(Mean.class, new Mean(0))));
+        assertTrue(other.getMessage().contains("[CHECKPOINT_NOT_READABLE]"), other.getMessage());
+
+        Result<Integer> again = trainer.fit(mobula, "net", worker -> widthOf(worker, 3));
+        assertEquals(2, again.reports().getLast().step());
+    }
+
+    private static int widthOf(Worker worker, int width) {
+        float[] weights = worker.checkpoint(float[].class, new float[width]);
+        worker.report(new Mean(0), weights);
+        return weights.length;
+    }
+
+    @Test
     void aMissingFileOrNoRowIsRefusedBeforeTheTraining() throws IOException {
         List<Path> files = List.of(write("a", 0, 0), folder.resolve("missing"));
         var missing = assertThrows(DataException.class, () -> Dataset.ofFiles(mobula, files, DataTrainingTest::read));

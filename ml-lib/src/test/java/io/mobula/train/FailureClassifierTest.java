@@ -43,7 +43,7 @@ class FailureClassifierTest {
     void aDeadWorkerIsRetriedWhateverTheRetryNames() {
         Failure dead = of(new ActorDiedException(ErrorCode.ACTOR_DIED, "node-2 died", null), IO);
         assertEquals("rank 1 (node-2) was lost: node-2 died", dead.text());
-        assertEquals(Remedy.RESTART, dead.remedy());
+        assertEquals(Remedy.REGROUP, dead.remedy());
         assertEquals(Kind.PRIMARY, dead.kind());
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ProgressLinesTest {
     private final List<String> printed = new ArrayList<>();
-    private final ProgressLines lines = new ProgressLines("di\ngits", 2, printed::add);
+    private final ProgressLines lines = new ProgressLines("di\ngits", GroupSize.fixed(2), printed::add);
 
     record Epoch(double loss, String note) {}
 
@@ -32,6 +32,22 @@ class ProgressLinesTest {
                         "di\\ngits: step 81: " + metrics + ", 20.4 s",
                         "di\\ngits: step 241: " + metrics + ", 40.4 s",
                         "di\\ngits: done, 1 restart; step 499: " + metrics + ", 75.0 s"),
+                printed);
+    }
+
+    @Test
+    void anElasticGroupSaysWhyItChangesAndWhichSizeItGets() {
+        var elastic = new ProgressLines("net", GroupSize.elastic(1, 4), printed::add);
+        elastic.tick(0);
+        elastic.heard(new Progress.Reported(new Report(7, List.of(new Epoch(1, "")))), 1);
+        elastic.resizing("node-2 is being drained", 2);
+        elastic.heard(new Progress.Started(2, 7, List.of("node-1")), 3);
+        assertEquals(
+                List.of(
+                        "net: starting 1 to 4 workers, 0.0 s",
+                        "net: step 7: Epoch[loss=1.0, note=], 1.0 s",
+                        "net: resizing after step 7: node-2 is being drained, 2.0 s",
+                        "net: attempt 2: 1 worker on node-1, from step 7, 3.0 s"),
                 printed);
     }
 

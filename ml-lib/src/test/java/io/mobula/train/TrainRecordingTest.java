@@ -26,7 +26,7 @@ class TrainRecordingTest {
             "line",
             new DetachedTraining.Plan(
                             _ -> 0, 2, Resources.cpus(1), Strategy.PACK, Retry.none(), Duration.ZERO, Duration.ZERO)
-                    .settings(),
+                    .settings(GroupSize.fixed(2)),
             Trainer.Mode.PLAIN);
 
     private void begin(long fromStep) {
@@ -61,6 +61,20 @@ class TrainRecordingTest {
         assertEquals(2, compacted.attempts().size());
         assertEquals(progress.attempts(), compacted.attempts());
         assertEquals(progress.checkpoints(), compacted.checkpoints());
+    }
+
+    @Test
+    void aResizedGroupKeepsItsReasonAndShowsItsNewSize() {
+        begin(0);
+        report(1, 1);
+        recording.add(new TrainUpdate.Resizing("b is being drained"));
+        recording.add(new TrainUpdate.Reserving(0));
+        recording.add(new TrainUpdate.Started(0, 1, List.of("a")));
+        TrainProgress progress = sum(sum(recording.changes()).compact());
+        assertEquals(
+                "b is being drained",
+                progress.attempts().getFirst().resizing().orElseThrow().reason());
+        assertEquals(1, progress.headline().size());
     }
 
     @Test

@@ -39,7 +39,9 @@ record Training(
             Optional<Instant> endedAt,
             Optional<Long> fromStep,
             Optional<Long> toStep,
+            Optional<Integer> size,
             List<String> nodes,
+            Optional<String> resizeReason,
             Optional<String> cause,
             Optional<String> stack) {}
 
@@ -55,7 +57,7 @@ record Training(
                 recorded.isSaved(),
                 Texts.unlessEmpty(setup.parent()),
                 recorded.job(),
-                setup.ranks(),
+                progress.ranks(),
                 progress.newest().map(TrainUpdate.Reached::step).orElse(0L),
                 progress.newest().map(reached -> Instant.ofEpochMilli(reached.atMillis())),
                 recorded.isExecuted() && !attempts.isEmpty() ? waitsFor(attempts.getLast()) : Optional.empty(),
@@ -79,7 +81,7 @@ record Training(
     }
 
     private static Optional<String> waitsFor(TrainProgress.Attempt last) {
-        if (last.failed().isPresent()) return Optional.of("the next attempt");
+        if (last.failed().isPresent() || last.resizing().isPresent()) return Optional.of("the next attempt");
         return last.started().isPresent() ? Optional.empty() : Optional.of("resources and the start of its ranks");
     }
 
@@ -107,9 +109,13 @@ record Training(
     }
 
     private static Attempt attempt(TrainProgress.Attempt attempt, boolean isLast, Recorded<TrainProgress> recorded) {
-        boolean open = isLast && recorded.isExecuted() && attempt.failed().isEmpty();
+        boolean open = isLast
+                && recorded.isExecuted()
+                && attempt.failed().isEmpty()
+                && attempt.resizing().isEmpty();
         String state;
         if (attempt.failed().isPresent()) state = "failed";
+        else if (attempt.resizing().isPresent()) state = "resized";
         else if (open) state = attempt.started().isPresent() ? "running" : "starting";
         else state = isLast && recorded.run().state() == RunSummary.State.SUCCEEDED ? "succeeded" : "stopped";
         long endMillis = attempt.failed()
@@ -122,10 +128,12 @@ record Training(
                 open ? Optional.empty() : Optional.of(Instant.ofEpochMilli(endMillis)),
                 attempt.started().map(TrainUpdate.Started::fromStep),
                 attempt.reached().map(TrainUpdate.Reached::step),
+                attempt.started().map(started -> started.nodes().size()),
                 attempt.started().stream()
                         .flatMap(started -> started.nodes().stream())
                         .distinct()
                         .toList(),
+                attempt.resizing().map(TrainUpdate.Resizing::reason),
                 attempt.failed().map(TrainUpdate.Failed::cause),
                 attempt.failed().flatMap(failed -> Texts.unlessEmpty(failed.stack())));
     }

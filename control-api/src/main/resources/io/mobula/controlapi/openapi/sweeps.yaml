@@ -359,7 +359,7 @@ components:
         saved: { type: boolean, description: Whether it was started with `resume()` or `detached()`. }
         parent: { type: string, description: The run whose step has started this one. }
         job: { type: string, description: "On a cluster, the job that has executed it last. Its task-log has the output." }
-        size: { type: integer, description: The number of ranks. }
+        size: { type: integer, description: The number of ranks in the last attempt that has started its loops. }
         step: { type: integer, format: int64, description: The newest step; 0 before the first report. }
         reportedAt: { type: string, format: date-time }
         waitsFor: { type: string, description: "What the run waits for, while its loops do not run." }
@@ -398,13 +398,15 @@ components:
       properties:
         state:
           type: string
-          enum: [starting, running, succeeded, failed, stopped]
-          description: An attempt is `stopped` by a cancel or by the end of its program.
+          enum: [starting, running, succeeded, failed, stopped, resized]
+          description: An attempt is `stopped` by a cancel or by the end of its program. It is `resized` if an elastic group has ended it at a checkpoint.
         beganAt: { type: string, format: date-time }
         endedAt: { type: string, format: date-time, description: "Its failure, or else its last report." }
         fromStep: { type: integer, format: int64 }
         toStep: { type: integer, format: int64 }
+        size: { type: integer, description: The number of its ranks. }
         nodes: { type: array, items: { type: string } }
+        resizeReason: { type: string, description: Why it was resized. }
         cause: { type: string }
         stack: { type: string }
     TrainingCheckpoint:

@@ -27,6 +27,8 @@ public record Failure(Kind kind, OptionalInt rank, String text, Remedy remedy) {
     /** Whether a new attempt may help. */
     public enum Remedy {
         RESTART,
+        /** A process or a connection was lost, and the loop is not known to be at fault. */
+        REGROUP,
         NONE
     }
 

@@ -1,14 +1,23 @@
 package io.mobula.train.core;
 
 /**
- * The settings of a training run that its decisions need: the number of ranks, restarts and time limits.
+ * The settings of a training run that its decisions need: the kind of group, restarts and time limits.
  *
- * @param ranks the number of ranks, at least 1
+ * @param group whether the group follows the cluster
  * @param checkpointRanks the ranks whose values form a checkpoint
  * @param restarts how often, and after which pauses, the whole group may start again
  * @param limits how long each phase may take
  */
-public record Plan(int ranks, CheckpointRanks checkpointRanks, Restarts restarts, Limits limits) {
+public record Plan(Group group, CheckpointRanks checkpointRanks, Restarts restarts, Limits limits) {
+    /** How often in a row an elastic group may lose ranks without a new checkpoint, before that uses up restarts. */
+    static final int FREE_LOSSES = 3;
+
+    /** Whether the group goes on after the loss of a rank, even if no restart is allowed. */
+    public enum Group {
+        FIXED,
+        ELASTIC
+    }
+
     /** The ranks whose values form a checkpoint. */
     public enum CheckpointRanks {
         RANK_0,
@@ -45,8 +54,4 @@ public record Plan(int ranks, CheckpointRanks checkpointRanks, Restarts restarts
      * @param stopNanos for the ranks of a failed attempt to end by themselves
      */
     public record Limits(long startNanos, long reportNanos, long stopNanos) {}
-
-    public Plan {
-        if (ranks < 1) throw new IllegalArgumentException("A plan for " + ranks + " ranks");
-    }
 }

@@ -1,6 +1,7 @@
 package io.mobula.train.core;
 
 import io.mobula.train.core.TrainEvent.Content;
+import io.mobula.train.core.TrainState.History;
 import io.mobula.train.core.TrainState.Phase;
 import io.mobula.train.core.TrainState.ReportBarrier;
 import java.util.Collections;
@@ -18,7 +19,7 @@ record RunningRules(Plan plan) {
     Step<TrainState, TrainEffect> next(TrainState.Running state, TrainEvent event, long nowNanos) {
         return switch (event) {
             case TrainEvent.Reported reported -> reported(state, reported, nowNanos);
-            case TrainEvent.Committed(int _, long step) -> committed(state, step);
+            case TrainEvent.Committed(int _, long step) -> committed(state, step, nowNanos);
             case TrainEvent.CommitFailed(int _, long step, Failure failure) ->
                 isCommitting(state, step) ? fail(state, failure, nowNanos) : Step.of(state);
             case TrainEvent.WorkerEnded(int _, int rank) -> ended(state, rank, nowNanos);
@@ -27,6 +28,7 @@ record RunningRules(Plan plan) {
                 yield new StoppingRules(plan).stop(state.history(), failure, live, nowNanos);
             }
             case TrainEvent.CallsUneven(int _, String text) -> fail(state, Failure.programError(text), nowNanos);
+            case TrainEvent.ResizeWanted(int _, String reason) -> Step.of(state.withResize(reason));
             case TrainEvent.Tick _ -> isLate(state, nowNanos) ? fail(state, late(state), nowNanos) : Step.of(state);
             case TrainEvent.GroupReserved _, TrainEvent.GroupRefused _, TrainEvent.WorkerReady _ -> Step.of(state);
         };
@@ -50,15 +52,15 @@ record RunningRules(Plan plan) {
                 ? Ranks.with(before.withCheckpoint(), report.rank())
                 : before.withCheckpoint();
         long since = before.arrived().isEmpty() ? nowNanos : before.sinceNanos();
-        if (arrived.size() < plan.ranks())
-            return Step.of(barrier(state, new ReportBarrier(arrived, withCheckpoint, since, Phase.RANKS)));
+        if (arrived.size() < state.names().size())
+            return Step.of(state.withBarrier(new ReportBarrier(arrived, withCheckpoint, since, Phase.RANKS)));
         return complete(state, new ReportBarrier(arrived, withCheckpoint, since, Phase.COMMIT), nowNanos);
     }
 
     private Step<TrainState, TrainEffect> complete(TrainState.Running state, ReportBarrier barrier, long nowNanos) {
         long step = state.released() + 1;
         int attempt = state.history().attempt();
-        if (barrier.withCheckpoint().isEmpty()) return released(state, step);
+        if (barrier.withCheckpoint().isEmpty()) return released(state, state.history(), step);
         SortedSet<Integer> silent = Ranks.without(barrier.arrived(), barrier.withCheckpoint());
         if (plan.checkpointRanks() == Plan.CheckpointRanks.EVERY_RANK && !silent.isEmpty()) {
             return fail(
@@ -68,42 +70,35 @@ record RunningRules(Plan plan) {
                             + Ranks.list(silent, state.names()) + ": with perRank() every rank must give one"),
                     nowNanos);
         }
-        return Step.of(barrier(state, barrier), new TrainEffect.CommitCheckpoint(attempt, step));
+        return Step.of(state.withBarrier(barrier), new TrainEffect.CommitCheckpoint(attempt, step));
     }
 
-    private Step<TrainState, TrainEffect> committed(TrainState.Running state, long step) {
+    private Step<TrainState, TrainEffect> committed(TrainState.Running state, long step, long nowNanos) {
         if (!isCommitting(state, step)) return Step.of(state);
-        return released(
-                new TrainState.Running(
-                        state.history().committed(step),
-                        state.names(),
-                        state.released(),
-                        state.barrier(),
-                        state.ended()),
-                step);
+        History history = state.history().committed(step);
+        if (state.resize().isEmpty()) return released(state, history, step);
+        return Step.of(
+                new TrainState.Resizing(history, live(state), nowNanos),
+                new TrainEffect.DismissRanks(
+                        history.attempt(), step, state.resize().get()));
     }
 
-    private static Step<TrainState, TrainEffect> released(TrainState.Running state, long step) {
+    private static Step<TrainState, TrainEffect> released(TrainState.Running state, History history, long step) {
         return Step.of(
-                new TrainState.Running(state.history(), state.names(), step, NOBODY, state.ended()),
-                new TrainEffect.ReleaseRanks(state.history().attempt(), step));
+                new TrainState.Running(history, state.names(), step, NOBODY, state.ended(), state.resize()),
+                new TrainEffect.ReleaseRanks(history.attempt(), step));
     }
 
     private static boolean isCommitting(TrainState.Running state, long step) {
         return state.barrier().phase() == Phase.COMMIT && step == state.released() + 1;
     }
 
-    private static TrainState.Running barrier(TrainState.Running state, ReportBarrier barrier) {
-        return new TrainState.Running(state.history(), state.names(), state.released(), barrier, state.ended());
-    }
-
     private Step<TrainState, TrainEffect> ended(TrainState.Running state, int rank, long nowNanos) {
-        SortedSet<Integer> ended = Ranks.with(state.ended(), rank);
-        var next = new TrainState.Running(state.history(), state.names(), state.released(), state.barrier(), ended);
+        TrainState.Running next = state.withEnded(rank);
         if (!state.barrier().arrived().isEmpty()) {
             return fail(next, uneven(next, state.barrier().arrived().first()), nowNanos);
         }
-        if (ended.size() < plan.ranks()) return Step.of(next);
+        if (next.ended().size() < state.names().size()) return Step.of(next);
         return Step.of(
                 new TrainState.Done(state.history()),
                 new TrainEffect.Finish(),
@@ -127,14 +122,14 @@ record RunningRules(Plan plan) {
 
     private Failure late(TrainState.Running state) {
         SortedSet<Integer> arrived = state.barrier().arrived();
-        SortedSet<Integer> missing = Ranks.without(Ranks.all(plan.ranks()), arrived);
+        SortedSet<Integer> missing = Ranks.without(Ranks.all(state.names().size()), arrived);
         return Failure.late(Ranks.list(missing, state.names()) + " did not arrive at report " + (state.released() + 1)
                 + " within " + Ranks.seconds(plan.limits().reportNanos()) + "; " + Ranks.list(arrived, state.names())
                 + " did");
     }
 
     private SortedSet<Integer> live(TrainState.Running state) {
-        return Ranks.without(Ranks.all(plan.ranks()), state.ended());
+        return Ranks.without(Ranks.all(state.names().size()), state.ended());
     }
 
     private Step<TrainState, TrainEffect> fail(TrainState.Running state, Failure failure, long nowNanos) {

@@ -4,6 +4,7 @@ import io.mobula.train.core.TrainState.History;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -21,8 +22,8 @@ record StartingRules(Plan plan) {
     private Step<TrainState, TrainEffect> ready(TrainState.Starting state, int rank, String node) {
         SortedMap<Integer, String> nodes = new TreeMap<>(state.nodes());
         nodes.put(rank, node);
-        if (nodes.size() < plan.ranks())
-            return Step.of(new TrainState.Starting(state.history(), nodes, state.sinceNanos()));
+        if (nodes.size() < state.ranks())
+            return Step.of(new TrainState.Starting(state.history(), state.ranks(), nodes, state.sinceNanos()));
         History history = state.history();
         List<String> names = new ArrayList<>();
         nodes.forEach((each, where) -> names.add(Ranks.name(each, where)));
@@ -32,7 +33,8 @@ record StartingRules(Plan plan) {
                         List.copyOf(names),
                         history.committed(),
                         RunningRules.NOBODY,
-                        Collections.emptySortedSet()),
+                        Collections.emptySortedSet(),
+                        Optional.empty()),
                 new TrainEffect.RunLoops(history.attempt(), history.committed()));
     }
 
@@ -46,7 +48,7 @@ record StartingRules(Plan plan) {
     }
 
     private Failure late(TrainState.Starting state) {
-        var missing = Ranks.all(plan.ranks());
+        var missing = Ranks.all(state.ranks());
         missing.removeAll(state.nodes().keySet());
         return Failure.late(Ranks.list(missing) + " did not start within "
                 + Ranks.seconds(plan.limits().startNanos()));

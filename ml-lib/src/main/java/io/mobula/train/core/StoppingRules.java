@@ -49,15 +49,19 @@ record StoppingRules(Plan plan) {
     Step<TrainState, TrainEffect> conclude(History history, Failure cause, long nowNanos) {
         var tell = new TrainEffect.TellFailure(history.attempt(), cause);
         var dispose = new TrainEffect.Dispose(history.attempt());
+        boolean free = plan.group() == Plan.Group.ELASTIC
+                && cause.remedy() == Failure.Remedy.REGROUP
+                && history.ends().losses() < Plan.FREE_LOSSES;
+        if (free) return Step.of(new TrainState.Pausing(history.regrouped(), nowNanos), tell, dispose);
         Plan.Restarts restarts = plan.restarts();
-        long pause = restarts.pauseNanos(history.restarts() + 1);
-        boolean again = cause.remedy() == Failure.Remedy.RESTART
-                && history.restarts() < restarts.most()
+        long pause = restarts.pauseNanos(history.ends().retries() + 1);
+        boolean again = cause.remedy() != Failure.Remedy.NONE
+                && history.ends().retries() < restarts.most()
                 && nowNanos + pause - history.sinceNanos() <= restarts.withinNanos();
         if (!again) {
             List<TrainEffect> end = List.of(tell, dispose, new TrainEffect.GiveUp(cause));
             return new Step<>(new TrainState.Failed(history, cause), end);
         }
-        return Step.of(new TrainState.Pausing(history, nowNanos + pause), tell, dispose);
+        return Step.of(new TrainState.Pausing(history.retried(), nowNanos + pause), tell, dispose);
     }
 }

@@ -20,6 +20,9 @@ public sealed interface TrainEffect {
     /** Let all ranks return from their report of this step. */
     record ReleaseRanks(int attempt, long step) implements TrainEffect {}
 
+    /** Count this step as completed, but end the ranks that wait in its report: a new group continues from it. */
+    record DismissRanks(int attempt, long step, String reason) implements TrainEffect {}
+
     /** Stop all ranks, whatever they wait for, with this failure as the reason. */
     record Abort(int attempt, Failure failure) implements TrainEffect {}
 

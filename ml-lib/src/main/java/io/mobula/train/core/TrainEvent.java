@@ -13,8 +13,8 @@ public sealed interface TrainEvent {
         int attempt();
     }
 
-    /** All resources of the group are reserved. */
-    record GroupReserved(int attempt) implements OfAttempt {}
+    /** All resources of the group are reserved, for this number of ranks. */
+    record GroupReserved(int attempt, int ranks) implements OfAttempt {}
 
     record GroupRefused(int attempt, Failure failure) implements OfAttempt {}
 
@@ -49,6 +49,13 @@ public sealed interface TrainEvent {
      * @param text a sentence without its full stop
      */
     record CallsUneven(int attempt, String text) implements OfAttempt {}
+
+    /**
+     * The group should start anew with another size or on other nodes, at its next checkpoint.
+     *
+     * @param reason a sentence without its full stop
+     */
+    record ResizeWanted(int attempt, String reason) implements OfAttempt {}
 
     /** The loop of a rank has returned. */
     record WorkerEnded(int attempt, int rank) implements OfAttempt {}

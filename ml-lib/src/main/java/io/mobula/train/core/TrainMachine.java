@@ -23,10 +23,12 @@ public record TrainMachine(Plan plan) {
                     TrainState.Running.class,
                             Set.of(
                                     TrainState.Stopping.class,
+                                    TrainState.Resizing.class,
                                     TrainState.Pausing.class,
                                     TrainState.Done.class,
                                     TrainState.Failed.class),
                     TrainState.Stopping.class, Set.of(TrainState.Pausing.class, TrainState.Failed.class),
+                    TrainState.Resizing.class, Set.of(TrainState.Placing.class),
                     TrainState.Pausing.class, Set.of(TrainState.Placing.class)));
 
     /**
@@ -35,7 +37,8 @@ public record TrainMachine(Plan plan) {
      * @param committed the last step that an earlier run with this name has committed; 0 for none
      */
     public Step<TrainState, TrainEffect> begin(long committed, long nowNanos) {
-        return Step.of(new TrainState.Placing(new History(1, committed, nowNanos)), new TrainEffect.ReserveGroup(1));
+        var history = new History(1, committed, nowNanos, new TrainState.Ends(0, 0, 0));
+        return Step.of(new TrainState.Placing(history), new TrainEffect.ReserveGroup(1));
     }
 
     public Step<TrainState, TrainEffect> next(TrainState state, TrainEvent event, long nowNanos) {
@@ -52,6 +55,7 @@ public record TrainMachine(Plan plan) {
             case TrainState.Starting starting -> new StartingRules(plan).next(starting, event, nowNanos);
             case TrainState.Running running -> new RunningRules(plan).next(running, event, nowNanos);
             case TrainState.Stopping stopping -> new StoppingRules(plan).next(stopping, event, nowNanos);
+            case TrainState.Resizing resizing -> new ResizingRules(plan).next(resizing, event, nowNanos);
             case TrainState.Pausing pausing -> pausing(pausing, event, nowNanos);
             case TrainState.Done done -> Step.of(done);
             case TrainState.Failed failed -> Step.of(failed);
@@ -60,9 +64,9 @@ public record TrainMachine(Plan plan) {
 
     private Step<TrainState, TrainEffect> placing(TrainState.Placing placing, TrainEvent event, long nowNanos) {
         return switch (event) {
-            case TrainEvent.GroupReserved(int attempt) ->
+            case TrainEvent.GroupReserved(int attempt, int ranks) ->
                 Step.of(
-                        new TrainState.Starting(placing.history(), Collections.emptySortedMap(), nowNanos),
+                        new TrainState.Starting(placing.history(), ranks, Collections.emptySortedMap(), nowNanos),
                         new TrainEffect.StartWorkers(attempt));
             case TrainEvent.GroupRefused(int _, Failure failure) ->
                 new StoppingRules(plan).conclude(placing.history(), failure, nowNanos);
@@ -76,10 +80,7 @@ public record TrainMachine(Plan plan) {
         }
         boolean over = event instanceof TrainEvent.Tick && nowNanos - pausing.untilNanos() >= 0;
         if (!over) return Step.of(pausing);
-        var next = new History(
-                pausing.history().attempt() + 1,
-                pausing.history().committed(),
-                pausing.history().sinceNanos());
+        History next = pausing.history().nextAttempt();
         return Step.of(new TrainState.Placing(next), new TrainEffect.ReserveGroup(next.attempt()));
     }
 }

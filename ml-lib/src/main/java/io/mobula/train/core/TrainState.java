@@ -1,6 +1,7 @@
 package io.mobula.train.core;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
@@ -15,15 +16,46 @@ public sealed interface TrainState {
      * @param committed the last committed step; 0 before the first
      * @param sinceNanos when the run started
      */
-    record History(int attempt, long committed, long sinceNanos) {
-        int restarts() {
-            return attempt - 1;
+    record History(int attempt, long committed, long sinceNanos, Ends ends) {
+        /** The attempts that followed a failure. */
+        public int restarts() {
+            return attempt - 1 - ends.resizes;
         }
 
         History committed(long step) {
-            return new History(attempt, Math.max(committed, step), sinceNanos);
+            if (step <= committed) return this;
+            return new History(attempt, step, sinceNanos, new Ends(ends.resizes, ends.retries, 0));
+        }
+
+        History resized() {
+            return with(new Ends(ends.resizes + 1, ends.retries, ends.losses));
+        }
+
+        History retried() {
+            return with(new Ends(ends.resizes, ends.retries + 1, ends.losses));
+        }
+
+        History regrouped() {
+            return with(new Ends(ends.resizes, ends.retries, ends.losses + 1));
+        }
+
+        History nextAttempt() {
+            return new History(attempt + 1, committed, sinceNanos, ends);
+        }
+
+        private History with(Ends next) {
+            return new History(attempt, committed, sinceNanos, next);
         }
     }
+
+    /**
+     * How the earlier attempts have ended.
+     *
+     * @param resizes those that ended at a checkpoint, to change the group
+     * @param retries the failures that used up one of the allowed restarts
+     * @param losses the other failures since the last commit: an elastic group has lost ranks
+     */
+    record Ends(int resizes, int retries, int losses) {}
 
     /** The resources of the group are being reserved. */
     record Placing(History history) implements TrainState {}
@@ -33,7 +65,8 @@ public sealed interface TrainState {
      *
      * @param nodes the nodes of the workers that are ready, by rank
      */
-    record Starting(History history, SortedMap<Integer, String> nodes, long sinceNanos) implements TrainState {}
+    record Starting(History history, int ranks, SortedMap<Integer, String> nodes, long sinceNanos)
+            implements TrainState {}
 
     /**
      * The loops are running.
@@ -42,9 +75,28 @@ public sealed interface TrainState {
      * @param released the last step that all ranks have completed
      * @param barrier the reports of the next step
      * @param ended the ranks whose loops have returned
+     * @param resize why the attempt is to end at its next checkpoint, if it is
      */
-    record Running(History history, List<String> names, long released, ReportBarrier barrier, SortedSet<Integer> ended)
-            implements TrainState {}
+    record Running(
+            History history,
+            List<String> names,
+            long released,
+            ReportBarrier barrier,
+            SortedSet<Integer> ended,
+            Optional<String> resize)
+            implements TrainState {
+        Running withBarrier(ReportBarrier next) {
+            return new Running(history, names, released, next, ended, resize);
+        }
+
+        Running withEnded(int rank) {
+            return new Running(history, names, released, barrier, Ranks.with(ended, rank), resize);
+        }
+
+        Running withResize(String reason) {
+            return new Running(history, names, released, barrier, ended, Optional.of(reason));
+        }
+    }
 
     /**
      * The barrier at which ranks wait until all have reported the current step.
@@ -69,6 +121,13 @@ public sealed interface TrainState {
      * @param live the ranks that have not ended yet
      */
     record Stopping(History history, Failure failure, SortedSet<Integer> live, long sinceNanos) implements TrainState {}
+
+    /**
+     * The ranks were dismissed at a checkpoint, so that the next attempt can have another size.
+     *
+     * @param live the ranks that have not ended yet
+     */
+    record Resizing(History history, SortedSet<Integer> live, long sinceNanos) implements TrainState {}
 
     /** The run waits before it starts the next attempt. */
     record Pausing(History history, long untilNanos) implements TrainState {}

@@ -11,6 +11,7 @@ import io.mobula.train.progress.TrainUpdate.Failed;
 import io.mobula.train.progress.TrainUpdate.Points;
 import io.mobula.train.progress.TrainUpdate.Reached;
 import io.mobula.train.progress.TrainUpdate.Reserving;
+import io.mobula.train.progress.TrainUpdate.Resizing;
 import io.mobula.train.progress.TrainUpdate.Setup;
 import io.mobula.train.progress.TrainUpdate.Started;
 import java.util.ArrayList;
@@ -32,9 +33,13 @@ public final class TrainProgress implements ProgressModel {
     private static final int MOST_POINTS_OF_CURVE = 4_000;
     private static final int HEADLINE_METRICS = 3;
 
-    /** One start of the group of ranks. Without a failure it runs, has succeeded, or has ended with its program. */
+    /** One start of the group of ranks. Without a failure or a resize it runs, has succeeded, or has ended with its program. */
     public record Attempt(
-            Reserving reserving, Optional<Started> started, Optional<Reached> reached, Optional<Failed> failed) {}
+            Reserving reserving,
+            Optional<Started> started,
+            Optional<Reached> reached,
+            Optional<Failed> failed,
+            Optional<Resizing> resizing) {}
 
     private Setup setup = new Setup("", 0, Map.of(), "");
     private final List<Attempt> attempts = new ArrayList<>();
@@ -52,7 +57,8 @@ public final class TrainProgress implements ProgressModel {
             case Reserving reserving -> {
                 // The first attempt stays, because its failure is often the cause of the others.
                 if (attempts.size() == MOST_ATTEMPTS) attempts.remove(1);
-                attempts.add(new Attempt(reserving, Optional.empty(), Optional.empty(), Optional.empty()));
+                attempts.add(
+                        new Attempt(reserving, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()));
             }
             case Points(String metric, Series points) -> {
                 if (curves.size() < PlainValues.MOST_METRICS) curves.putIfAbsent(metric, new Series());
@@ -62,7 +68,7 @@ public final class TrainProgress implements ProgressModel {
                 if (checkpoints.size() == MOST_CHECKPOINTS) checkpoints.removeFirst();
                 checkpoints.add(commit);
             }
-            case Started _, Reached _, Failed _ -> {
+            case Started _, Reached _, Failed _, Resizing _ -> {
                 if (!attempts.isEmpty()) attempts.add(advance(attempts.removeLast(), update));
             }
         }
@@ -77,7 +83,8 @@ public final class TrainProgress implements ProgressModel {
                 attempt.reserving,
                 update instanceof Started started ? Optional.of(started) : attempt.started,
                 update instanceof Reached reached ? Optional.of(reached) : attempt.reached,
-                update instanceof Failed failed ? Optional.of(failed) : attempt.failed);
+                update instanceof Failed failed ? Optional.of(failed) : attempt.failed,
+                update instanceof Resizing resizing ? Optional.of(resizing) : attempt.resizing);
     }
 
     @Override
@@ -88,6 +95,7 @@ public final class TrainProgress implements ProgressModel {
             attempt.started.ifPresent(updates::add);
             attempt.reached.ifPresent(updates::add);
             attempt.failed.ifPresent(updates::add);
+            attempt.resizing.ifPresent(updates::add);
         }
         updates.addAll(checkpoints);
         curves.replaceAll((_, curve) -> curve.thinned(MOST_POINTS_OF_CURVE));
@@ -101,7 +109,16 @@ public final class TrainProgress implements ProgressModel {
         newest().ifPresent(reached -> reached.ranks().getFirst().metrics().entrySet().stream()
                 .limit(HEADLINE_METRICS)
                 .forEach(metric -> metrics.put(metric.getKey(), metric.getValue())));
-        return new Headline(newest().map(Reached::step).orElse(0L), setup.ranks(), metrics);
+        return new Headline(newest().map(Reached::step).orElse(0L), ranks(), metrics);
+    }
+
+    /** The size of the last group that has started its loops; before that, the size that the run asks for. */
+    public int ranks() {
+        return attempts.reversed().stream()
+                .flatMap(attempt -> attempt.started.stream())
+                .findFirst()
+                .map(started -> started.nodes().size())
+                .orElse(setup.ranks());
     }
 
     /** The last step that was reported, in any attempt. */

@@ -16,6 +16,7 @@ public sealed interface TrainUpdate {
     /**
      * A program starts or resumes the run.
      *
+     * @param ranks the number of ranks; for an elastic group, the smallest
      * @param options the options for people, by name
      * @param parent the run whose step has started this one; empty if there is none
      */
@@ -46,6 +47,9 @@ public sealed interface TrainUpdate {
     /** @param stack empty if no rank has thrown an exception */
     record Failed(long atMillis, String cause, String stack) implements TrainUpdate {}
 
+    /** The attempt ends at its newest step, so that the next one can have another size. */
+    record Resizing(String reason) implements TrainUpdate {}
+
     default RecordWriter encode() {
         var out = new RecordWriter();
         switch (this) {
@@ -69,6 +73,7 @@ public sealed interface TrainUpdate {
                         .text(commit.problem);
             case Failed failed ->
                 out.number(7).number(failed.atMillis).text(failed.cause).text(failed.stack);
+            case Resizing(String reason) -> out.number(8).text(reason);
         }
         return out;
     }
@@ -84,6 +89,7 @@ public sealed interface TrainUpdate {
                     case 5 -> new Reached(in.number(), in.number(), in.list(TrainUpdate::rank));
                     case 6 -> new Committed(in.number(), in.number(), in.number(), in.number(), in.text());
                     case 7 -> new Failed(in.number(), in.text(), in.text());
+                    case 8 -> new Resizing(in.text());
                     default -> null;
                 });
     }

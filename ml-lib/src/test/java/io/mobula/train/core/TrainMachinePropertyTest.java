@@ -28,13 +28,19 @@ class TrainMachinePropertyTest {
         int done = 0;
         int failed = 0;
         int restarted = 0;
+        int resizes = 0;
+        int freeLosses = 0;
         for (long seed = 0; seed < RUNS; seed++) {
             var world = new World(seed);
             TrainState end = world.run();
             if (end instanceof TrainState.Done) done++;
             else failed++;
             if (end.history().attempt() > 1) restarted++;
+            resizes += world.resizes;
+            freeLosses += world.freeLosses;
+            assertEquals(world.attempts - 1 - world.resizes, end.history().restarts(), "seed " + seed);
         }
+        assertTrue(resizes > RUNS / 10 && freeLosses > RUNS / 10, resizes + " resizes, " + freeLosses + " losses");
         assertTrue(
                 done > RUNS / 10 && failed > RUNS / 10 && restarted > RUNS / 10,
                 done + " done, " + failed + " failed, " + restarted + " restarted");
@@ -56,7 +62,8 @@ class TrainMachinePropertyTest {
     private static final class World {
         private final long seed;
         private final Random random;
-        private final int ranks;
+        private final boolean elastic;
+        private int ranks;
         private final int restarts;
         private final int steps;
         private final TrainMachine machine;
@@ -78,15 +85,25 @@ class TrainMachinePropertyTest {
         private long due;
         private boolean over;
         private boolean aborting;
+        /** Whether the loops of the current attempt have begun, and whether they were then asked to resize. */
+        private boolean looping;
+
+        private boolean resizeWanted;
+        private boolean dismissed;
+        private int resizes;
+        private int retries;
+        private int freeLosses;
+        private int lossesInARow;
 
         World(long seed) {
             this.seed = seed;
             this.random = new Random(seed * SCATTERED);
             this.ranks = 1 + random.nextInt(4);
+            this.elastic = random.nextBoolean();
             this.restarts = random.nextInt(4);
             this.steps = random.nextInt(6);
             this.machine = new TrainMachine(new Plan(
-                    ranks,
+                    elastic ? Plan.Group.ELASTIC : Plan.Group.FIXED,
                     Plan.CheckpointRanks.RANK_0,
                     new Plan.Restarts(restarts, SECOND, 2, Plan.Restarts.ANY_TIME),
                     new Plan.Limits(30 * SECOND, 60 * SECOND, 10 * SECOND)));
@@ -120,13 +137,20 @@ class TrainMachinePropertyTest {
             if (random.nextInt(20) != 0) onTheWay.remove(event);
             // A commit counts once its event is delivered, unless a new attempt has already started from an earlier
             // step.
-            if (event instanceof TrainEvent.Committed(int attempt, long step) && attempt == attempts)
-                committed = Math.max(committed, step);
+            if (event instanceof TrainEvent.Committed(int attempt, long step)
+                    && attempt == attempts
+                    && step > committed) {
+                committed = step;
+                lossesInARow = 0;
+            }
+            if (event instanceof TrainEvent.ResizeWanted(int attempt, String _) && attempt == live && looping)
+                resizeWanted = true;
             return event;
         }
 
         /** Lets a running rank reach its next report, end, or die. */
         private void act() {
+            if (elastic && live > 0 && random.nextInt(20) == 0) onTheWay.add(new TrainEvent.ResizeWanted(live, "room"));
             for (int rank : new ArrayList<>(runningRanks)) {
                 if (random.nextInt(60) == 0) {
                     leave(rank, new TrainEvent.WorkerFailed(live, rank, failure(rank, Kind.PRIMARY)));
@@ -156,7 +180,8 @@ class TrainMachinePropertyTest {
         }
 
         private Failure failure(int rank, Kind kind) {
-            Remedy remedy = random.nextInt(10) == 0 ? Remedy.NONE : Remedy.RESTART;
+            Remedy remedy =
+                    random.nextInt(10) == 0 ? Remedy.NONE : random.nextBoolean() ? Remedy.RESTART : Remedy.REGROUP;
             return new Failure(kind, OptionalInt.of(rank), "rank " + rank, remedy);
         }
 
@@ -165,13 +190,18 @@ class TrainMachinePropertyTest {
             switch (effect) {
                 case TrainEffect.ReserveGroup(int attempt) -> {
                     check(live == 0, "two attempts at once");
-                    check(attempt == ++attempts && attempt <= restarts + 1, "more attempts than allowed");
+                    check(attempt == ++attempts && retries <= restarts, "more attempts than allowed");
+                    check(!dismissed || committed == due, "a resize has lost a step");
+                    if (elastic) ranks = 1 + random.nextInt(4);
+                    looping = false;
+                    resizeWanted = false;
+                    dismissed = false;
                     live = attempt;
                     aborting = false;
                     onTheWay.add(
                             random.nextInt(20) == 0
                                     ? new TrainEvent.GroupRefused(attempt, failure(0, Kind.PRIMARY))
-                                    : new TrainEvent.GroupReserved(attempt));
+                                    : new TrainEvent.GroupReserved(attempt, ranks));
                 }
                 case TrainEffect.StartWorkers(int attempt) -> {
                     check(attempt == live, "workers of another attempt");
@@ -194,6 +224,7 @@ class TrainMachinePropertyTest {
                         stepOf.add(from);
                     }
                     due = from + 1;
+                    looping = true;
                 }
                 case TrainEffect.CommitCheckpoint(int attempt, long step) -> {
                     check(attempt == live && step == due, "a commit of step " + step);
@@ -208,17 +239,31 @@ class TrainMachinePropertyTest {
                     check(attempt == live && step == due, "a release from step " + step);
                     check(reported.size() == ranks, "a release before all reported");
                     check(step % 2 == 1 || committed == step, "a release before the commit");
+                    check(step % 2 == 1 || !resizeWanted, "a checkpoint was not used for the resize");
                     waitingRanks.clear();
                     reported.clear();
                     for (int rank = 0; rank < ranks; rank++) stepOf.set(rank, step);
                     due = step + 1;
                 }
+                case TrainEffect.DismissRanks(int attempt, long step, String _) -> {
+                    check(attempt == live && step == due && committed == step, "dismissed without a checkpoint");
+                    check(resizeWanted, "dismissed without a reason");
+                    dismissed = true;
+                    aborting = true;
+                    resizes++;
+                }
                 case TrainEffect.Abort(int attempt, Failure _) -> {
                     check(attempt == live, "an abort of another attempt");
                     aborting = true;
                 }
-                case TrainEffect.TellFailure(int attempt, Failure _) ->
+                case TrainEffect.TellFailure(int attempt, Failure cause) -> {
                     check(attempt == live, "the end of another attempt");
+                    check(!dismissed, "a failure of dismissed ranks");
+                    if (elastic && cause.remedy() == Remedy.REGROUP && lossesInARow < Plan.FREE_LOSSES) {
+                        lossesInARow++;
+                        freeLosses++;
+                    } else retries++;
+                }
                 case TrainEffect.Dispose(int attempt) -> {
                     check(attempt == live, "another attempt disposed of");
                     live = 0;
@@ -230,7 +275,7 @@ class TrainMachinePropertyTest {
                 }
                 case TrainEffect.GiveUp(Failure cause) -> {
                     check(live == 0, "given up with workers alive");
-                    check(cause.remedy() == Remedy.NONE || attempts == restarts + 1, "given up with restarts left");
+                    check(cause.remedy() == Remedy.NONE || retries == restarts + 1, "given up with restarts left");
                     over = true;
                 }
             }

@@ -15,14 +15,14 @@ class TrainMachineTest {
     private static final long SECOND = 1_000_000_000L;
     private static final Plan.Limits LIMITS = new Plan.Limits(30 * SECOND, 60 * SECOND, 10 * SECOND);
 
-    private final TrainMachine machine = machine(3, 2, Plan.CheckpointRanks.RANK_0);
+    private final TrainMachine machine = machine(2, Plan.CheckpointRanks.RANK_0);
     private long now = 5 * SECOND;
     private TrainState state = machine.begin(0, now).state();
     private List<TrainEffect> effects = List.of();
 
-    private static TrainMachine machine(int ranks, int restarts, Plan.CheckpointRanks offers) {
-        return new TrainMachine(
-                new Plan(ranks, offers, new Plan.Restarts(restarts, SECOND, 2, Plan.Restarts.ANY_TIME), LIMITS));
+    private static TrainMachine machine(int restarts, Plan.CheckpointRanks offers) {
+        return new TrainMachine(new Plan(
+                Plan.Group.FIXED, offers, new Plan.Restarts(restarts, SECOND, 2, Plan.Restarts.ANY_TIME), LIMITS));
     }
 
     private void on(TrainMachine rules, TrainEvent... events) {
@@ -38,7 +38,7 @@ class TrainMachineTest {
     }
 
     private void running(int attempt) {
-        on(new TrainEvent.GroupReserved(attempt));
+        on(new TrainEvent.GroupReserved(attempt, 3));
         for (int rank = 0; rank < 3; rank++) on(new TrainEvent.WorkerReady(attempt, rank, "node-" + (rank + 1)));
     }
 
@@ -61,7 +61,7 @@ class TrainMachineTest {
 
     @Test
     void theLoopsBeginWhenEveryWorkerIsReady() {
-        on(new TrainEvent.GroupReserved(1));
+        on(new TrainEvent.GroupReserved(1, 3));
         assertEquals(List.of(new TrainEffect.StartWorkers(1)), effects);
         on(
                 new TrainEvent.WorkerReady(1, 2, "node-3"),
@@ -121,7 +121,7 @@ class TrainMachineTest {
 
     @Test
     void theFirstOfTheMostTellingFailuresIsTheCause() {
-        TrainMachine strict = machine(3, 0, Plan.CheckpointRanks.RANK_0);
+        TrainMachine strict = machine(0, Plan.CheckpointRanks.RANK_0);
         running(1);
         on(
                 strict,
@@ -171,7 +171,7 @@ class TrainMachineTest {
 
     @Test
     void whereEachRanksValueIsKeptAMissingOneIsAFailure() {
-        TrainMachine each = machine(3, 2, Plan.CheckpointRanks.EVERY_RANK);
+        TrainMachine each = machine(2, Plan.CheckpointRanks.EVERY_RANK);
         running(1);
         on(
                 each,
@@ -184,7 +184,7 @@ class TrainMachineTest {
 
     @Test
     void workersThatDoNotStartAreNamed() {
-        on(new TrainEvent.GroupReserved(1), new TrainEvent.WorkerReady(1, 1, "node-2"));
+        on(new TrainEvent.GroupReserved(1, 3), new TrainEvent.WorkerReady(1, 1, "node-2"));
         now += 30 * SECOND;
         on(new TrainEvent.Tick());
         assertEquals("ranks 0, 2 did not start within 30 s", aborted().text());
@@ -194,7 +194,7 @@ class TrainMachineTest {
     void whenAWorkerFailsToStartNobodyIsWaitedFor() {
         Failure cause = primary(0, "rank 0 (node-1) is gone");
         on(
-                new TrainEvent.GroupReserved(1),
+                new TrainEvent.GroupReserved(1, 3),
                 new TrainEvent.WorkerReady(1, 1, "node-2"),
                 new TrainEvent.WorkerFailed(1, 0, cause));
         assertEquals(
@@ -208,8 +208,8 @@ class TrainMachineTest {
 
     @Test
     void noRestartBeginsAfterItsTime() {
-        var hurried = new TrainMachine(
-                new Plan(3, Plan.CheckpointRanks.RANK_0, new Plan.Restarts(9, SECOND, 1, 20 * SECOND), LIMITS));
+        var hurried = new TrainMachine(new Plan(
+                Plan.Group.FIXED, Plan.CheckpointRanks.RANK_0, new Plan.Restarts(9, SECOND, 1, 20 * SECOND), LIMITS));
         running(1);
         now += 20 * SECOND;
         for (int rank = 0; rank < 3; rank++) on(hurried, new TrainEvent.WorkerFailed(1, rank, primary(rank, "boom")));

@@ -5,13 +5,16 @@ import io.mobula.core.id.GroupId;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The placement groups that the directory has reported, and the threads that wait for them. */
 public final class GroupRegistry {
     private final ConcurrentHashMap<GroupId, GroupRecord> known = new ConcurrentHashMap<>();
-    private final ConcurrentHashMap<GroupId, CompletableFuture<GroupRecord>> awaited = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<GroupId, Waiter> awaited = new ConcurrentHashMap<>();
     private final Shapes shapes;
+
+    private record Waiter(CompletableFuture<GroupRecord> settled, Predicate<GroupRecord> hopeless) {}
 
     GroupRegistry(Shapes shapes) {
         this.shapes = shapes;
@@ -27,11 +30,11 @@ public final class GroupRegistry {
     }
 
     /**
-     * Completes when the group is ready or removed. Call it before the group is created, and {@link #forget}
-     * afterwards.
+     * Completes when the group is ready, removed or hopeless. Call it before the group is created, and
+     * {@link #forget} afterwards.
      */
-    public CompletableFuture<GroupRecord> settled(GroupId group) {
-        return awaited.computeIfAbsent(group, _ -> new CompletableFuture<>());
+    public CompletableFuture<GroupRecord> settled(GroupId group, Predicate<GroupRecord> hopeless) {
+        return awaited.computeIfAbsent(group, _ -> new Waiter(new CompletableFuture<>(), hopeless)).settled;
     }
 
     public void forget(GroupId group) {
@@ -46,8 +49,9 @@ public final class GroupRegistry {
         } else {
             known.merge(record.id(), record, (old, next) -> next.version() > old.version() ? next : old);
         }
-        if (!removed && !(record.state() instanceof GroupRecord.Ready)) return;
-        CompletableFuture<GroupRecord> waiter = awaited.get(record.id());
-        if (waiter != null) waiter.complete(record);
+        Waiter waiter = awaited.get(record.id());
+        if (waiter == null) return;
+        if (removed || record.state() instanceof GroupRecord.Ready || waiter.hopeless.test(record))
+            waiter.settled.complete(record);
     }
 }

@@ -11,6 +11,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.process.GroupRegistry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Reserves a placement group and waits until it is ready, is refused, or the time is up. */
@@ -28,15 +29,16 @@ final class GroupReservation {
         this.what = "Placement group " + (spec.name().isEmpty() ? spec.id().toString() : spec.name());
     }
 
-    PlacementGroup wait(Duration atMost) {
+    /** @param hopeless whether to stop waiting for a group in this state, as if the time were up */
+    PlacementGroup wait(Duration atMost, Predicate<GroupRecord> hopeless) {
         long deadline = System.nanoTime() + CellRef.nanos(atMost);
         GroupRegistry registry = runtime.process().groups();
-        CompletableFuture<GroupRecord> settled = registry.settled(spec.id());
+        CompletableFuture<GroupRecord> settled = registry.settled(spec.id(), hopeless);
         boolean ready = false;
         try {
             create(deadline);
             GroupRecord record = BlockingWaits.forFuture(settled, what, deadline);
-            if (record == null) throw timedOut(atMost);
+            if (record == null || hopeless.test(record)) throw timedOut(atMost);
             if (record.state() instanceof GroupRecord.Removed(String why)) throw infeasible(why);
             ready = true;
             return new ReservedGroup(spec, runtime);

@@ -1,9 +1,11 @@
 package io.mobula.session;
 
 import io.mobula.api.GroupBuilder;
+import io.mobula.api.error.PlacementException;
 import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
+import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.TaskId;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** A placement group as described by the user; reserves it on request. */
 record GroupSettings(MobulaSession session, String name, Strategy strategy, List<Demand> each) implements GroupBuilder {
@@ -62,8 +65,22 @@ record GroupSettings(MobulaSession session, String name, Strategy strategy, List
 
     @Override
     public PlacementGroup reserve(Duration atMost) {
+        return reservation().wait(atMost, _ -> false);
+    }
+
+    @Override
+    public Optional<PlacementGroup> tryReserve(Duration atMost) {
+        GroupReservation reservation = reservation();
+        try {
+            return Optional.of(reservation.wait(atMost, GroupRecord::lacksRoom));
+        } catch (PlacementException noRoom) {
+            return Optional.empty();
+        }
+    }
+
+    private GroupReservation reservation() {
         if (each.isEmpty()) throw new IllegalStateException("A group without a bundle: name them with bundle(…)");
-        return new GroupReservation(session.here(), spec()).wait(atMost);
+        return new GroupReservation(session.here(), spec());
     }
 
     private GroupSpec spec() {

@@ -10,10 +10,20 @@ import java.util.TreeMap;
 record ViewedCluster(ClusterView view, Traffic traffic) implements Cluster {
     @Override
     public List<Node> nodes() {
+        return view.nodes().stream().map(ViewedCluster::node).toList();
+    }
+
+    @Override
+    public List<Node> draining() {
+        if (view.draining().isEmpty()) return List.of();
         return view.nodes().stream()
-                .map(node -> new Node(
-                        node.name(), node.process().toString(), node.address(), Demands.resources(node.capacity())))
+                .filter(node -> view.draining(node.process()).isPresent())
+                .map(ViewedCluster::node)
                 .toList();
+    }
+
+    private static Node node(ClusterView.Node node) {
+        return new Node(node.name(), node.process().toString(), node.address(), Demands.resources(node.capacity()));
     }
 
     @Override

@@ -13,6 +13,9 @@ import java.util.Set;
  * @param epoch number of the placement; reservations for earlier ones are not valid
  */
 public record GroupRecord(GroupSpec spec, long version, int epoch, State state) {
+    /** The reason for waiting until the first decision. */
+    static final String UNDECIDED = "no nodes have been chosen yet";
+
     public sealed interface State {}
 
     static final Transitions<Class<? extends State>> MOVES = new Transitions<>(
@@ -45,6 +48,13 @@ public record GroupRecord(GroupSpec spec, long version, int epoch, State state) 
     /** The same group with a new state. */
     GroupRecord next(long laterVersion, int nextEpoch, State next) {
         return new GroupRecord(spec, laterVersion, nextEpoch, Transitions.follow(MOVES, state, next, spec.id()));
+    }
+
+    /** Whether the group waits for room, and not only for a decision or for the start of executors. */
+    public boolean lacksRoom() {
+        return state instanceof Waiting(String why)
+                && !why.equals(UNDECIDED)
+                && AwaitedHosts.nodesIn(why).isEmpty();
     }
 
     public GroupId id() {

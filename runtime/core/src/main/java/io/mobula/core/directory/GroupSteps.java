@@ -34,7 +34,7 @@ final class GroupSteps {
                                 + " together than can be counted"));
         Optional<String> orphaned = ActorSteps.orphaned(update, spec.job(), spec.owner(), cluster);
         if (orphaned.isPresent()) return update.refuse(subject, new Refused(orphaned.get()));
-        return new FoundGroup(update.add(spec, "no nodes have been chosen yet"));
+        return new FoundGroup(update.add(spec, GroupRecord.UNDECIDED));
     }
 
     static DirectoryReply reserved(DirectoryUpdate update, DirectoryRequest.BundleReserved reserved) {
