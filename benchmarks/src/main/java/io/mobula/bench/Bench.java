@@ -173,6 +173,8 @@ public final class Bench {
         });
         if (hasAny(BatchedRequests.ALL))
             attempt("batching", ours, () -> mobula.batching(options.benchmarks(), options.timing(), ours));
+        if (hasAny(TrainingRuns.ALL))
+            attempt("training", ours, () -> TrainingRuns.measure(options.benchmarks(), options.timing(), ours));
         if (hasAny(Benchmark.durable(Benchmark.EMBEDDED)))
             attempt(
                     "embedded workflows",

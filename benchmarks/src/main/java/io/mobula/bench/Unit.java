@@ -6,6 +6,7 @@ import java.util.Locale;
 enum Unit {
     PER_SECOND("%s /s", Better.MORE),
     GIGABYTES_PER_SECOND("%s GB/s", Better.MORE),
+    TIMES("%s times", Better.MORE),
     SECONDS("%s s", Better.LESS),
     MILLISECONDS("%s ms", Better.LESS),
     MEBIBYTES("%s MiB", Better.LESS);
