@@ -11,7 +11,7 @@ import java.util.function.Function;
 public record ServeStatus(List<DeploymentStatus> deployments) {
     /** The state of a deployment. */
     public enum State {
-        /** All replicas are ready. */
+        /** All replicas are ready, except for those that autoscaling is adding. */
         RUNNING,
         /** A first deploy or an update is in progress, or a canary or shadow waits for its promotion. */
         UPDATING,

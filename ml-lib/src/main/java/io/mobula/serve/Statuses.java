@@ -61,7 +61,11 @@ record Statuses(Versions versions, Map<String, Replica.Report> reports) {
         long ready = deployment.replicas().stream()
                 .filter(replica -> shownPhase(replica) == ReplicaState.Phase.READY)
                 .count();
-        return ready < deployment.wanted().replicas() ? State.DEGRADED : State.RUNNING;
+        long added = versions.facts(deployment.wanted().version())
+                .map(facts ->
+                        deployment.scalingUp(facts.limits().deployTimeout().toNanos(), System.nanoTime()))
+                .orElse(0L);
+        return ready + added < deployment.wanted().replicas() ? State.DEGRADED : State.RUNNING;
     }
 
     private static List<String> routes(Facts facts) {

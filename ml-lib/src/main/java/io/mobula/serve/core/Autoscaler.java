@@ -52,6 +52,9 @@ final class Autoscaler {
         while (!window.isEmpty() && nowNanos - window.getFirst().atNanos >= rule.windowNanos()) window.removeFirst();
         if (ready < replicas) changedNanos = nowNanos;
         neededNanos.put(rule.clamp(needed(replicas, nowNanos)), nowNanos);
+        // The first replica gets the time to start. If it ended whenever reports are late, a busy cluster would never
+        // wake.
+        if (ready == 0 && replicas > 0) neededNanos.put(1, nowNanos);
         neededNanos.values().removeIf(lastNanos -> nowNanos - lastNanos > rule.downAfterNanos());
         int next = neededNanos.lastKey();
         if (next == replicas) return Optional.empty();

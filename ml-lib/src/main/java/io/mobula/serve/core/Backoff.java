@@ -15,8 +15,11 @@ public record Backoff(int failures, long lastNanos) {
     private static final int MOST_DOUBLINGS = 16;
 
     Backoff failed(long nowNanos) {
-        boolean quiet = failures > 0 && nowNanos - lastNanos > QUIET_NANOS;
-        return new Backoff(quiet ? 1 : failures + 1, nowNanos);
+        return new Backoff(hasRecentFailure(nowNanos) ? failures + 1 : 1, nowNanos);
+    }
+
+    boolean hasRecentFailure(long nowNanos) {
+        return failures > 0 && nowNanos - lastNanos <= QUIET_NANOS;
     }
 
     long pauseNanos() {

@@ -89,6 +89,20 @@ public record DeploymentState(
         return updating() && split.filter(Split::started).isEmpty();
     }
 
+    /**
+     * The number of replicas that autoscaling has added and that are still starting. Replacements after a failure and the replicas of the minimum do not count.
+     *
+     * @param limitNanos a replica that has been starting for longer does not count
+     */
+    public long scalingUp(long limitNanos, long nowNanos) {
+        if (wanted.scaling().filter(rule -> ready().size() >= rule.min()).isEmpty()
+                || backoff.hasRecentFailure(nowNanos)) return 0;
+        return replicas.stream()
+                .filter(replica ->
+                        replica.is(ReplicaState.Phase.STARTING) && nowNanos - replica.sinceNanos() < limitNanos)
+                .count();
+    }
+
     /** The version to which a rollback would return; empty if there is none, or if a rollback is in progress. */
     public Optional<Plan> rollbackTarget() {
         if (removing) return Optional.empty();

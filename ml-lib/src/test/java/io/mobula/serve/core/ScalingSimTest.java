@@ -114,6 +114,34 @@ class ScalingSimTest {
         assertEquals(1, simulation.run(0, 2));
     }
 
+    @Test
+    void theFirstReplicaKeepsStartingWhileReportsAreLate() {
+        var simulation = new Simulation(1, 0, new Goal.Ongoing(2));
+        FleetWorld world = simulation.world;
+        assertEquals(0, simulation.run(0, 40));
+        world.take(new FleetEvent.ScaleAsked("d", 1, "a request waits"));
+
+        world.now += 2 * DOWN_AFTER;
+        assertEquals(Optional.empty(), simulation.watch.decide(world.deployment(), world.now));
+
+        world.startAll();
+        assertEquals(0, simulation.run(0, 40));
+    }
+
+    @Test
+    void aReplicaCountsAsScalingUpUnlessItIsLateOrReplacesAFailedOne() {
+        var simulation = new Simulation(1, 0, new Goal.Ongoing(2));
+        FleetWorld world = simulation.world;
+        assertEquals(0, simulation.run(0, 40));
+        world.take(new FleetEvent.ScaleAsked("d", 1, "a request waits"));
+        assertEquals(1, world.deployment().scalingUp(SECOND, world.now));
+        assertEquals(0, world.deployment().scalingUp(SECOND, world.now + SECOND));
+
+        world.take(new FleetEvent.ReplicaEnded(world.starting.iterator().next(), FleetEvent.End.DIED, "test"));
+        assertEquals(1, world.deployment().replicas().size());
+        assertEquals(0, world.deployment().scalingUp(SECOND, world.now));
+    }
+
     /** With n replicas, each of 24 clients waits 24 / n steps. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
