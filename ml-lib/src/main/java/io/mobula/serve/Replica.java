@@ -66,6 +66,7 @@ final class Replica implements AutoCloseable {
         this.id = id;
         this.node = RunningActor.node();
         ClassLoader loader = programsClasses();
+        if (!blueprints.routes().isEmpty()) JsonWarmUp.start();
         this.files = LocalFiles.use(blueprints.files());
         try {
             var context = new RunningFactory(id, files.paths(blueprints.files()), blueprints.environment());

@@ -84,6 +84,13 @@ public final class HttpListener implements AutoCloseable {
                     "Cannot listen on " + address.getHostString() + ":" + address.getPort(), bound.cause());
         }
         channel = bound.channel();
+        channel.eventLoop().execute(this::warmUp);
+    }
+
+    /** Loads the classes of buffers and of HTTP, for which the first request would otherwise wait. */
+    private void warmUp() {
+        var _ = channel.alloc().ioBuffer().release();
+        var _ = new HttpServerCodec();
     }
 
     /**
