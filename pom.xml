@@ -481,6 +481,7 @@
         <!-- One example on each line: bin/common.sh reads this list. -->
         <module>examples/models/xgboost-sweep</module>
         <module>examples/models/hub</module>
+        <module>examples/models/embeddings</module>
       </modules>
     </profile>
     <profile>
