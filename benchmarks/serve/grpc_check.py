@@ -4,6 +4,7 @@ They cannot share a process, because both register the protocol's messages.
 """
 
 import asyncio
+import logging
 import queue
 import sys
 
@@ -67,6 +68,7 @@ async def check_kserve(address):
                 response = await client.infer(InferRequest(MODEL, [given], request_id="r2", parameters={"k": 1}))
                 assert response.id == "r2"
                 assert np.array_equal(as_bytes(response.outputs[0].as_numpy()), as_bytes(array)), (datatype, binary)
+        logging.disable(logging.ERROR)  # the client logs the expected refusal with a stack trace
         try:
             await client.infer(InferRequest("nothing", [given]))
             raise AssertionError("was not refused")
