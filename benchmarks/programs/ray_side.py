@@ -5,6 +5,7 @@ puts BYTES COUNT                         large puts into memory that the store h
 first                                    one result; then waits for the end of its standard input
 sweep TRIALS REPORTS ROUNDS              sweeps whose trials only report
 serve PORT                               a deployment that only answers, until the end of its standard input
+embeddings FOLDER PORT                   the same with the embedding model in this folder
 """
 
 import functools
@@ -133,6 +134,14 @@ def serve(port):
     library.start(http_options={"host": "127.0.0.1", "port": int(port)})
     library.run(Echo.bind(), route_prefix="/noop")
     print("serving", flush=True)
+    sys.stdin.read()
+
+
+def embeddings(folder, port):
+    import ray_embeddings
+
+    ray.init()
+    ray_embeddings.deploy(folder, int(port))
     sys.stdin.read()
 
 

@@ -62,8 +62,10 @@ public final class Bench {
             if (peers.contains(Peer.RAY) && peers.size() > 1)
                 throw new IllegalArgumentException(
                         "ray shares no benchmark with the other peers. Measure it in a run of its own");
-            List<Benchmark> offered =
-                    peers.isEmpty() ? Benchmark.ALL : peers.getFirst().benchmarks();
+            List<Benchmark> offered = new ArrayList<>(
+                    peers.isEmpty() ? Benchmark.ALL : peers.getFirst().benchmarks());
+            if (patterns.stream().anyMatch(pattern -> pattern.startsWith(EmbeddingService.PREFIX))
+                    && (peers.isEmpty() || peers.contains(Peer.RAY))) offered.addAll(EmbeddingService.ALL);
             List<Benchmark> selected = new Selection(patterns).of(offered);
             if (selected.isEmpty())
                 throw new IllegalArgumentException("no benchmark's name has " + String.join(" or ", patterns)
@@ -143,7 +145,7 @@ public final class Bench {
     private Measurement install(Peer peer) throws IOException, InterruptedException {
         PythonPeer python = PythonPeer.install(peer, options.cache(), options.programs(), System.err::println);
         return switch (peer) {
-            case RAY -> () -> measure(new RaySystem(python));
+            case RAY -> () -> measureRay(python);
             case DBOS -> durable(DurablePeer.of(python, 200, 1_000));
             case TEMPORAL -> {
                 String searchPath = System.getenv().getOrDefault("PATH", "");
@@ -165,12 +167,26 @@ public final class Bench {
         };
     }
 
+    private Results measureRay(PythonPeer ray) throws InterruptedException {
+        Results theirs = measure(new RaySystem(ray));
+        if (hasAny(EmbeddingService.ALL))
+            attempt(EmbeddingService.PREFIX, theirs, () -> embeddings(theirs).measureRay(ray, options.cache()));
+        theirs.endLine();
+        return theirs;
+    }
+
+    private EmbeddingService embeddings(Results results) throws IOException {
+        return new EmbeddingService(options.timing(), this::has, results);
+    }
+
     private Results measureMobula() throws InterruptedException {
         var mobula = new MobulaSystem("Mobula", options.programs());
         Results ours = measure(mobula);
         part(Benchmark.EMBEDDED_START, ours, () -> {
             for (int i = 0; i < options.timing().starts(); i++) mobula.startEmbedded(ours);
         });
+        if (hasAny(EmbeddingService.ALL))
+            attempt(EmbeddingService.PREFIX, ours, () -> embeddings(ours).measureMobula(options.programs()));
         if (hasAny(BatchedRequests.ALL))
             attempt("batching", ours, () -> mobula.batching(options.benchmarks(), options.timing(), ours));
         if (hasAny(TrainingRuns.ALL))

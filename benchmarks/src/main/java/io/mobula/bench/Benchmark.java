@@ -101,6 +101,8 @@ record Benchmark(String name, Unit unit, String description) {
     }
 
     static Optional<Benchmark> named(String name) {
-        return ALL.stream().filter(each -> each.name.equals(name)).findFirst();
+        return Stream.concat(ALL.stream(), EmbeddingService.ALL.stream())
+                .filter(each -> each.name.equals(name))
+                .findFirst();
     }
 }

@@ -39,6 +39,12 @@ final class ChildProcess implements AutoCloseable {
         return java(List.of(), main, environment, arguments);
     }
 
+    /** Starts a program with its own class path as a user would. */
+    static ChildProcess withClassPath(
+            String classPath, String main, Map<String, String> environment, String... arguments) throws IOException {
+        return start(classPath, Optional.empty(), List.of(), main, environment, arguments);
+    }
+
     private static ChildProcess java(
             List<String> flags, String main, Map<String, String> environment, String... arguments) throws IOException {
         return start(System.getProperty("java.class.path"), Optional.empty(), flags, main, environment, arguments);

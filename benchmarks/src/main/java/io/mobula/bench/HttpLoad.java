@@ -5,13 +5,17 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** HTTP load generator for a server on this machine. One thread keeps one request in flight on each connection. */
 final class HttpLoad {
@@ -31,9 +35,13 @@ final class HttpLoad {
     private final int connections;
 
     HttpLoad(String path, int connections) {
+        this(path, BODY, connections);
+    }
+
+    HttpLoad(String path, String body, int connections) {
         this.request = ("POST " + path
                         + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
-                        + BODY.length() + "\r\n\r\n" + BODY)
+                        + body.length() + "\r\n\r\n" + body)
                 .getBytes(StandardCharsets.US_ASCII);
         this.connections = connections;
     }
@@ -54,54 +62,99 @@ final class HttpLoad {
     /** Returns the responses per second. Throws if a status is not 200. */
     @CanIgnoreReturnValue
     double perSecond(int port, double seconds) throws IOException {
+        Answers answers = run(port, seconds);
+        if (answers.failure().isPresent())
+            throw new IOException("The server answered " + answers.failure().get());
+        return answers.perSecond();
+    }
+
+    /** Sends requests for this time, but at least one on each connection, and waits for all responses. */
+    Answers run(int port, double seconds) throws IOException {
+        var answers = new Answers();
+        var clients = new ArrayList<Client>();
         try (Selector selector = Selector.open()) {
-            for (int i = 0; i < connections; i++) {
-                SocketChannel channel =
-                        SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-                channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-                channel.configureBlocking(false);
-                channel.register(selector, SelectionKey.OP_READ, ByteBuffer.allocate(16 << 10));
-                send(channel);
-            }
-            long answered = 0;
+            for (int i = 0; i < connections; i++) clients.add(new Client(port, selector));
             long start = System.nanoTime();
-            while (System.nanoTime() - start < seconds * 1e9 || answered == 0) {
-                if (System.nanoTime() - start > TIMEOUT_NANOS)
+            for (Client client : clients) client.send();
+            for (int waiting = connections; waiting > 0; ) {
+                if (System.nanoTime() - start > seconds * 1e9 + TIMEOUT_NANOS)
                     throw new IOException("The server has not answered within a minute");
                 selector.select(100);
                 for (SelectionKey key : selector.selectedKeys()) {
-                    var channel = (SocketChannel) key.channel();
-                    if (!readResponse(channel, (ByteBuffer) key.attachment())) continue;
-                    answered++;
-                    send(channel);
+                    var client = (Client) key.attachment();
+                    if (!client.read(answers)) continue;
+                    if (System.nanoTime() - start < seconds * 1e9) client.send();
+                    else waiting--;
                 }
                 selector.selectedKeys().clear();
             }
-            double perSecond = answered * 1e9 / (System.nanoTime() - start);
-            for (SelectionKey key : selector.keys()) key.channel().close();
-            return perSecond;
+            answers.totalNanos = System.nanoTime() - start;
+            return answers;
+        } finally {
+            for (Client client : clients) client.channel.close();
         }
     }
 
-    private void send(SocketChannel channel) throws IOException {
-        ByteBuffer rest = ByteBuffer.wrap(request);
-        while (rest.hasRemaining()) channel.write(rest);
+    /** The responses of one run. */
+    static final class Answers {
+        private final List<Long> succeededNanos = new ArrayList<>();
+        private final List<String> failures = new ArrayList<>();
+        private long totalNanos;
+
+        double perSecond() {
+            return succeededNanos.size() * 1e9 / totalNanos;
+        }
+
+        /** @param share 0.5 for the median */
+        double latencyMillis(double share) throws IOException {
+            if (succeededNanos.isEmpty()) throw new IOException("All requests failed: " + failures.getFirst());
+            succeededNanos.sort(null);
+            return succeededNanos.get((int) (share * succeededNanos.size())) / 1e6;
+        }
+
+        double succeededPercent() {
+            return 100.0 * succeededNanos.size() / (succeededNanos.size() + failures.size());
+        }
+
+        /** The first response whose status was not 200. */
+        Optional<String> failure() {
+            return failures.stream().findFirst();
+        }
     }
 
-    /** Reads the available bytes. Returns true if they complete the response. */
-    private static boolean readResponse(SocketChannel channel, ByteBuffer in) throws IOException {
-        if (channel.read(in) < 0) throw new IOException("The server closed a connection");
-        String text = StandardCharsets.US_ASCII
-                .decode(in.duplicate().flip())
-                .toString()
-                .toLowerCase(Locale.ROOT);
-        int head = text.indexOf(END_OF_HEAD);
-        if (head < 0) return false;
-        if (!isComplete(text, head + END_OF_HEAD.length())) return false;
-        in.clear();
-        int status = Integer.parseInt(text.substring(9, 12));
-        if (status != OK) throw new IOException("The server answered " + status + ": " + text);
-        return true;
+    private final class Client {
+        private final SocketChannel channel;
+        private final ByteBuffer in = ByteBuffer.allocate(16 << 10);
+        private long sentNanos;
+
+        Client(int port, Selector selector) throws IOException {
+            channel = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            channel.configureBlocking(false);
+            channel.register(selector, SelectionKey.OP_READ, this);
+        }
+
+        void send() throws IOException {
+            sentNanos = System.nanoTime();
+            ByteBuffer rest = ByteBuffer.wrap(request);
+            while (rest.hasRemaining()) channel.write(rest);
+        }
+
+        /** Reads the available bytes. Returns true if they complete the response, and then records it. */
+        boolean read(Answers answers) throws IOException {
+            if (channel.read(in) < 0) throw new SocketException("The server closed a connection");
+            String text = StandardCharsets.US_ASCII
+                    .decode(in.duplicate().flip())
+                    .toString()
+                    .toLowerCase(Locale.ROOT);
+            int head = text.indexOf(END_OF_HEAD);
+            if (head < 0 || !isComplete(text, head + END_OF_HEAD.length())) return false;
+            in.clear();
+            if (Integer.parseInt(text.substring(9, 12)) == OK)
+                answers.succeededNanos.add(System.nanoTime() - sentNanos);
+            else answers.failures.add(text);
+            return true;
+        }
     }
 
     /** True if the body has reached its Content-Length, or ends with the last chunk. */

@@ -14,7 +14,7 @@ import java.util.Map;
 record MobulaSystem(String name, Path programs) implements MeasuredSystem {
     private static final int CPUS = Runtime.getRuntime().availableProcessors();
 
-    private static LocalCluster cluster() throws IOException {
+    static LocalCluster cluster() throws IOException {
         return LocalCluster.start(1, CPUS);
     }
 

@@ -59,6 +59,11 @@ record PythonPeer(String title, String version, Path python, Path script, Path e
         return List.of(python.toString(), "-m", "pip", "install", "--quiet", "--disable-pip-version-check", wanted);
     }
 
+    /** Adds packages to the peer's environment, unless it has them. */
+    void installAlso(String... requirements) throws IOException, InterruptedException {
+        for (String requirement : requirements) ChildProcess.lastLineOf(pip(python, requirement));
+    }
+
     /** The peer's name and installed version. */
     String name() {
         return title + " " + version;

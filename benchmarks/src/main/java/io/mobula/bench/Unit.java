@@ -9,7 +9,8 @@ enum Unit {
     TIMES("%s times", Better.MORE),
     SECONDS("%s s", Better.LESS),
     MILLISECONDS("%s ms", Better.LESS),
-    MEBIBYTES("%s MiB", Better.LESS);
+    MEBIBYTES("%s MiB", Better.LESS),
+    PERCENT("%s %%", Better.MORE);
 
     private enum Better {
         MORE,

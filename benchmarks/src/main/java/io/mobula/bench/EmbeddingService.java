@@ -1,0 +1,159 @@
+package io.mobula.bench;
+
+import java.io.IOException;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** Measures the route {@code /embed} of the example {@code embeddings}, and the same model in Ray Serve. */
+final class EmbeddingService {
+    /** The beginning of all names. They run only if {@code --only} has it, because they download a model. */
+    static final String PREFIX = "embeddings";
+
+    private static final String FROM_NOTHING = PREFIX + ": first answer, from nothing";
+    private static final String NEW_CLUSTER = PREFIX + ": first answer, new cluster";
+    private static final String USED_CLUSTER = PREFIX + ": first answer, used cluster";
+    private static final String EMBEDDED = PREFIX + ": first answer, embedded";
+    private static final List<Integer> CLIENTS = List.of(1, 32);
+    static final List<Benchmark> ALL = all();
+
+    private static final String MAIN = "io.mobula.examples.embeddings.Main";
+    private static final String MODEL = "models/Xenova/all-MiniLM-L6-v2";
+    private static final String BODY =
+            "{\"text\":\"How do I return to the previous version of my model when errors rise?\"}";
+
+    /** A model's requests take longer than a microbenchmark's, so warm-up and repeats last this many times as long. */
+    private static final int TIME_FACTOR = 3;
+
+    private static final long START_LIMIT_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    private final Timing timing;
+    private final Predicate<String> chosen;
+    private final Results results;
+    private final int port;
+
+    EmbeddingService(Timing timing, Predicate<String> chosen, Results results) throws IOException {
+        this.timing = timing;
+        this.chosen = chosen;
+        this.results = results;
+        this.port = HttpLoad.freePort();
+    }
+
+    private static List<Benchmark> all() {
+        var all = new ArrayList<>(List.of(
+                new Benchmark(FROM_NOTHING, Unit.SECONDS, "one node and the program are started"),
+                new Benchmark(NEW_CLUSTER, Unit.SECONDS, "the part of it after the node's start"),
+                new Benchmark(USED_CLUSTER, Unit.SECONDS, "the program once more on that node"),
+                new Benchmark(EMBEDDED, Unit.SECONDS, "the program without a cluster")));
+        for (int clients : CLIENTS) {
+            all.add(new Benchmark(name(clients, "requests"), Unit.PER_SECOND, "one sentence in, 384 numbers out"));
+            all.add(new Benchmark(name(clients, "median"), Unit.MILLISECONDS, "from a request to its answer"));
+            all.add(new Benchmark(name(clients, "p99"), Unit.MILLISECONDS, "the same, 99th percentile"));
+            all.add(new Benchmark(name(clients, "succeeded"), Unit.PERCENT, "answers with status 200"));
+        }
+        return List.copyOf(all);
+    }
+
+    private static String name(int clients, String figure) {
+        return PREFIX + " x " + clients + ": " + figure;
+    }
+
+    /** @param programs the folder {@code benchmarks/programs} of a clone */
+    void measureMobula(Path programs) throws IOException, InterruptedException {
+        Path launcher = programs.toAbsolutePath().resolve("../../bin/example").normalize();
+        String classPath = ChildProcess.lastLineOf(List.of(launcher.toString(), "--class-path", PREFIX));
+        Path noDocuments = Files.createTempDirectory("mobula-bench");
+        try {
+            var example = new Example(classPath, noDocuments);
+            var _ = example.run(Map.of(), false); // downloads the model
+            for (int left = timing.starts(); left > 0; left--) {
+                results.add(EMBEDDED, example.run(Map.of(), false));
+                long start = System.nanoTime();
+                try (LocalCluster cluster = MobulaSystem.cluster()) {
+                    double clusterSeconds = secondsSince(start);
+                    double seconds = example.run(cluster.environment(), false);
+                    results.add(FROM_NOTHING, clusterSeconds + seconds);
+                    results.add(NEW_CLUSTER, seconds);
+                    results.add(USED_CLUSTER, example.run(cluster.environment(), left == 1));
+                }
+            }
+        } finally {
+            Files.delete(noDocuments);
+        }
+    }
+
+    private final class Example {
+        private final String classPath;
+        private final String[] arguments;
+
+        Example(String classPath, Path documents) {
+            this.classPath = classPath;
+            this.arguments = new String[] {"--documents", documents.toString(), "--port", Integer.toString(port)};
+        }
+
+        /** Returns the seconds until the first answer. */
+        double run(Map<String, String> environment, boolean thenLoad) throws IOException, InterruptedException {
+            long start = System.nanoTime();
+            try (ChildProcess program = ChildProcess.withClassPath(classPath, MAIN, environment, arguments)) {
+                try {
+                    double seconds = firstAnswer(program, start);
+                    program.lineWith("passages");
+                    if (thenLoad) load();
+                    return seconds;
+                } finally {
+                    program.process().destroy();
+                }
+            }
+        }
+    }
+
+    /** @param cache the folder into which the example has downloaded the model */
+    void measureRay(PythonPeer ray, Path cache) throws IOException, InterruptedException {
+        ray.installAlso("onnxruntime==1.26.0", "tokenizers"); // the example's release of ONNX Runtime
+        for (int left = timing.starts(); left > 0; left--) {
+            long start = System.nanoTime();
+            try (ChildProcess program = ray.program(PREFIX, cache.resolve(MODEL).toString(), Integer.toString(port))) {
+                results.add(FROM_NOTHING, firstAnswer(program, start));
+                if (left == 1) load();
+            } catch (IOException e) {
+                throw ray.withLastLogLine(e);
+            }
+        }
+    }
+
+    private double firstAnswer(ChildProcess server, long startNanos) throws IOException, InterruptedException {
+        while (server.process().isAlive() && System.nanoTime() - startNanos < START_LIMIT_NANOS) {
+            try {
+                if (new HttpLoad("/embed", BODY, 1).run(port, 0).failure().isEmpty()) return secondsSince(startNanos);
+            } catch (SocketException notListening) {
+                // asks again below
+            }
+            TimeUnit.MILLISECONDS.sleep(50);
+        }
+        throw new IOException("The embedding service has ended, or has not answered within five minutes.");
+    }
+
+    private void load() throws IOException {
+        for (int clients : CLIENTS.reversed()) { // many clients warm the server up sooner
+            if (!chosen.test(name(clients, "requests"))) continue;
+            var load = new HttpLoad("/embed", BODY, clients);
+            var _ = load.run(port, TIME_FACTOR * timing.warmUpSeconds());
+            for (int repeat = 0; repeat < timing.repeats(); repeat++) {
+                HttpLoad.Answers answers = load.run(port, TIME_FACTOR * timing.seconds());
+                results.add(name(clients, "requests"), answers.perSecond());
+                results.add(name(clients, "median"), answers.latencyMillis(0.5));
+                results.add(name(clients, "p99"), answers.latencyMillis(0.99));
+                results.add(name(clients, "succeeded"), answers.succeededPercent());
+            }
+        }
+    }
+
+    private static double secondsSince(long startNanos) {
+        return (System.nanoTime() - startNanos) / 1e9;
+    }
+}
