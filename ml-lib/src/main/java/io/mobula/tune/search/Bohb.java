@@ -3,6 +3,7 @@ package io.mobula.tune.search;
 import io.mobula.tune.Search;
 import io.mobula.tune.SearchContext;
 import io.mobula.tune.Searcher;
+import io.mobula.tune.TrialStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
@@ -14,6 +15,9 @@ import java.util.SortedSet;
  */
 public record Bohb() implements Search {
     private static final double RANDOM_SHARE = 1.0 / 3;
+
+    /** Early results only hint at the final ones, so the search stays wider while it compares them. */
+    private static final double EARLY_WIDTH_FACTOR = 3;
 
     @Override
     public <C> Searcher<C> begin(SearchContext<C> context) {
@@ -34,6 +38,7 @@ public record Bohb() implements Search {
                 .filter(sample -> sample.curve.size() >= iteration || !sample.hasScores())
                 .toList();
         int good = Math.min(reached.size(), Math.max(dimensions + 1, Tpe.goodOf(reached.size())));
-        return new ParzenGroup.Split(reached.subList(0, good), compared);
+        boolean early = reached.stream().anyMatch(sample -> sample.status != TrialStatus.COMPLETED);
+        return new ParzenGroup.Split(reached.subList(0, good), compared, early ? EARLY_WIDTH_FACTOR : 1);
     }
 }

@@ -20,8 +20,9 @@ final class ParzenGroup {
      *
      * @param good the best first
      * @param compared the good samples and their rivals, the oldest first
+     * @param widthFactor multiplies the width of all kernels
      */
-    record Split(List<Sample> good, List<Sample> compared) {}
+    record Split(List<Sample> good, List<Sample> compared, double widthFactor) {}
 
     @FunctionalInterface
     interface Splitter {
@@ -81,7 +82,7 @@ final class ParzenGroup {
     void choose(double[] point, RandomGenerator random, int attempt) {
         Split split = splitter.split(all, scored, positions.length);
         double[][] centers = columns(split.good());
-        double[] widths = widths(centers, split.compared().size(), Math.pow(WIDENING, attempt));
+        double[] widths = widths(centers, split.compared().size(), split.widthFactor() * Math.pow(WIDENING, attempt));
         var good = new ParzenDensity(dimensions, centers, weights(split.good()), widths);
         List<Sample> rivals = others(split);
         double[] equal = new double[rivals.size()];

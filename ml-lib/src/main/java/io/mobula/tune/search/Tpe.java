@@ -26,7 +26,7 @@ public record Tpe() implements Search {
         List<Sample> best = Ranking.best(scored, count + 1);
         // A trial is not good if it is no better than the best of the others. So the search leaves a plateau.
         if (best.size() > count) while (count > 0 && best.get(count - 1).isLevelWith(best.getLast())) count--;
-        return new ParzenGroup.Split(best.subList(0, count), all);
+        return new ParzenGroup.Split(best.subList(0, count), all, 1);
     }
 
     /** The number of good trials among this many. */
