@@ -40,7 +40,7 @@ final class LocalSweep<C, M> implements WatchedSweep<C, M> {
         this.scoring = setup.options().scoring();
         this.records = records;
         this.journal = journal;
-        this.loop = new SweepLoop<>(setup, records, new SearchDriver<>(setup.options(), proposals, records), journal);
+        this.loop = new SweepLoop<>(setup, records, new SearchDriver<>(setup, proposals, records), journal);
         var recording = new SweepRecording<>(setup, records);
         this.recorder = journal == null
                 ? ProgressRecorder.ofUnsaved(setup.mobula(), "sweep", name, recording, loop::stop)

@@ -2,6 +2,7 @@ package io.mobula.tune;
 
 import io.mobula.api.Fn;
 import io.mobula.api.spi.Body;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The metric that a sweep maximizes or minimizes.
@@ -22,18 +23,34 @@ record Objective<M>(Fn<M, ? extends Number> metric, Direction direction) {
 
     /** Converts metrics to a score, of which higher values are always better. */
     double score(M metrics) throws Exception {
-        return signed(metric.apply(metrics).doubleValue());
+        return signed(present(metric.apply(metrics), metrics));
     }
 
     /** Like {@link #score}, with an unchecked exception. */
     double scoreOrThrow(M metrics) {
+        return signed(present(read(metrics), metrics));
+    }
+
+    /** Like {@link #scoreOrThrow}, but NaN if the metric is null. */
+    double scoreOrNaN(M metrics) {
+        Number value = read(metrics);
+        return value == null ? Double.NaN : signed(value.doubleValue());
+    }
+
+    private @Nullable Number read(M metrics) {
         try {
-            return score(metrics);
+            return metric.apply(metrics);
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
             throw new IllegalArgumentException("The objective failed for the metrics " + metrics + ": " + e, e);
         }
+    }
+
+    private double present(@Nullable Number value, M metrics) {
+        if (value != null) return value.doubleValue();
+        throw new IllegalArgumentException(
+                "The objective is null in the report " + metrics + ". Give it a value in every report");
     }
 
     /** Converts a value of the metric to its score, or a score back to the value. */

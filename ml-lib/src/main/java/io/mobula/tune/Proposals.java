@@ -127,11 +127,9 @@ final class Proposals<C, M> {
         configs.set(trial, options.space.at(point.stream().mapToDouble(x -> x).toArray()));
     }
 
-    /** Describes a configuration of this sweep with the searcher's number, and tells an adaptive search. */
-    Observation<C> tell(int configuration, List<Result<C, M>> trials) {
-        Observation<C> observation = options.scoring().observe(first + configuration, trials);
-        if (options.search.isAdaptive()) searcher.tell(observation);
-        return observation;
+    /** Tells an adaptive search the state of a configuration of this sweep. */
+    void tell(int configuration, List<Result<C, M>> trials) {
+        if (options.search.isAdaptive()) searcher.tell(options.scoring().observe(first + configuration, trials));
     }
 
     private void add(C config) {
@@ -141,7 +139,7 @@ final class Proposals<C, M> {
     }
 
     private boolean accepts(C config) {
-        return options.allows(config) && !(distinct && tried.contains(key(config)));
+        return options.allows(config) && (tried.isEmpty() || !tried.contains(key(config)));
     }
 
     private C checked(C config) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
 /**
@@ -78,10 +79,15 @@ record Scoring<M>(List<Objective<M>> objectives, int repeats) {
         for (int i = 0; i < iterations; i++) {
             double sum = 0;
             for (Result<C, M> trial : group)
-                sum += first().scoreOrThrow(trial.reports().get(i));
+                sum += first().scoreOrNaN(trial.reports().get(i));
             curve.add(sum / group.size());
         }
         return new Observation<>(number, group.getFirst().config(), status(group), scores(group), curve);
+    }
+
+    /** The mean score of one configuration in the first objective; empty unless all of its trials count. */
+    <C> OptionalDouble firstScore(List<Result<C, M>> group) {
+        return group.stream().allMatch(Result::counts) ? OptionalDouble.of(meanScore(group)) : OptionalDouble.empty();
     }
 
     /** The status of the first trial that has not ended, or else of the first that has not completed. */
@@ -93,12 +99,12 @@ record Scoring<M>(List<Objective<M>> objectives, int repeats) {
                 .orElseThrow();
     }
 
-    /** The mean score of each objective; empty unless all trials count and all means are finite. */
+    /** The mean score of each objective; empty unless all trials count, and no objective is missing or infinite. */
     private <C> List<Double> scores(List<Result<C, M>> group) {
         if (!group.stream().allMatch(Result::counts)) return List.of();
         List<Double> means = objectives.stream()
                 .map(objective -> group.stream()
-                        .mapToDouble(trial -> objective.scoreOrThrow(trial.last()))
+                        .mapToDouble(trial -> objective.scoreOrNaN(trial.last()))
                         .average()
                         .orElseThrow())
                 .toList();

@@ -33,7 +33,7 @@ public final class SearchContext<C> {
         return seed;
     }
 
-    /** Whether the sweep may try this configuration now: it meets the constraints of {@link Tuner#where}, and is new if configurations are {@linkplain Tuner#distinct distinct}. */
+    /** Whether the sweep may try this configuration now: it meets the constraints of {@link Tuner#where}, is not among those of {@link Tuner#learnFrom}, and is new if configurations are {@linkplain Tuner#distinct distinct}. */
     public boolean accepts(C config) {
         return accepted.test(config);
     }

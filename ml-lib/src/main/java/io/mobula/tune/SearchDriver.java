@@ -6,6 +6,7 @@ import io.mobula.tune.core.Trials;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
 /** Adds trials to a running sweep when there is room for them, until the search, the goal or the patience ends it. Only for the thread of the sweep. */
@@ -13,6 +14,7 @@ final class SearchDriver<C, M> {
     private final Options<C, M> options;
     private final Proposals<C, M> proposals;
     private final TrialRecords<C, M> records;
+    private final SearchWarnings warnings;
 
     /** The states that the search knows. */
     private Trials told = Trials.NONE;
@@ -24,10 +26,12 @@ final class SearchDriver<C, M> {
     private int best = -1;
     private double bestScore = Double.NEGATIVE_INFINITY;
 
-    SearchDriver(Options<C, M> options, Proposals<C, M> proposals, TrialRecords<C, M> records) {
-        this.options = options;
+    SearchDriver(SweepSetup<C, M> setup, Proposals<C, M> proposals, TrialRecords<C, M> records) {
+        this.options = setup.options();
         this.proposals = proposals;
         this.records = records;
+        this.warnings = new SearchWarnings(setup.name(), options, proposals);
+        warnings.atStart(records.state().concurrency());
     }
 
     /** Returns the event that follows from the present state; empty if there is none. */
@@ -38,10 +42,11 @@ final class SearchDriver<C, M> {
         if (!state.needsTrial()) return Optional.empty();
         tellChanges(state);
         boolean patient = options.patience.isEmpty() || endedAfterBest() < options.patience.getAsInt();
-        return Optional.of(
-                patient && proposals.chooseNext()
-                        ? new Event.TrialsAdded(options.repeats, System.nanoTime())
-                        : new Event.SearchEnded(System.nanoTime()));
+        if (patient) {
+            if (proposals.chooseNext()) return Optional.of(new Event.TrialsAdded(options.repeats, System.nanoTime()));
+            warnings.exhausted();
+        }
+        return Optional.of(new Event.SearchEnded(System.nanoTime()));
     }
 
     boolean hasMetGoal() {
@@ -60,7 +65,11 @@ final class SearchDriver<C, M> {
         state.trials().changedSince(told).stream()
                 .map(trial -> trial / repeats)
                 .distinct()
-                .forEach(configuration -> note(proposals.tell(configuration, trialsOf(configuration))));
+                .forEach(configuration -> {
+                    List<Result<C, M>> trials = trialsOf(configuration);
+                    proposals.tell(configuration, trials);
+                    note(configuration, trials);
+                });
         told = state.trials();
         toldEnded = state.tally().ended();
     }
@@ -72,12 +81,12 @@ final class SearchDriver<C, M> {
     }
 
     /** The outcome does not depend on the order of the calls, so a resumed sweep comes to the same one. */
-    private void note(Observation<C> observation) {
-        if (!observation.status().hasEnded()) return;
-        int number = observation.number();
+    private void note(int number, List<Result<C, M>> trials) {
+        if (!trials.stream().allMatch(trial -> trial.status().hasEnded())) return;
         ended.set(number);
-        if (observation.scores().isEmpty()) return;
-        double score = observation.scores().getFirst();
+        OptionalDouble reached = options.scoring().firstScore(trials);
+        if (reached.isEmpty()) return;
+        double score = reached.getAsDouble();
         if (score < bestScore || (score == bestScore && number > best)) return;
         best = number;
         bestScore = score;

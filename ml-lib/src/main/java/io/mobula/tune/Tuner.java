@@ -89,7 +89,7 @@ public final class Tuner<C, M> {
         return also(new Objective<>(metric, Objective.Direction.MAXIMIZE));
     }
 
-    /** Adds an objective that is minimized. Adaptive searches then look for the {@linkplain Results#paretoFront Pareto front} of all objectives. The scheduler, the goal, the patience and {@link Results#best} use only the first objective. */
+    /** Adds an objective that is minimized. Adaptive searches then look for the {@linkplain Results#paretoFront Pareto front} of all objectives. The scheduler, the goal, the patience and {@link Results#best} use only the first objective. A trial whose last report has null, NaN or an infinite value for a further objective is not on the front. */
     public Tuner<C, M> alsoMinimize(Fn<M, ? extends Number> metric) {
         return also(new Objective<>(metric, Objective.Direction.MINIMIZE));
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** The messages about a trial or a sweep that continues. */
+/** The messages about a trial or a sweep that continues, and about a search that does less than expected. */
 class ContinuationMessagesTest {
     @TempDir
     private Path folder;
@@ -48,6 +48,36 @@ class ContinuationMessagesTest {
         };
         List<String> warnings = logged(RemoteTrial.class, mobula -> tuner.fit(mobula, "s", fromZero));
         assertTrue(warnings.stream().anyMatch(text -> text.contains("not read the checkpoint")), warnings::toString);
+    }
+
+    @Test
+    void anAdaptiveSearchWarnsIfAllTrialsStartAtOnce() {
+        var tuner = Sweeps.tuner().trials(3).search(Search.tpe());
+        assertEquals(
+                List.of(
+                        "The search of sweep all cannot learn from results, because all 3 trials start at once. Set concurrency(…) well below trials(…)"),
+                logged(SearchWarnings.class, mobula -> {
+                    tuner.concurrency(2).fit(mobula, "some", learning(1));
+                    tuner.concurrency(3).search(Search.random()).fit(mobula, "random", learning(1));
+                    tuner.concurrency(3).fit(mobula, "all", learning(1));
+                }));
+    }
+
+    @Test
+    void aSweepSaysOnceThatItsSearchHasRunOut() {
+        var tuner = Tuner.over(SearchSpace.of(Sweeps.Config.class).with(Sweeps.Config::rate, Domain.choice(0.5)))
+                .maximize(Epoch::score)
+                .trials(6)
+                .concurrency(1)
+                .distinct()
+                .display(Display.NONE)
+                .resume();
+        String text =
+                " has only 4 of 6 trials: its search has found no further configuration that is new and meets the constraints";
+        assertEquals(List.of("Sweep random" + text, "Sweep tpe" + text), logged(SearchWarnings.class, mobula -> {
+            tuner.fit(mobula, "random", learning(1));
+            tuner.search(Search.tpe()).fit(mobula, "tpe", learning(1));
+        }));
     }
 
     @Test

@@ -46,6 +46,10 @@ class SavedSweepProcessIT {
             .scheduler(Scheduler.asha(4, 3, 2))
             .retry(Retry.times(1).on(IOException.class))
             .display(Display.NONE);
+
+    private static final Tuner<Config, Epoch> ADAPTIVE =
+            TUNER.search(Search.tpe()).scheduler(Scheduler.fifo()).trials(16);
+
     /** The second epoch of a trial, which begins only when all earlier reports are on disk. */
     private static final int HELD = 5;
 
@@ -63,13 +67,18 @@ class SavedSweepProcessIT {
             try (Mobula mobula = Mobula.connect()) {
                 tuner(arguments[0])
                         .display(Display.LINES)
-                        .fit(mobula, arguments[0], traced(4, new Trace(arguments[1]), HELD));
+                        .fit(mobula, arguments[0], traced(4, new Trace(arguments[1]), held(arguments[0])));
             }
         }
     }
 
     private static Tuner<Config, Epoch> tuner(String kind) {
-        return kind.equals("detached") ? TUNER.detached() : TUNER.resume();
+        return kind.equals("detached") ? TUNER.detached() : (kind.equals("adaptive") ? ADAPTIVE : TUNER).resume();
+    }
+
+    /** The adaptive sweep is held when its search has begun to learn. */
+    private static int held(String kind) {
+        return kind.equals("adaptive") ? HELD + 12 * 4 + 1 : HELD;
     }
 
     @BeforeAll
@@ -89,14 +98,15 @@ class SavedSweepProcessIT {
     @CsvSource({
         "embedded,KILL,1,''",
         "embedded,INT,1,again to continue",
+        "adaptive,KILL,1,''",
         "attached,KILL,1,''",
         "detached,INT,0,The sweep continues"
     })
     @EnabledOnOs(value = OS.LINUX, disabledReason = "env cannot restore signals elsewhere")
     void survivesItsProgram(String kind, String signal, int repeated, String lastOutput) throws Exception {
         Trace trace = Trace.in(folder);
-        ConnectOptions options =
-                kind.equals("embedded") ? ConnectOptions.embedded().withDirectory(folder) : cluster.options();
+        boolean embedded = kind.equals("embedded") || kind.equals("adaptive");
+        ConnectOptions options = embedded ? ConnectOptions.embedded().withDirectory(folder) : cluster.options();
         var command = new ProcessBuilder(
                 "env",
                 "--default-signal=INT",
@@ -116,7 +126,7 @@ class SavedSweepProcessIT {
                 .start();
         try {
             Trace.until(() -> trace.count("held") > 0 || !program.isAlive());
-            while (program.isAlive() && !Files.readString(folder.resolve("out")).contains("/3 ended")) Thread.sleep(10);
+            while (program.isAlive() && !Files.readString(folder.resolve("out")).contains(" ended, ")) Thread.sleep(10);
             new ProcessBuilder("kill", "-" + signal, Long.toString(program.pid()))
                     .start()
                     .waitFor();
@@ -126,11 +136,12 @@ class SavedSweepProcessIT {
         }
         String printed = Files.readString(folder.resolve("out"));
         assertTrue(trace.count("held") == 1 && printed.contains(lastOutput), printed);
-        try (Mobula mobula = kind.equals("embedded") ? Mobula.connect(options) : cluster.connect()) {
+        try (Mobula mobula = embedded ? Mobula.connect(options) : cluster.connect()) {
             Sweep<Config, Epoch> sweep = tuner(kind).start(mobula, kind, traced(4, trace, 0));
             trace.note("go");
-            assertEquals(outcome(expected), outcome(sweep.results()));
-            assertEquals(Sweeps.reports(expected) + repeated, trace.count("epoch"));
+            var uninterrupted = kind.equals("adaptive") ? ADAPTIVE.fit(mobula, "plain", learning(4)) : expected;
+            assertEquals(outcome(uninterrupted), outcome(sweep.results()));
+            assertEquals(Sweeps.reports(uninterrupted) + repeated, trace.count("epoch"));
         }
     }
 

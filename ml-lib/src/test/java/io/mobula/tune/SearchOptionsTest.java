@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,8 @@ class SearchOptionsTest {
             share /= 2;
         }
     }
+
+    record Timed(double score, @Nullable Double seconds) {}
 
     /** A user's search: each configuration has twice the rate of the best one so far. */
     record Doubling(double first) implements Search {
@@ -131,6 +134,9 @@ class SearchOptionsTest {
                 SERIAL.trials(14)
                         .search(Search.tpe())
                         .scheduler(Scheduler.asha(3, 1, 2).eager()),
+                SERIAL.trials(24)
+                        .search(Search.cmaEs())
+                        .scheduler(Scheduler.asha(3, 1, 3).eager()),
                 SERIAL.trials(14).search(Search.bohb()).scheduler(Scheduler.hyperBand(3)),
                 SERIAL.trials(5).scheduler(Scheduler.populationBased(3, 1, "rate")))) {
             var expected = tuner.fit(mobula, "plain", learning(3));
@@ -227,6 +233,22 @@ class SearchOptionsTest {
         assertEquals(
                 List.of("2b", "3a", "3b"),
                 names(fit(narrow.search(Search.grid()).learnFrom(half), "rest")));
+    }
+
+    @Test
+    void aRandomSearchDoesNotRepeatAnEarlierSweepEither() {
+        var earlier = fit(cells().search(Search.grid()).trials(5), "five");
+        assertEquals(
+                List.of("3b", "3b", "3b"), names(fit(cells().learnFrom(earlier).trials(3), "s")));
+    }
+
+    @Test
+    void aHugeGridWithAnImpossibleConstraintIsRefused() {
+        var huge = cells(SearchSpace.of(Cell.class).with(Cell::row, Domain.range(1, 2_000_000_000, 1)));
+        assertRefused(
+                IllegalArgumentException.class,
+                "no configuration of Cell",
+                () -> fit(huge.search(Search.grid()).trials(3).where(_ -> false), "s"));
     }
 
     @Test
@@ -342,6 +364,48 @@ class SearchOptionsTest {
         assertEquals(
                 "trial       state       iter        score        epoch   seconds  try  configuration",
                 results.table().lines().findFirst().orElseThrow());
+    }
+
+    @Test
+    void aMissingFurtherObjectiveOnlyKeepsATrialOffTheFront() {
+        var tuner = Tuner.over(SearchSpace.of(Cell.class))
+                .maximize(Timed::score)
+                .alsoMinimize(Timed::seconds)
+                .concurrency(1)
+                .display(Display.NONE);
+        Trainable<Cell, Timed> timed = (cell, trial) -> trial.report(new Timed(
+                cell.row(),
+                switch (cell.row()) {
+                    case 1 -> 1.0;
+                    case 2 -> Double.NaN;
+                    default -> null;
+                }));
+        var results = tuner.search(Search.tpe()).fit(mobula, "s", timed);
+        assertEquals(3, results.best().config().row());
+        assertEquals(
+                List.of(1, 1),
+                results.paretoFront().stream()
+                        .map(trial -> trial.config().row())
+                        .toList());
+        assertEquals(
+                3,
+                tuner.search(Search.grid())
+                        .goal(2)
+                        .fit(mobula, "s", timed)
+                        .all()
+                        .size());
+    }
+
+    @Test
+    void aMissingFirstObjectiveFailsItsTrial() {
+        var failures = Tuner.over(SearchSpace.of(Cell.class))
+                .minimize(Timed::seconds)
+                .search(Search.grid())
+                .display(Display.NONE)
+                .fit(mobula, "s", (cell, trial) -> trial.report(new Timed(0, cell.row() == 3 ? null : 1.0)))
+                .failures();
+        assertEquals(2, failures.size());
+        assertTrue(failures.getFirst().cause().contains("The objective is null in the report Timed["));
     }
 
     @Test

@@ -52,6 +52,18 @@ class SweepTest {
         });
     }
 
+    /** Programs rely on these results, so they never change. */
+    @Test
+    void halvingStopsTheSameTrialsInEveryRelease() {
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
+            var results =
+                    Sweeps.tuner().trials(18).scheduler(Scheduler.asha(9, 1, 3)).fit(mobula, "s", Sweeps.learning(9));
+            assertEquals(
+                    List.of(9, 3, 1, 1, 1, 1, 1, 3, 3, 1, 1, 9, 1, 1, 1, 1, 1, 3),
+                    results.all().stream().map(trial -> trial.reports().size()).toList());
+        }
+    }
+
     @Test
     void halvingComesToTheSameWhateverTheConcurrencyTheModeAndTheCheckpoints() {
         List<List<String>> outcomes = new ArrayList<>();

@@ -4,6 +4,7 @@ import io.mobula.tune.Dimension;
 import io.mobula.tune.Observation;
 import io.mobula.tune.SearchContext;
 import io.mobula.tune.Searcher;
+import io.mobula.tune.TrialStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -26,6 +27,9 @@ final class CmaSearcher<C> implements Searcher<C> {
     /** The chance of a random value for a choice, so that none dies out. */
     private static final double CHOICE_NOISE = 0.1;
 
+    /** A trial that has waited while this many others started no longer holds them back. */
+    private static final int MOST_HELD_BACK = 256;
+
     private final SearchContext<C> context;
     private final int size;
     /** The positions of the dimensions that have an order and several values. */
@@ -36,6 +40,10 @@ final class CmaSearcher<C> implements Searcher<C> {
     private final TreeMap<Integer, Sample> unused = new TreeMap<>();
 
     private final BitSet ended = new BitSet();
+
+    /** The trials that wait for the scheduler. */
+    private final BitSet paused = new BitSet();
+
     private CmaDistribution distribution;
 
     CmaSearcher(SearchContext<C> context) {
@@ -60,6 +68,7 @@ final class CmaSearcher<C> implements Searcher<C> {
 
     @Override
     public void tell(Observation<C> observation) {
+        paused.set(observation.number(), observation.status() == TrialStatus.PAUSED);
         if (!observation.status().hasEnded() || ended.get(observation.number())) return;
         ended.set(observation.number());
         unused.put(observation.number(), new Sample(observation, context.space().pointOf(observation.config())));
@@ -67,7 +76,9 @@ final class CmaSearcher<C> implements Searcher<C> {
 
     @Override
     public Optional<C> ask(int number) {
-        while (unused.size() >= distribution.population()) nextGeneration();
+        // Trials after a paused one are held back. Otherwise a resumed sweep would form other generations.
+        int firstPaused = paused.nextSetBit(Math.max(0, number - MOST_HELD_BACK));
+        while (hasGenerationBefore(firstPaused < 0 ? number : firstPaused)) nextGeneration();
         RandomGenerator random = context.random(number);
         // Two neighbouring trials take the same step in opposite directions.
         RandomGenerator steps = context.random(-1 - number / 2);
@@ -89,6 +100,11 @@ final class CmaSearcher<C> implements Searcher<C> {
         double rest = random.nextDouble();
         while (value < chances.length - 1 && rest >= chances[value]) rest -= chances[value++];
         return (value + 0.5) / chances.length;
+    }
+
+    private boolean hasGenerationBefore(int trial) {
+        int population = distribution.population();
+        return unused.headMap(trial).keySet().stream().limit(population).count() == population;
     }
 
     private void nextGeneration() {

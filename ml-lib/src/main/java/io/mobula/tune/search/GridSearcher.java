@@ -11,6 +11,9 @@ import java.util.stream.DoubleStream;
 
 /** Walks through the grid, and skips the points that were supplied by the user or tried before a resume. */
 public final class GridSearcher<C> implements Searcher<C> {
+    /** The search ends after this many points in a row were skipped, because a grid may have far too many to test. It is twice the size of a grid that can be tried completely. */
+    private static final int MOST_SKIPPED = 2_000_000;
+
     private final SearchContext<C> context;
     private final long size;
     private final Set<List<Double>> supplied = new HashSet<>();
@@ -25,7 +28,7 @@ public final class GridSearcher<C> implements Searcher<C> {
     @Override
     public Optional<C> ask(int number) {
         lastAsked = number;
-        while (next < size) {
+        for (int skipped = 0; next < size && skipped < MOST_SKIPPED; skipped++) {
             C config = context.space().gridAt(next++);
             boolean tried = !supplied.isEmpty() && supplied.contains(key(config));
             if (!tried && context.accepts(config)) return Optional.of(config);
