@@ -20,7 +20,6 @@ import io.mobula.tune.core.TrialState;
 import io.mobula.tune.core.Trials;
 import io.mobula.tune.schedule.SchedulerPolicy;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Random;
-import java.util.stream.IntStream;
 
 /** Runs the decisions of one sweep on a {@link CurveTable}, with two workers and a simulated clock. An epoch takes a second, give or take 10 %. */
 final class CurveReplay {
@@ -51,13 +49,12 @@ final class CurveReplay {
     private Trials told = Trials.NONE;
     private long nowNanos;
 
-    /** @param search empty for the rows of the table in random order */
+    /** @param search empty for the rows of the table in the order of this seed */
     CurveReplay(CurveTable table, Scheduler scheduler, Optional<Search> search, long seed) {
         this.table = table;
         this.random = new Random(seed * 0x9E3779B97F4A7C15L);
         this.searcher = search.map(it -> it.begin(new SearchContext<>(CurveTable.SPACE, seed, _ -> true)));
-        if (search.isEmpty()) IntStream.range(0, table.size()).forEach(rows::add);
-        Collections.shuffle(rows, random);
+        if (search.isEmpty()) rows.addAll(table.order((int) seed));
         var policy = new SchedulerPolicy<>(scheduler, CurveTable.SPACE, seed, configs::get, _ -> true);
         var limits = new Limits(OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty(), 0, 0);
         this.state =

@@ -6,12 +6,14 @@ import io.mobula.tune.LogUniform;
 import io.mobula.tune.SearchSpace;
 import io.mobula.tune.Uniform;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The learning curves of a small network. The file has a column for each parameter, and {@code a01} to {@code a27} with the accuracy after each epoch. */
 final class CurveTable {
@@ -27,8 +29,11 @@ final class CurveTable {
 
     private final List<double[]> points = new ArrayList<>();
     private final List<double[]> curves = new ArrayList<>();
+    private final List<String> orders;
 
-    CurveTable(Path file) throws IOException {
+    /** @param orderFile has a line for each seed, with the numbers of all rows in a random order */
+    CurveTable(Path file, Path orderFile) throws IOException {
+        orders = Files.readAllLines(orderFile);
         for (Map<String, String> row : Table.read(file)) {
             points.add(SPACE.pointOf(new Network(
                     Double.parseDouble(row.get("rate")),
@@ -44,6 +49,15 @@ final class CurveTable {
 
     int size() {
         return curves.size();
+    }
+
+    int seeds() {
+        return orders.size();
+    }
+
+    /** The order in which a sweep tries the rows. It matters more than the scheduler, so other systems are measured with the same orders. */
+    List<Integer> order(int seed) {
+        return Stream.of(orders.get(seed).split(",", -1)).map(Integer::valueOf).toList();
     }
 
     double accuracy(int row, int epoch) {

@@ -16,11 +16,9 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** The command {@code mobula bench --search FOLDER}: prints Markdown tables of the quality and the speed of searches and schedulers. The folder has {@code mixed.csv} and {@code curves.csv}. */
+/** The command {@code mobula bench --search FOLDER}: prints Markdown tables of the quality and the speed of searches and schedulers. The folder has {@code mixed.csv}, {@code curves.csv} and {@code orders.csv}. */
 public final class SearchQuality {
     private static final int SEEDS = 20;
-    /** Schedulers differ less than their seeds, so they are also measured with many. */
-    private static final int MANY_SEEDS = 200;
 
     private static final int SHORT = 50;
     private static final int LONG = 200;
@@ -44,11 +42,12 @@ public final class SearchQuality {
         }
         try {
             var mixed = new MixedTable(Path.of(arguments[0], "mixed.csv"));
-            var curves = new CurveTable(Path.of(arguments[0], "curves.csv"));
+            var curves = new CurveTable(Path.of(arguments[0], "curves.csv"), Path.of(arguments[0], "orders.csv"));
             searches(mixed);
             schedulers(curves);
         } catch (IOException e) {
-            System.err.println("Cannot read the tables: " + e + ". Name a folder with mixed.csv and curves.csv");
+            System.err.println(
+                    "Cannot read the tables: " + e + ". Name a folder with mixed.csv, curves.csv and orders.csv");
             System.exit(1);
         }
     }
@@ -97,27 +96,31 @@ public final class SearchQuality {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 
+    /** Schedulers differ less than their seeds, so they are also measured with all seeds of the table. */
     private static void schedulers(CurveTable curves) {
         System.out.printf(
                 "%n| epochs until a finished trial is within 0.5 %% of the best | median of %d seeds | of %d seeds | seeds of %1$d that got there | epochs in all |%n|---|---|---|---|---|%n",
-                SEEDS, MANY_SEEDS);
+                SEEDS, curves.seeds());
         Scheduler.Asha asha = Scheduler.asha(CurveTable.EPOCHS);
         Scheduler hyperBand = Scheduler.hyperBand(CurveTable.EPOCHS);
         replay(curves, "fifo", Scheduler.fifo(), Optional.empty());
         replay(curves, "asha", asha, Optional.empty());
         replay(curves, "asha, eager", asha.eager(), Optional.empty());
         replay(curves, "asha, asynchronous", asha.asynchronous(), Optional.empty());
-        replay(curves, "the rule of Ray's ASHA", new PercentileRule(), Optional.empty());
         replay(curves, "medianStopping(3, 5)", Scheduler.medianStopping(3, 5), Optional.empty());
         replay(curves, "hyperBand", hyperBand, Optional.empty());
         replay(curves, "hyperBand with bohb", hyperBand, Optional.of(Search.bohb()));
+        replay(curves, "asha, eager, with tpe", asha.eager(), Optional.of(Search.tpe()));
+        Scheduler later = Scheduler.asha(CurveTable.EPOCHS, 3, 3).eager();
+        replay(curves, "asha(27, 3, 3), eager", later, Optional.empty());
+        replay(curves, "asha(27, 3, 3), eager, with tpe", later, Optional.of(Search.tpe()));
     }
 
     private static void replay(CurveTable curves, String name, Scheduler scheduler, Optional<Search> search) {
-        List<Outcome> all = seeds(MANY_SEEDS)
+        List<Outcome> all = seeds(curves.seeds())
                 .mapToObj(seed -> new CurveReplay(curves, scheduler, search, seed).run())
                 .toList();
-        List<Outcome> few = all.subList(0, SEEDS);
+        List<Outcome> few = all.subList(0, Math.min(SEEDS, all.size()));
         System.out.printf(
                 Locale.ROOT,
                 "| %s | %,.0f | %,.0f | %d | %,.0f |%n",
