@@ -22,6 +22,7 @@
     <module>testkit</module>
     <module>s3</module>
     <module>xgboost</module>
+    <module>djl</module>
     <module>examples</module>
     <module>benchmarks</module>
   </modules>
@@ -38,6 +39,7 @@
     <version.awssdk>2.59.7</version.awssdk>
     <version.bouncycastle>1.86</version.bouncycastle>
     <version.config>1.4.5</version.config>
+    <version.djl>0.36.0</version.djl>
     <version.errorprone>2.52.0</version.errorprone>
     <version.jackson>3.1.7</version.jackson>
     <version.japicmp>0.26.1</version.japicmp>
@@ -55,10 +57,14 @@
     <version.pekko>1.7.0</version.pekko>
     <version.picocli>4.7.7</version.picocli>
     <version.protobuf>4.36.2</version.protobuf>
+    <version.pytorch>2.7.1</version.pytorch>
     <version.ratis>3.3.0</version.ratis>
     <version.scala>2.13</version.scala>
     <version.slf4j>2.0.20</version.slf4j>
     <version.xgboost>3.4.0</version.xgboost>
+
+    <!-- The classifier of PyTorch's native library. Two profiles change it on Arm processors. -->
+    <pytorch.platform>linux-x86_64</pytorch.platform>
 
     <!-- Flags for every JVM of the project; docs/adr/0002 gives the reasons. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
@@ -482,6 +488,7 @@
         <module>examples/models/xgboost-sweep</module>
         <module>examples/models/hub</module>
         <module>examples/models/embeddings</module>
+        <module>examples/models/fine-tuning</module>
       </modules>
     </profile>
     <profile>
@@ -573,6 +580,30 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>linux-aarch64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <pytorch.platform>linux-aarch64</pytorch.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>osx-aarch64</id>
+      <activation>
+        <os>
+          <family>mac</family>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <pytorch.platform>osx-aarch64</pytorch.platform>
+      </properties>
     </profile>
   </profiles>
 </project>

@@ -57,6 +57,11 @@
         <artifactId>mobula-xgboost</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.mobula</groupId>
+        <artifactId>mobula-djl</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <!-- The parts of mobula-runtime. -->
       <dependency>
         <groupId>io.mobula</groupId>
