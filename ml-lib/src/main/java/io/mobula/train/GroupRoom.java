@@ -66,10 +66,17 @@ record GroupRoom(Mobula mobula, String run, TrainSettings settings) {
     /** Reserves what a group with ranks on these nodes needs to grow, if there is room for it now. */
     Optional<PlacementGroup> trySpare(List<String> nodes) {
         GroupBuilder spare = mobula.group().name("train " + run + " spare");
-        String others = nodes.stream().distinct().map(node -> "node!=" + node).collect(Collectors.joining(","));
         return switch (settings.strategy()) {
             case PACK, SPREAD -> tryReserve(spare.bundle(settings.each()));
-            case STRICT_SPREAD -> tryReserve(spare.bundles(1, settings.each(), others));
+            case STRICT_SPREAD -> {
+                String others = mobula.cluster().nodes().stream()
+                        .map(Cluster.Node::name)
+                        .filter(node -> !nodes.contains(node))
+                        .collect(Collectors.joining(","));
+                yield others.isEmpty()
+                        ? Optional.empty()
+                        : tryReserve(spare.bundles(1, settings.each(), "node in (" + others + ")"));
+            }
             case STRICT_PACK ->
                 tryReserve(spare.bundles(1, settings.each(), "node=" + nodes.getFirst()))
                         .or(() -> tryReserve(bundles(nodes.size() + 1)));

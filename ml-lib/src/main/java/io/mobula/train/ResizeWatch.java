@@ -2,6 +2,8 @@ package io.mobula.train;
 
 import io.mobula.api.Cluster;
 import io.mobula.api.error.MobulaException;
+import io.mobula.api.error.SessionException;
+import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.resource.PlacementGroup;
 import java.time.Duration;
 import java.util.List;
@@ -62,8 +64,10 @@ final class ResizeWatch implements AutoCloseable {
                 growth = Optional.of("there is room for more workers");
                 new CountDownLatch(1).await();
             }
-        } catch (InterruptedException | MobulaException ended) {
-            LOG.debug("Training run {} no longer looks for room: {}", room.run(), ended.toString());
+        } catch (InterruptedException | WaitInterruptedException | SessionException ended) {
+            // The attempt is over.
+        } catch (MobulaException e) {
+            LOG.warn("Training run {} cannot grow in this attempt: {}", room.run(), e.getMessage());
         }
     }
 
