@@ -24,6 +24,9 @@ public record Round(int round, String metric, double training, double validation
 
     /** Reads a line of XGBoost, such as {@code [0]\ttraining-rmse:0.5\tvalidation-rmse:0.6}. */
     static Round parse(int number, String line) {
+        if (!line.contains(":"))
+            throw new BoostingException(
+                    BoostingException.Code.XGBOOST_BAD_PARAMETER, "There is no metric to report. Set eval_metric.");
         Map<String, Double> values = new HashMap<>();
         String name = "";
         for (String pair : line.strip().substring(line.indexOf('\t') + 1).split("\t", -1)) {

@@ -35,6 +35,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,6 +47,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledIfSystemProperty(named = "tests.models", matches = "true")
 class BoostingTest {
@@ -205,6 +208,23 @@ class BoostingTest {
                         worker,
                         worker.rank() == 1 ? Table.of(new float[8], 8, new float[] {7}) : TRAINING,
                         VALIDATION));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "learning_rate=0.1 reg_lambda=2 alpha=1 gamma=1 max_bin=64 scale_pos_weight=2 base_score=0.4",
+                "tree_method=approx device=cpu random_state=3 n_jobs=1 verbosity=0 num_parallel_tree=2",
+                "grow_policy=lossguide max_leaves=8 monotone_constraints=(0,0,1) eval_metric=auc",
+                "booster=dart rate_drop=0.1",
+                "booster=gblinear lambda=1",
+                "objective=reg:quantileerror quantile_alpha=0.5"
+            })
+    void acceptsUsualParameters(String pairs) {
+        Map<String, String> parameters = new HashMap<>(Map.of("objective", "binary:logistic"));
+        for (String pair : pairs.split(" ", -1)) parameters.put(pair.split("=", -1)[0], pair.split("=", -1)[1]);
+        Boosting boosting = Boosting.of(parameters).rounds(3).earlyStopping(1);
+        assertEquals(2_000, fit(workers(2), boosting).value().predict(VALIDATION).length);
     }
 
     @Test
