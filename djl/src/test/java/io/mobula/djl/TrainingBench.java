@@ -15,10 +15,12 @@ import io.mobula.djl.Fixtures.Step;
 import io.mobula.train.Progress;
 import io.mobula.train.Trainer;
 import io.mobula.train.Worker;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Measures a convolutional network on the cluster that {@code MOBULA_ADDRESS} names, or in this JVM. Without an argument,
@@ -28,8 +30,8 @@ final class TrainingBench {
     private static final Shape IMAGE = new Shape(3, 32, 32);
     private static final int BATCH = 64;
     private static final int ROUNDS = 5;
-    private static final int WARM_STEPS = 3;
-    private static final int TIMED_STEPS = 10;
+    private static final int WARM_STEPS = 2;
+    private static final int TIMED_STEPS = 8;
     private static final int STEPS_BETWEEN_DEATHS = 6;
 
     private TrainingBench() {}
@@ -79,7 +81,12 @@ final class TrainingBench {
         for (int round = 1; round <= ROUNDS; round++) {
             double one = examplesPerSecond(mobula, 1);
             double two = examplesPerSecond(mobula, 2);
-            System.out.printf("examples/s: one worker %.1f, two workers %.1f, ratio %.2f%n", one, two, two / one);
+            // Two runs that never wait for each other show the most that this machine's cores allow.
+            var other = CompletableFuture.supplyAsync(() -> examplesPerSecond(mobula, 1));
+            double separate = examplesPerSecond(mobula, 1) + other.join();
+            System.out.printf(
+                    "examples/s: one worker %.1f; two workers %.1f (%.2f times); two separate runs %.1f (%.2f times)%n",
+                    one, two, two / one, separate, separate / one);
         }
     }
 
@@ -112,15 +119,20 @@ final class TrainingBench {
         }
     }
 
-    private static long trainAndDie(Worker worker) {
+    private static long trainAndDie(Worker worker) throws IOException, InterruptedException {
         try (ParallelModel model = build(worker)) {
             while (model.steps() <= ROUNDS * STEPS_BETWEEN_DEATHS) {
                 step(worker, model);
                 worker.report(new Step(model.steps()), model.state());
-                if (worker.rank() == 1 && model.steps() % STEPS_BETWEEN_DEATHS == 0)
-                    Runtime.getRuntime().halt(1);
+                if (worker.rank() == 1 && model.steps() % STEPS_BETWEEN_DEATHS == 0) killThisProcess();
             }
             return model.steps();
         }
+    }
+
+    /** An exit would not do: Mobula turns it into an exception, and the process lives on. */
+    private static void killThisProcess() throws IOException, InterruptedException {
+        String pid = Long.toString(ProcessHandle.current().pid());
+        new ProcessBuilder("sh", "-c", "kill -9 " + pid).start().waitFor();
     }
 }
