@@ -116,8 +116,9 @@ final class LocalFiles {
         }
     }
 
-    /** Deletes the lock file last, so that an interrupted deletion is finished later. */
-    private static void delete(Path folder) {
+    /** Deletes the lock file last, so that an interrupted deletion is finished later. After Ctrl-C, the shutdown task and the last replica both call this method. */
+    private static synchronized void delete(Path folder) {
+        if (Files.notExists(folder)) return;
         try (Stream<Path> all = Files.walk(folder)) {
             Path lock = folder.resolve(LOCK);
             for (Path path : all.sorted(Comparator.reverseOrder()).toList())
