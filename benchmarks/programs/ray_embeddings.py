@@ -6,7 +6,7 @@ from ray import serve
 from tokenizers import Tokenizer
 
 
-@serve.deployment(max_ongoing_requests=64)
+@serve.deployment(max_ongoing_requests=64, logging_config={"enable_access_log": False})
 class Embedder:
     def __init__(self, folder):
         onnxruntime.disable_telemetry_events()

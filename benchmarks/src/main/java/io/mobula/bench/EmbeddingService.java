@@ -28,7 +28,7 @@ final class EmbeddingService {
             "{\"text\":\"How do I return to the previous version of my model when errors rise?\"}";
 
     /** A model's requests take longer than a microbenchmark's, so warm-up and repeats last this many times as long. */
-    private static final int TIME_FACTOR = 3;
+    private static final int TIME_FACTOR = 2;
 
     private static final long START_LIMIT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -114,7 +114,7 @@ final class EmbeddingService {
 
     /** @param cache the folder into which the example has downloaded the model */
     void measureRay(PythonPeer ray, Path cache) throws IOException, InterruptedException {
-        ray.installAlso("onnxruntime==1.26.0", "tokenizers"); // the example's release of ONNX Runtime
+        ray.installAlso("onnxruntime==1.26.0", "tokenizers==0.22.1"); // the same ONNX Runtime as the example
         for (int left = timing.starts(); left > 0; left--) {
             long start = System.nanoTime();
             try (ChildProcess program = ray.program(PREFIX, cache.resolve(MODEL).toString(), Integer.toString(port))) {
