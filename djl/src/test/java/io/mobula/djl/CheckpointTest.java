@@ -18,17 +18,22 @@ import ai.djl.training.optimizer.Optimizer;
 import ai.djl.training.tracker.Tracker;
 import io.mobula.api.Retry;
 import io.mobula.djl.DjlException.Code;
+import io.mobula.djl.Fixtures.Point;
 import io.mobula.djl.Fixtures.Step;
 import io.mobula.train.Trainer;
 import io.mobula.train.Worker;
 import io.mobula.train.checkpoint.CheckpointFormat;
 import io.mobula.train.checkpoint.Checkpoints;
+import io.mobula.train.data.Batch;
+import io.mobula.train.data.DataPosition;
+import io.mobula.train.data.Dataset;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +89,33 @@ class CheckpointTest {
             return state;
         });
         for (ModelState state : restarted) assertSameParameters(expected, state, 0);
+    }
+
+    private record Saved(ModelState model, DataPosition position) {}
+
+    private static ModelState trainInEpochs(Worker worker, int failAt) throws IOException {
+        Dataset<Point> data = Dataset.ofRows(points(50, 1)).shuffled(1);
+        Optional<Saved> saved = worker.checkpoint(Saved.class);
+        ModelBuilder builder = classifier(worker).seed(3).from(saved.map(Saved::model));
+        try (var model = builder.build(network(8), INPUT)) {
+            DataPosition start = saved.map(Saved::position).orElse(DataPosition.START);
+            for (Batch<Point> batch : worker.batches(data, 8).from(start).untilEpoch(2)) {
+                Mean loss = model.step(batch.rows(), Fixtures::encode);
+                if (saved.isEmpty() && model.steps() == failAt) throw new IOException("broken");
+                if (model.steps() % 3 == 0) worker.report(loss, new Saved(model.state(), batch.next()));
+            }
+            return model.state();
+        }
+    }
+
+    @Test
+    @NeedsPyTorch
+    void continuesWithinAnEpochFromACheckpointOfTheProgram() {
+        assertSameParameters(
+                run(2, worker -> trainInEpochs(worker, NEVER)).getFirst(),
+                run(trainer(2).retry(Retry.times(1)), worker -> trainInEpochs(worker, 5))
+                        .getFirst(),
+                0);
     }
 
     private Trainer resuming(int ranks) {
