@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NewerServingTest {
     private static final String SERVE = "io/mobula/serve/Serve.class";
+    private static final String AUTOSCALING = "io/mobula/serve/Autoscaling.class";
     private static final String REVISION = "io/mobula/serve/revision.txt";
     private static final String TUNER = "io/mobula/tune/Tuner.class";
     private static final String CHANNEL = "io/netty/Channel.class";
@@ -36,12 +37,19 @@ class NewerServingTest {
     void aFatJarOfAnEndedProgramGetsOnlyServingAndTheLibrariesThatItLacks() throws IOException {
         assertEquals(
                 List.of("node", "job", "job", "node"),
-                sources(Driver.DEAD, Map.of(SERVE, "job", TUNER, "job", CHANNEL, "job")));
+                sources(Driver.DEAD, Map.of(SERVE, "job", AUTOSCALING, "job", TUNER, "job", CHANNEL, "job")));
     }
 
     @Test
     void aRunningProgramKeepsItsClasses() throws IOException {
-        assertEquals(List.of("job", "none", "none", "none"), sources(Driver.ALIVE, Map.of(SERVE, "job")));
+        assertEquals(
+                List.of("job", "none", "none", "none"),
+                sources(Driver.ALIVE, Map.of(SERVE, "job", AUTOSCALING, "job")));
+    }
+
+    @Test
+    void aProgramThatIsTooOldToReturnCountsAsEnded() throws IOException {
+        assertEquals("node", sources(Driver.ALIVE, Map.of(SERVE, "job")).getFirst());
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 
 /**
  * A node's folder of code files (blobs), each named after its hash. The folder survives restarts, and only this node
@@ -72,8 +73,8 @@ public final class CodeStore implements BlobSource {
         return new Manifest(entries);
     }
 
-    NewerServing newerServing() {
-        return new NewerServing(localJars);
+    NewerServing newerServing(BooleanSupplier driverIsDead) {
+        return new NewerServing(localJars, driverIsDead);
     }
 
     /** Whether this is one of the jars that every node of this distribution has. */

@@ -52,11 +52,11 @@ public final class JobLoaders implements AutoCloseable {
     }
 
     private Use enter(ProcessId job, Manifest code, LoaderSlot.BlobLookup lookup) throws IOException {
-        NewerServing serving = driverIsDead.test(job) ? store.newerServing() : NewerServing.NONE;
         LoaderSlot slot;
         synchronized (this) {
             if (ended.contains(job)) throw new IllegalStateException("job " + job + " has ended");
-            slot = slots.computeIfAbsent(job, _ -> new LoaderSlot(job, serving));
+            slot = slots.computeIfAbsent(
+                    job, _ -> new LoaderSlot(job, store.newerServing(() -> driverIsDead.test(job))));
             slot.enter();
         }
         Optional<Use> use = Optional.empty();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Gives a job this host's classes of {@code io.mobula.serve} if they are newer than the job's own (ADR 40). All programs
@@ -13,7 +14,7 @@ import java.util.Optional;
  */
 final class NewerServing {
     /** Leaves every class path as it is. */
-    static final NewerServing NONE = new NewerServing(new LocalJars(List.of()));
+    static final NewerServing NONE = new NewerServing(new LocalJars(List.of()), () -> false);
 
     private static final String FOLDER = "io/mobula/serve/";
 
@@ -23,10 +24,16 @@ final class NewerServing {
     /** The beginnings of the names of the jars that serving needs. */
     private static final List<String> LIBRARIES = List.of("netty-", "jackson-", "slf4j-api-");
 
-    private final LocalJars own;
+    /** Releases without this class speak protocol version 1. Their drivers cannot return to this cluster, even if the log still lists them. */
+    private static final String SINCE_PROTOCOL_2 = FOLDER + "Autoscaling.class";
 
-    NewerServing(LocalJars own) {
+    private final LocalJars own;
+    private final BooleanSupplier driverIsDead;
+
+    /** @param driverIsDead whether only the job's detached actors are left. A running driver needs its own classes everywhere */
+    NewerServing(LocalJars own, BooleanSupplier driverIsDead) {
         this.own = own;
+        this.driverIsDead = driverIsDead;
     }
 
     /**
@@ -38,6 +45,7 @@ final class NewerServing {
         if (jar.isEmpty()) return;
         Optional<CodeEntry> serving = withServing(entries);
         if (serving.isEmpty()) return;
+        if (!driverIsDead.getAsBoolean() && serving.get().url(SINCE_PROTOCOL_2).isPresent()) return;
         if (revision(jar.get()) > revision(serving.get()))
             entries.add(entries.indexOf(serving.get()), new CodeEntry.Subfolder(CodeEntry.open(jar.get()), FOLDER));
         for (Path library : own.withNames(LIBRARIES)) entries.add(CodeEntry.open(library));
