@@ -251,7 +251,8 @@ final class Attempt<R extends @Nullable Object> {
 
     void release(long step) {
         reports.clear();
-        reports().send(box -> box.release(step));
+        // If the mailbox has died with rank 0, that rank's end reports the failure.
+        var _ = reports().run(box -> box.release(step));
     }
 
     /** Ends the loops, whatever they wait for. */

@@ -74,8 +74,8 @@ public final class Main {
         ObjectRef<byte[]> weights = mobula.put(Files.readAllBytes(weightsFile)); // the nodes do not need the file
         List<Digit> digits = Digit.readAll();
         Dataset<Digit> training =
-                Dataset.ofRows(digits.subList(0, TRAINING_ROWS)).shuffled(1);
-        Dataset<Digit> test = Dataset.ofRows(digits.subList(TRAINING_ROWS, digits.size()));
+                stored(mobula, digits.subList(0, TRAINING_ROWS)).shuffled(1);
+        Dataset<Digit> test = stored(mobula, digits.subList(TRAINING_ROWS, digits.size()));
 
         return trainer.fit(mobula, "fine-tuning", worker -> {
             try (ParallelModel model = build(worker, weights.get())) { // after a restart, with the last checkpoint
@@ -89,6 +89,10 @@ public final class Main {
                 return model.state();
             }
         });
+    }
+
+    private static Dataset<Digit> stored(Mobula mobula, List<Digit> rows) {
+        return Dataset.ofRefs(mobula, List.of(mobula.put(List.copyOf(rows))));
     }
 
     private static ParallelModel build(Worker worker, byte[] weights) {
