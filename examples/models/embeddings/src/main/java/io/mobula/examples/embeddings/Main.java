@@ -50,7 +50,7 @@ public final class Main {
         serve.deployment("search", Search.class)
                 .post("/search", Text.class, Search::find)
                 .deploy(() -> new Search(embedder, index));
-        showRequest(serve, "/search", "How do I undo a bad release of my model?");
+        showRequest(serve, "/search", "my program runs out of memory");
     }
 
     private static void showRequest(Serve serve, String path, String text) {
