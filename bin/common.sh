@@ -1,5 +1,5 @@
 # Functions and variables for the scripts in this folder. Set `root` to the project's folder before you source this file.
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2034,SC2154 # Variables are shared with those scripts.
 
 dist=$root/dist
 # The Maven modules whose jars are part of the product.
