@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -172,14 +173,15 @@ final class ClusterPlanner {
     private NodePlan.Crowding crowding(int nodes) {
         int spares = base.executor().spares();
         boolean crowded = nodes > CROWDED_NODES_PER_CPU * base.node().cpus();
-        Duration heartbeat = base.control().heartbeatInterval();
-        Duration timeout = base.control().nodeTimeout();
+        return new NodePlan.Crowding(slowHeartbeats(nodes), gossipInterval(nodes), crowded && spares == 1 ? 0 : spares);
+    }
+
+    private Optional<NodePlan.SlowHeartbeats> slowHeartbeats(int nodes) {
         Duration needed = heartbeatInterval(nodes);
-        if (needed.compareTo(heartbeat) > 0) {
-            heartbeat = needed;
-            timeout = Collections.max(List.of(timeout, needed.multipliedBy(HEARTBEATS_PER_TIMEOUT)));
-        }
-        return new NodePlan.Crowding(timeout, heartbeat, gossipInterval(nodes), crowded && spares == 1 ? 0 : spares);
+        if (needed.compareTo(base.control().heartbeatInterval()) <= 0) return Optional.empty();
+        Duration timeout =
+                Collections.max(List.of(base.control().nodeTimeout(), needed.multipliedBy(HEARTBEATS_PER_TIMEOUT)));
+        return Optional.of(new NodePlan.SlowHeartbeats(needed, timeout));
     }
 
     /** The leader gets no more CPU time than any other process. If heartbeats need more, it falls behind and answers nothing in time. */

@@ -4,6 +4,7 @@ import io.mobula.config.ControlPeer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The settings with which one node of a cluster on this machine is started. */
 record NodePlan(String name, String host, Ports ports, Share share, List<ControlPeer> control) {
@@ -21,8 +22,19 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
     /** The part of the machine's CPUs and memory that a node gets. */
     record Share(double cpus, long memoryBytes, long storeBytes, long heapBytes, Crowding crowding) {}
 
-    /** Settings that leave CPU time to the control plane when many nodes share the machine. */
-    record Crowding(Duration nodeTimeout, Duration heartbeatInterval, Duration gossipInterval, int spareExecutors) {}
+    /**
+     * Settings that leave CPU time to the control plane when many nodes share the machine.
+     *
+     * @param heartbeats empty if the cluster's own settings apply
+     */
+    record Crowding(Optional<SlowHeartbeats> heartbeats, Duration gossipInterval, int spareExecutors) {}
+
+    record SlowHeartbeats(Duration interval, Duration nodeTimeout) {
+        String confText() {
+            return "    heartbeat-interval = " + interval.toMillis() + " ms\n    node-timeout = "
+                    + nodeTimeout.toMillis() + " ms\n";
+        }
+    }
 
     NodePlan {
         control = List.copyOf(control);
@@ -60,9 +72,7 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
                   control {
                     pekko-port = %d
                     raft-port = %d
-                    node-timeout = %d ms
-                    heartbeat-interval = %d ms
-                    gossip-interval = %d ms
+                %s    gossip-interval = %d ms
                     nodes = [
                 %s    ]
                   }
@@ -79,8 +89,7 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
                 share.crowding().spareExecutors(),
                 ports.pekko(),
                 ports.raft(),
-                share.crowding().nodeTimeout().toMillis(),
-                share.crowding().heartbeatInterval().toMillis(),
+                share.crowding().heartbeats().map(SlowHeartbeats::confText).orElse(""),
                 share.crowding().gossipInterval().toMillis(),
                 peers);
     }

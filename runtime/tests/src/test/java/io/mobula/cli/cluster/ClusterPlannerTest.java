@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.config.ConfigSources;
+import io.mobula.config.ControlConfig;
 import io.mobula.config.ControlPeer;
 import io.mobula.config.MobulaConfig;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -50,14 +52,26 @@ class ClusterPlannerTest {
     @Test
     void aCrowdedMachineLeavesCpuTimeToTheControlPlane() {
         assertEquals(
-                new NodePlan.Crowding(Duration.ofSeconds(3), Duration.ofMillis(500), Duration.ofSeconds(1), 1),
+                new NodePlan.Crowding(Optional.empty(), Duration.ofSeconds(1), 1),
                 plan(3, "node.cpus=2").getFirst().share().crowding());
         assertEquals(
-                new NodePlan.Crowding(Duration.ofSeconds(3), Duration.ofMillis(500), Duration.ofSeconds(4), 0),
+                new NodePlan.Crowding(Optional.empty(), Duration.ofSeconds(4), 0),
                 plan(8, "node.cpus=2").getFirst().share().crowding());
-        assertEquals(
-                new NodePlan.Crowding(Duration.ofSeconds(12), Duration.ofSeconds(2), Duration.ofSeconds(64), 0),
-                plan(32, "node.cpus=2").getFirst().share().crowding());
+
+        plan(32, "node.cpus=2");
+        ControlConfig read = MobulaConfig.load(ConfigSources.none().withFile(folder.nodeConf("node-1")))
+                .control();
+        assertEquals(Duration.ofSeconds(2), read.heartbeatInterval());
+        assertEquals(Duration.ofSeconds(12), read.nodeTimeout());
+        assertEquals(Duration.ofSeconds(64), read.gossipInterval());
+    }
+
+    /** So a node reads them from cluster.conf when it restarts, and the release before can still read its file. */
+    @Test
+    void aMachineWithFewNodesLeavesTheHeartbeatsToTheClustersSettings() {
+        String text = plan(3, "node.cpus=2").getFirst().confText();
+
+        assertFalse(text.contains("heartbeat-interval") || text.contains("node-timeout"), text);
     }
 
     @Test
