@@ -7,8 +7,8 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
-  <artifactId>xgboost-sweep</artifactId>
-  <name>Example: a sweep of XGBoost</name>
+  <artifactId>mobula-example-xgboost-sweep</artifactId>
+  <name>Mobula example: a sweep of XGBoost</name>
   <description>Searches XGBoost's parameters for handwritten digits with TPE and ASHA, and writes a report.</description>
 
   <properties>
