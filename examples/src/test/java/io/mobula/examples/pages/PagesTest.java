@@ -27,7 +27,8 @@ class PagesTest {
     @CsvSource({
         "tasks.md, examples/src/main/java/io/mobula/examples/basics/Main.java",
         "tune.md, examples/src/main/java/io/mobula/examples/sweep/Main.java",
-        "train.md, examples/src/main/java/io/mobula/examples/training/Main.java",
+        "train.md, examples/src/main/java/io/mobula/examples/training/Main.java"
+                + " examples/src/main/java/io/mobula/examples/training/ShardedData.java",
         "serve.md, examples/src/main/java/io/mobula/examples/serving/Main.java",
         "workflows.md, examples/src/main/java/io/mobula/examples/workflow/Main.java"
                 + " examples/src/main/java/io/mobula/examples/workflow/Sales.java",
