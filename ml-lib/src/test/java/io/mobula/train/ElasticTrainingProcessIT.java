@@ -13,6 +13,8 @@ import io.mobula.train.collective.Op;
 import io.mobula.train.data.Batch;
 import io.mobula.train.data.DataPosition;
 import io.mobula.train.data.Dataset;
+import io.mobula.workflow.StepStatus;
+import io.mobula.workflow.Workflows;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -141,15 +143,21 @@ class ElasticTrainingProcessIT {
         }
     }
 
+    /** Both nodes are drained in turn, so the step that leads the run has to move too. */
     @Test
-    void aDetachedRunLeavesADrainedNodeWithoutRepeatingAStep() throws Exception {
+    void aDetachedRunLeavesDrainedNodesWithoutRepeatingAStep() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             var fit = fit(ELASTIC.detached(), mobula, "drained");
             awaitTraining(2);
             cluster.restart("node-2");
             awaitTraining(1);
             awaitTraining(2);
+            cluster.restart("node-1"); // the only control node, so no group starts until it is back
+            awaitTraining(2);
             Result<State> result = finish(fit);
+            List<StepStatus> steps =
+                    Workflows.on(mobula).find("train.drained-1").orElseThrow().steps();
+            assertTrue(steps.stream().anyMatch(step -> step.path().contains("after move")), steps.toString());
             assertEquals(0, result.restarts());
             assertEquals(
                     result.reports().size(),
