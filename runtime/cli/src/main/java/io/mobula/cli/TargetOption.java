@@ -55,7 +55,7 @@ public final class TargetOption {
 
     private Optional<String> findAddress(ClusterFolder chosen) {
         return address.or(() -> variable("MOBULA_ADDRESS"))
-                .or(() -> SupervisorState.read(chosen).map(SupervisorState::address))
+                .or(() -> SupervisorState.read(chosen).map(SupervisorState::livingAddress))
                 .or(() -> ownNode(chosen));
     }
 

@@ -37,6 +37,15 @@ public record SupervisorState(long pid, Phase phase, String address, List<Node> 
         nodes = List.copyOf(nodes);
     }
 
+    /** The address of the first node whose process runs. The first node itself may have been drained. */
+    public String livingAddress() {
+        return nodes.stream()
+                .filter(node -> node.pid > 0 && ProcessHandle.of(node.pid).isPresent())
+                .map(Node::address)
+                .findFirst()
+                .orElse(address);
+    }
+
     /** Replaces the file in one step, so that readers see the whole old state or the whole new one. */
     void write(ClusterFolder folder) {
         Path draft = folder.dir().resolve("supervisor.json.new");

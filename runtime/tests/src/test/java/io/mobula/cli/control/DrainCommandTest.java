@@ -22,7 +22,8 @@ import picocli.CommandLine;
 class DrainCommandTest {
     /** Accepts every request and does nothing. */
     private static final ControlSource CONTROL = new ControlSource() {
-        private final ControlReport report = new ControlReport("left", 1, 2, List.of());
+        private final ControlReport report =
+                new ControlReport("right", 1, 2, List.of(new ControlReport.Keeper("right", "h:3", "a", true, 9, 0)));
 
         @Override
         public ControlReport report(Target target) {
@@ -80,6 +81,16 @@ class DrainCommandTest {
                 command(status(node(1, "")), status(node(1, "nothing")), status())
                         .call());
         assertEquals("right has left the cluster.\n", out.toString());
+    }
+
+    @Test
+    void theOnlyControlNodeOfSeveralNodesIsNotDrained() throws IOException {
+        var keeper = new ClusterStatus.Node(
+                "right", 2, 1, "h:2", true, 0, 4, 0, 1, 0, 0, 0, 1_000, "", Optional.empty(), "0.1.0");
+        ClusterStatus both = status(keeper, node(1, ""));
+        String told =
+                assertThrows(CommandFailed.class, command(both, both)::call).getMessage();
+        assertTrue(told.contains("--instead-of right"), told);
     }
 
     @Test
