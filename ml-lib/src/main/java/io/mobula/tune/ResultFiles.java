@@ -94,6 +94,7 @@ final class ResultFiles {
         Path partial = target.resolveSibling("." + target.getFileName() + "." + UUID.randomUUID() + ".partial");
         try {
             if (replaceable) {
+                if (Files.notExists(target.getParent())) Files.createDirectories(target.getParent());
                 Files.write(partial, content, StandardOpenOption.CREATE_NEW);
                 Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
             } else Files.write(file, content);

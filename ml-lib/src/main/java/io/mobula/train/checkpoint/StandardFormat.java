@@ -63,7 +63,7 @@ enum StandardFormat implements CheckpointFormat {
             String found = value == null ? "null" : value.getClass().getName();
             throw new CheckpointException(
                     Reason.NOT_READABLE,
-                    "The checkpoint holds a " + found + ", not a " + type.getName()
+                    "The checkpoint holds a " + found + ", not a " + type.getTypeName()
                             + ". Load it with the class of the reported value",
                     null);
         } catch (MobulaException refused) {

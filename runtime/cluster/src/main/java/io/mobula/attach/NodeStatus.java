@@ -77,7 +77,7 @@ public record NodeStatus(
                             stored.objects() + executor.stored.objects(),
                             stored.spilledBytes() + executor.stored.spilledBytes()),
                     leaving.map(own -> executor.leaving
-                            .filter(its -> !its.equals("nothing"))
+                            .filter(its -> !its.equals("nothing") && !its.equals(own))
                             .map(its -> own + ", " + its)
                             .orElse(own)));
         }

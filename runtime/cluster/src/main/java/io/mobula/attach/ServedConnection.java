@@ -297,7 +297,7 @@ final class ServedConnection {
 
     private static ToDriver.Failed failed(String what, Throwable cause) {
         if (cause instanceof MobulaException coded)
-            return new ToDriver.Failed(coded.code().name(), coded.getMessage());
+            return new ToDriver.Failed(coded.code().name(), coded.detail());
         LOG.error("{}", what, cause);
         return new ToDriver.Failed(ErrorCode.CONNECTION_REFUSED.name(), what + ": " + cause + ". See the node's log.");
     }
