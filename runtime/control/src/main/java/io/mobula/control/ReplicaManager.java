@@ -188,6 +188,11 @@ final class ReplicaManager {
                             + ". Choose the nodes so that an odd number of replicas remains"));
             return;
         }
+        if (staying == 0) {
+            answer.accept(new OperationAnswer.Refused("One of the present control nodes must stay, to lead during the"
+                    + " change. To replace the only one, add two nodes first"));
+            return;
+        }
         if (wanted.isPresent()) {
             answer.accept(new OperationAnswer.Refused(
                     "Another change of the control log's replicas is still running. Try again when it has finished"));

@@ -284,6 +284,7 @@ class ReplicatedControlIT {
         ProcessId driver = job(running.get("b"));
         assertRefused("even", new Operation.Change(List.of("b"), List.of()));
         assertRefused("no replica left", new Operation.Change(List.of(), List.of("a")));
+        assertRefused("must stay", new Operation.Change(List.of("b"), List.of("a")));
         assertRefused("no living node x", new Operation.Change(List.of("b", "x"), List.of()));
 
         var grown = operate(running.get("b"), new Operation.Change(List.of("b", "c"), List.of()));

@@ -99,8 +99,8 @@ public final class DrainCommand implements Callable<Integer> {
         if (2 * others > keepers.size()) return;
         throw new CommandFailed(
                 ("%s was not drained: without it, no majority of the control nodes would run. Start those that are down,"
-                                + " or replace it first with `mobula cluster control add NODE --instead-of %s`.")
-                        .formatted(node, node));
+                                + " or add two with `mobula cluster control add`.")
+                        .formatted(node));
     }
 
     /** Prints what the node waits for until it has left; returns the last of these texts. */

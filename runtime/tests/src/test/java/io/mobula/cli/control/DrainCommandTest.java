@@ -90,7 +90,7 @@ class DrainCommandTest {
         ClusterStatus both = status(keeper, node(1, ""));
         String told =
                 assertThrows(CommandFailed.class, command(both, both)::call).getMessage();
-        assertTrue(told.contains("--instead-of right"), told);
+        assertTrue(told.contains("no majority of the control nodes"), told);
     }
 
     @Test
