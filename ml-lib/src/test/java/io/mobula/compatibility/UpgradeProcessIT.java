@@ -154,8 +154,8 @@ class UpgradeProcessIT {
     }
 
     private static void servingHasMovedToTheNextRelease(Mobula mobula, Serve serve) {
-        ActorHandle<Object> controller = mobula.withNamespace(Serve.NAMESPACE)
-                .find(Object.class, ServeMonitor.CONTROLLER)
+        ActorHandle<ServeMonitor.Controller> controller = mobula.withNamespace(Serve.NAMESPACE)
+                .find(ServeMonitor.Controller.class, ServeMonitor.CONTROLLER)
                 .orElseThrow();
         assertEquals(
                 NextRelease.SERVE_REVISION,
