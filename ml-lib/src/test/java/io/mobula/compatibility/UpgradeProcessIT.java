@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.MobulaException;
 import io.mobula.boot.ControlService;
@@ -16,12 +15,9 @@ import io.mobula.cli.cluster.JvmCommand;
 import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.job.Target;
 import io.mobula.cluster.TestCluster;
-import io.mobula.compatibility.EarlierProgram.Line;
 import io.mobula.release.ThisRelease;
 import io.mobula.report.ClusterStatus;
-import io.mobula.serve.Handle;
 import io.mobula.serve.Serve;
-import io.mobula.serve.monitor.ServeMonitor;
 import io.mobula.workflow.Trace;
 import java.io.IOException;
 import java.io.InputStream;
@@ -82,9 +78,8 @@ class UpgradeProcessIT {
         target = new Target(
                 addresses, Files.readString(folder().resolve("token")).strip(), Optional.empty());
 
-        try (Mobula first = cluster.connect();
-                Serve serve = Serve.on(first).keep()) {
-            serve.deployment("kept", Line.class).replicas(2).deploy(() -> new Line(3));
+        try (Mobula first = cluster.connect()) {
+            KeptDeployment.deploy(first);
         }
         try (Mobula mobula = cluster.connect();
                 Serve serve = Serve.on(mobula)) {
@@ -93,7 +88,7 @@ class UpgradeProcessIT {
             aKilledCommandLeavesAMixedCluster(next);
             theNextCommandWaitsForASubmittedJobAndFinishes(next);
             load.finish();
-            servingHasMovedToTheNextRelease(mobula, serve);
+            KeptDeployment.assertMovedToTheNextRelease(mobula, serve);
         }
         theOldReleaseRunsProgramsButNoNode();
     }
@@ -151,25 +146,6 @@ class UpgradeProcessIT {
         assertEnds(0, "speaks protocol version " + NextRelease.PROTOCOL, upgrade);
         assertEnds(0, "already run release " + NextRelease.NAME, mobula(next, UPGRADE));
         assertEnds(0, "SUCCEEDED", mobula(next, "jobs", "--all", "--json"));
-    }
-
-    private static void servingHasMovedToTheNextRelease(Mobula mobula, Serve serve) {
-        ActorHandle<ServeMonitor.Controller> controller = mobula.withNamespace(Serve.NAMESPACE)
-                .find(ServeMonitor.Controller.class, ServeMonitor.CONTROLLER)
-                .orElseThrow();
-        assertEquals(
-                NextRelease.SERVE_REVISION,
-                controller.call(UpgradeProcessIT::serveRevision).get());
-        Handle<Line> kept = serve.handle("kept", Line.class);
-        assertEquals(6.0, kept.call(line -> line.at(2)).get());
-        serve.deployment("kept", Line.class).deploy(() -> new Line(4));
-        assertEquals(8.0, kept.call(line -> line.at(2)).get());
-    }
-
-    private static String serveRevision(Object actor) throws IOException {
-        try (InputStream file = actor.getClass().getResourceAsStream("/" + NextRelease.SERVE_REVISION_FILE)) {
-            return new String(file.readAllBytes(), UTF_8);
-        }
     }
 
     private void theOldReleaseRunsProgramsButNoNode() throws Exception {
