@@ -72,7 +72,7 @@ final class FailureClassifier {
         return named ? Remedy.RESTART : Remedy.NONE;
     }
 
-    /** What to do about the failure that has ended a run, as a sentence without its full stop. */
+    /** The remedy for the failure that has ended a run, as a sentence without its full stop. */
     static String advice(Failure failure, @Nullable Throwable thrown) {
         if (thrown instanceof OutOfMemoryError)
             return "The model and its batches must fit into the heap that the ranks of a node share. Raise"

@@ -13,7 +13,7 @@ public final class InternalCalls {
     private static final Pattern CALLS = Pattern.compile("(?:" + WORKFLOW_ACTOR
             + "|ingress \\S+:\\d+|starter .+ [-\\p{XDigit}]{36}|ReportInbox|train .+ attempt \\d+ mailbox)\\..+"
             // Only the regular calls, because a program may also have an actor with this name.
-            + "|controller\\.(?:addresses|listeners|\\(lambda in (?:follow|details)\\))");
+            + "|controller\\.(?:addresses|changed|listeners|\\(lambda in (?:follow|details)\\))");
     private static final Pattern REPLICA_CALLS =
             Pattern.compile("replica .+#\\d+\\.(?:isProcessEnding|report|counts|drain|lives)");
 
