@@ -274,6 +274,8 @@ class SessionsTest {
             plane.toNode().send(number(3));
             until("the next session works", () -> received.get() == 2);
         }
+        // The thread that reads a session may be the one that reports its end.
+        until("both heard of the second end", () -> atNode.size() >= 2 && atDriver.size() >= 2);
         assertEquals(2, atNode.size());
         assertEquals(2, atDriver.size());
     }
