@@ -2,6 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.api.Action;
 import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.CheckReturnValue;
 import io.mobula.api.Task;
 import io.mobula.run.exec.Blocks;
 import io.mobula.run.exec.Policy;
@@ -11,6 +12,7 @@ import io.mobula.run.log.Value;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -20,15 +22,42 @@ import org.jspecify.annotations.Nullable;
 public final class CodeTask extends Policies<CodeTask> {
     private final String name;
     private final Policy policy;
+    private final DeclaredAssets assets;
 
     CodeTask(String name, Policy policy) {
+        this(name, policy, DeclaredAssets.NONE);
+    }
+
+    private CodeTask(String name, Policy policy, DeclaredAssets assets) {
+        this.assets = assets;
         this.name = name;
         this.policy = policy;
     }
 
     @Override
     CodeTask change(UnaryOperator<Policy> how) {
-        return new CodeTask(name, how.apply(policy));
+        return new CodeTask(name, how.apply(policy), assets);
+    }
+
+    /** Each success of the step records a version of these assets. See {@link Asset}. */
+    @CheckReturnValue
+    public CodeTask produces(Asset... outputs) {
+        return new CodeTask(name, policy, assets.producing(outputs));
+    }
+
+    /** Like {@link #produces(Asset...)}, for an asset without options. */
+    @CheckReturnValue
+    public CodeTask produces(String asset) {
+        return produces(Asset.named(asset));
+    }
+
+    /**
+     * The step reads the assets of these names. Their versions are the inputs of the assets that it produces. It fails with
+     * {@code ASSET_CHECK_FAILED}, before its body runs, if one of them is blocked.
+     */
+    @CheckReturnValue
+    public CodeTask reads(String... inputs) {
+        return new CodeTask(name, policy, assets.reading(inputs));
     }
 
     /** Runs a body on a node and returns its result. */
@@ -47,9 +76,21 @@ public final class CodeTask extends Policies<CodeTask> {
         var _ = task(body, Optional.empty());
     }
 
+    /**
+     * Runs a body as a check of an asset, and gives whether it has passed. The check has the name of the step, and belongs
+     * to the version that this run has made, or else to the latest one. It fails if the body returns {@code false}, or if
+     * its last attempt throws or times out.
+     */
+    @CanIgnoreReturnValue
+    public boolean check(String asset, CheckLevel level, Task<?> body) {
+        Value passed = new CodeTask(name, policy, assets.checking(name, asset, level)).task(body, Optional.empty());
+        return Objects.equals(CodeScope.scope().load(passed), true);
+    }
+
     /** Runs another workflow as a part of this run. */
     @CanIgnoreReturnValue
     public <I extends @Nullable Object, O extends @Nullable Object> O workflow(Workflow<I, O> inner, I input) {
+        assets.refuseFor(name, "a workflow");
         return CodeScope.step(
                 name,
                 (outer, path) -> Blocks.run(
@@ -61,7 +102,10 @@ public final class CodeTask extends Policies<CodeTask> {
     }
 
     private Value task(Serializable body, Optional<Function<Value, TaskCode>> undo) {
-        return CodeScope.step(name, (scope, path) -> TaskStep.run(scope, path, policy, code(body), undo));
+        return CodeScope.step(name, (scope, path) -> {
+            UserBody code = code(body);
+            return TaskStep.run(scope, path, assets.addTo(policy, code.body(), List.of()), code, undo);
+        });
     }
 
     private static UserBody code(Serializable body) {

@@ -23,6 +23,8 @@ final class GraphBuilder {
     /** A subgraph that is being wired. */
     private record Level(String path, List<String> parameters, List<GraphNode> nodes) {}
 
+    final AssetFlow assets = new AssetFlow();
+
     private final String workflow;
     private final Deque<Level> levels = new ArrayDeque<>();
     /** The nodes that can be used at this point, each with the steps that it stands for; none for a constant. */
@@ -45,7 +47,8 @@ final class GraphBuilder {
             throw graph.mistake("step '" + graph.unfinished.iterator().next()
                     + "' has options, but nothing to do. End it with a verb such as run(…)");
         graph.bodies.forEach(UserBody::checkCaptures);
-        return new GraphProgram(root, new Graph(graph.drawing));
+        graph.assets.infer(root);
+        return new GraphProgram(root, new Graph(graph.drawing), graph.assets);
     }
 
     static GraphBuilder current() {
@@ -103,8 +106,10 @@ final class GraphBuilder {
             Function<NodeCall, Optional<Value>> action) {
         var uses = new ArrayList<>(reads);
         uses.addAll(options.after());
+        options.poolKey().ifPresent(uses::add);
         options.when().ifPresent(condition -> uses.addAll(UserBody.outs(condition)));
         var ids = new ArrayList<>(uses.stream().map(this::idOf).toList());
+        assets.addStep(id(options.name()), List.copyOf(ids), parts);
         parts.forEach(part -> ids.addAll(part.outer()));
         unfinished.remove(options.name());
         boolean appliesPolicies = kind == Graph.Kind.TASK || kind == Graph.Kind.BLOCK;
@@ -131,7 +136,8 @@ final class GraphBuilder {
         return new WiredOut<>(workflow, id);
     }
 
-    private String id(String name) {
+    /** The id of a node of this name in the subgraph that is being wired. */
+    String id(String name) {
         return StepPaths.child(levels.getFirst().path(), name);
     }
 

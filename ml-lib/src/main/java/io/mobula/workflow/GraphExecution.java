@@ -101,7 +101,9 @@ final class GraphExecution {
             LocalSteps.skip(progress.scope, path, "its condition is false");
             return Optional.empty();
         }
-        return progress.node.action().apply(call);
+        return progress.node
+                .action()
+                .apply(options.poolKey().map(call::withPoolKey).orElse(call));
     }
 
     /** Returns the nodes that this end makes due. */

@@ -27,19 +27,26 @@ public abstract sealed class GraphPolicies<S extends GraphPolicies<S>> extends P
     @Override
     S change(UnaryOperator<Policy> how) {
         return with(new NodeOptions(
-                options.name(), how.apply(options.policy()), options.after(), options.join(), options.when()));
+                options.name(),
+                how.apply(options.policy()),
+                options.after(),
+                options.join(),
+                options.when(),
+                options.poolKey()));
     }
 
     /** The step also depends on these, without reading their results. */
     public S after(Out<?>... steps) {
         var all = new ArrayList<>(options.after());
         all.addAll(List.of(steps));
-        return with(new NodeOptions(options.name(), options.policy(), all, options.join(), options.when()));
+        return with(new NodeOptions(
+                options.name(), options.policy(), all, options.join(), options.when(), options.poolKey()));
     }
 
     /** Default: {@link Join#ALL_SUCCEEDED}. */
     public S join(Join rule) {
-        return with(new NodeOptions(options.name(), options.policy(), options.after(), rule, options.when()));
+        return with(new NodeOptions(
+                options.name(), options.policy(), options.after(), rule, options.when(), options.poolKey()));
     }
 
     /** Skips the step unless this condition is true. It runs as a task, when the join rule is met. */
@@ -49,6 +56,13 @@ public abstract sealed class GraphPolicies<S extends GraphPolicies<S>> extends P
                 options.policy(),
                 options.after(),
                 options.join(),
-                Optional.of(UserBody.check(condition))));
+                Optional.of(UserBody.check(condition)),
+                options.poolKey()));
+    }
+
+    /** Like {@link #poolKey(String)}, with the text of a value, such as {@code input.map(Order::tenant)}. */
+    public S poolKey(Out<?> key) {
+        return with(new NodeOptions(
+                options.name(), options.policy(), options.after(), options.join(), options.when(), Optional.of(key)));
     }
 }

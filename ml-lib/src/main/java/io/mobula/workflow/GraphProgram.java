@@ -6,7 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /** Executes a wired graph. If the step that gives its result is skipped, the result is null. */
-record GraphProgram(Subgraph root, Graph graph) implements WorkflowProgram {
+record GraphProgram(Subgraph root, Graph graph, AssetFlow assets) implements WorkflowProgram {
+    @Override
+    public Map<String, String> assetCode() {
+        return assets.code();
+    }
+
     @Override
     public Value run(Scope scope, Value input) {
         return new GraphExecution(scope, root, Map.<String, NodeEnd>of()::get, List.of(input))

@@ -2,6 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.api.Action;
 import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.CheckReturnValue;
 import io.mobula.api.Task;
 import io.mobula.api.spi.Body;
 import io.mobula.run.exec.LocalSteps;
@@ -12,6 +13,7 @@ import io.mobula.run.log.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -20,13 +22,43 @@ import org.jspecify.annotations.Nullable;
 /** The options of a step in a graph, and the methods that add it. */
 @CanIgnoreReturnValue
 public final class GraphTask extends GraphPolicies<GraphTask> {
+    private final DeclaredAssets assets;
+
     GraphTask(NodeOptions options) {
+        this(options, DeclaredAssets.NONE);
+    }
+
+    private GraphTask(NodeOptions options, DeclaredAssets assets) {
         super(options);
+        this.assets = assets;
     }
 
     @Override
     GraphTask with(NodeOptions changed) {
-        return new GraphTask(changed);
+        return new GraphTask(changed, assets);
+    }
+
+    /** Each success of the step records a version of these assets. See {@link Asset}. */
+    @CheckReturnValue
+    public GraphTask produces(Asset... outputs) {
+        return new GraphTask(options, assets.producing(outputs));
+    }
+
+    /** Like {@link #produces(Asset...)}, for an asset without options. */
+    @CheckReturnValue
+    public GraphTask produces(String asset) {
+        return produces(Asset.named(asset));
+    }
+
+    /**
+     * The step reads the assets of these names. Their versions are the inputs of the assets that it produces. It fails with
+     * {@code ASSET_CHECK_FAILED}, before its body runs, if one of them is blocked.
+     *
+     * <p>The assets of the steps that it depends on are inputs without being named.
+     */
+    @CheckReturnValue
+    public GraphTask reads(String... inputs) {
+        return new GraphTask(options, assets.reading(inputs));
     }
 
     /** Runs a body on a node. */
@@ -41,6 +73,16 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
 
     public Out<Void> run(Action body) {
         return task(UserBody.check(body), Optional.empty());
+    }
+
+    /**
+     * Runs a body as a check of an asset, and gives whether it has passed. The check has the name of the step, and belongs
+     * to the version that this run has made, or else to the latest one. It fails if the body returns {@code false}, or if
+     * its last attempt throws or times out.
+     */
+    public Out<Boolean> check(String asset, CheckLevel level, Task<?> body) {
+        return new GraphTask(options, assets.checking(options.name(), asset, level))
+                .task(UserBody.check(body), Optional.empty());
     }
 
     /** Waits for this time, without using a CPU. A restart does not make the wait longer. */
@@ -74,6 +116,8 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
     /** Runs another workflow as a part of this run. */
     public <I extends @Nullable Object, O extends @Nullable Object> Out<O> workflow(
             Workflow<I, O> inner, Out<? extends I> input) {
+        GraphBuilder graph = GraphBuilder.current();
+        graph.assets.addWorkflow(graph.id(options.name()), inner);
         return add(Graph.Kind.WORKFLOW, List.of(input), call -> inner.program().run(call.scope(), call.value(input)));
     }
 
@@ -81,6 +125,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
     public <R extends @Nullable Object> Out<R> branch(
             Task<Boolean> condition, Supplier<Out<? extends R>> then, Supplier<Out<? extends R>> otherwise) {
         GraphBuilder graph = GraphBuilder.current();
+        assets.refuseFor(options.name(), "a branch");
         Body test = UserBody.check(condition);
         Subgraph ifTrue = graph.subgraph(options.name() + "/then", then);
         Subgraph ifFalse = graph.subgraph(options.name() + "/else", otherwise);
@@ -95,15 +140,25 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
     private <R extends @Nullable Object> Out<R> task(Body body, Optional<Body> undo) {
         var reads = new ArrayList<>(UserBody.outs(body));
         undo.ifPresent(code -> reads.addAll(UserBody.outs(code)));
+        GraphBuilder graph = GraphBuilder.current();
+        AssetFlow flow = graph.assets;
+        String id = graph.id(options.name());
+        flow.addTask(id, assets, body);
         return add(Graph.Kind.TASK, reads, call -> {
             String path = StepPaths.child(call.scope().path(), options.name());
             return TaskStep.run(
-                    call.scope(), path, options.policy(), call.bind(body), undo.map(code -> call.bind(code)::undoing));
+                    call.scope(),
+                    path,
+                    assets.addTo(options.policy(), body, flow.sources(id, path)),
+                    call.bind(body),
+                    undo.map(code -> call.bind(code)::undoing));
         });
     }
 
     private <R extends @Nullable Object> Out<R> add(
             Graph.Kind kind, List<Out<?>> reads, Function<NodeCall, Value> action) {
+        if (kind != Graph.Kind.TASK)
+            assets.refuseFor(options.name(), "a " + kind.name().toLowerCase(Locale.ROOT));
         return GraphBuilder.current().add(options, kind, reads, List.of(), call -> Optional.of(action.apply(call)));
     }
 }

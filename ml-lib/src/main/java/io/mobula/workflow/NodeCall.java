@@ -7,6 +7,7 @@ import io.mobula.run.exec.Blocks;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.StepFailure;
+import io.mobula.run.exec.TaskOptions;
 import io.mobula.run.exec.TaskStep;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
@@ -38,6 +39,12 @@ record NodeCall(Scope scope, Function<String, NodeEnd> ends) {
     @CanIgnoreReturnValue
     Optional<Value> run(Scope inner, Subgraph steps, List<Value> arguments) {
         return new GraphExecution(inner, steps, ends, arguments).run();
+    }
+
+    /** The same call, with the text of this value as the pool key of its steps. */
+    NodeCall withPoolKey(Out<?> key) {
+        return new NodeCall(
+                scope.with(apply(text -> TaskOptions.ofPoolKey(Objects.toString(text, null)), value(key))), ends);
     }
 
     /** The result of another node. Fails if it has none, which a join rule may allow. */

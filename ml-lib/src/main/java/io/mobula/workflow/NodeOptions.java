@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** The options that all steps of a graph have. */
-record NodeOptions(String name, Policy policy, List<Out<?>> after, Join join, Optional<Body> when) {
+record NodeOptions(
+        String name, Policy policy, List<Out<?>> after, Join join, Optional<Body> when, Optional<Out<?>> poolKey) {
     /** The options of a step whose wiring has begun. */
     static NodeOptions named(String name) {
         GraphBuilder.current().announce(StepPaths.checkName(name));
@@ -15,6 +16,6 @@ record NodeOptions(String name, Policy policy, List<Out<?>> after, Join join, Op
     }
 
     static NodeOptions plain(String name) {
-        return new NodeOptions(name, Policy.NONE, List.of(), Join.ALL_SUCCEEDED, Optional.empty());
+        return new NodeOptions(name, Policy.NONE, List.of(), Join.ALL_SUCCEEDED, Optional.empty(), Optional.empty());
     }
 }

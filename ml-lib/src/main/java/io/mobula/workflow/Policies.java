@@ -7,7 +7,6 @@ import io.mobula.api.Retry;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
 import io.mobula.run.exec.Policy;
-import io.mobula.run.exec.Pools;
 import io.mobula.run.exec.TaskOptions;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
@@ -15,7 +14,7 @@ import java.util.function.UnaryOperator;
 /**
  * The policies that every step can have, whether it is a task, a map, a loop, a block or another workflow.
  *
- * <p>Retry, timeout, deadline and pool apply to the step as a whole. Resources, priority, cache and
+ * <p>Retry, timeout, deadline and pool apply to the step as a whole. Resources, priority, pool key, cache and
  * {@link #atMostOnce} apply to each task within it that does not set them itself.
  *
  * <p>Immutable: each method returns a new object.
@@ -48,8 +47,24 @@ public abstract sealed class Policies<S extends Policies<S>> permits GraphPolici
         return change(policy -> policy.withDeadline(checkTime("A deadline", limit)));
     }
 
+    /** The step waits for a slot of the pool. {@link #priority} and then {@link #poolKey} decide which step gets the next one. */
     public S pool(Pool pool) {
-        return change(policy -> policy.withPool(new Pools.Limit(pool.name(), pool.slots(), pool.interval())));
+        return change(policy -> policy.withPool(pool.limit()));
+    }
+
+    /**
+     * Names the tenant, or any other group, for which this step and the steps within it wait for pools. Among steps of
+     * one priority the keys take turns, so that a key with many steps does not keep the others waiting.
+     *
+     * @param key up to 200 characters. Steps without a key share the empty one
+     */
+    public S poolKey(String key) {
+        return change(policy -> policy.with(TaskOptions.ofPoolKey(key)));
+    }
+
+    /** Limits the slots of this step's pool that the steps of one {@link #poolKey} hold at once. Call it after {@link #pool}. */
+    public S slotsPerKey(int count) {
+        return change(policy -> policy.withSlotsPerKey(count));
     }
 
     /** The number of CPU cores for each task; fractions are allowed. Default 1. */
@@ -70,7 +85,7 @@ public abstract sealed class Policies<S extends Policies<S>> permits GraphPolici
         return change(policy -> policy.with(TaskOptions.of(amounts)));
     }
 
-    /** Decides which of the program's waiting tasks starts first. */
+    /** Decides which waiting step starts first: for a pool among all programs, for resources within this program. */
     public S priority(Priority priority) {
         return change(policy -> policy.with(TaskOptions.of(priority)));
     }

@@ -1,7 +1,10 @@
 package io.mobula.workflow;
 
+import io.mobula.run.exec.Pools;
+import io.mobula.run.log.PoolShares;
 import io.mobula.run.log.StepPaths;
 import java.time.Duration;
+import java.util.OptionalInt;
 
 /**
  * Limits the steps that use something scarce, such as a database. All runs of a cluster share the pools of the same
@@ -16,6 +19,10 @@ public record Pool(String name, int slots, Duration interval) {
         Policies.checkTime("The interval of pool " + name, interval);
         if (slots < 1)
             throw new IllegalArgumentException("Pool " + name + " has " + slots + " slots: it needs at least 1");
+    }
+
+    Pools.Limit limit() {
+        return new Pools.Limit(name, new PoolShares.Size(slots, interval), OptionalInt.empty());
     }
 
     /** One step at a time. */

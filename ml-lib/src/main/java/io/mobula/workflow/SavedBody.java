@@ -4,6 +4,7 @@ import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.BodyLoader;
 import io.mobula.run.core.AttemptId;
+import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Ending;
@@ -40,6 +41,10 @@ record SavedBody(
         Object result = new StepContext(attempt, effectId)
                 .call(() -> bound.invoke(arguments.stream().map(values::load).toArray()));
         ForgottenCalls.checkResult(result);
+        if (result instanceof Command.Result output
+                && output.text().isBlank()
+                && output.files().isEmpty()
+                && output.artifacts().isEmpty()) ArtifactTracker.find().ifPresent(ArtifactTracker::noteEmptyResult);
         return result;
     }
 

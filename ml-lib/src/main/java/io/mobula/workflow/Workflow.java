@@ -1,11 +1,15 @@
 package io.mobula.workflow;
 
+import io.mobula.api.CheckReturnValue;
+import io.mobula.api.Fn;
+import io.mobula.api.Priority;
 import io.mobula.api.spi.PrintableText;
 import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +102,38 @@ public final class Workflow<I extends @Nullable Object, O extends @Nullable Obje
         return new Workflow<>(name, null, code);
     }
 
+    /** Returns a workflow whose runs each wait for a slot of the pool before their first step, and keep it to their end. */
+    @CheckReturnValue
+    public Workflow<I, O> pool(Pool pool) {
+        return with(RunOptions.of(function).withPool(Objects.requireNonNull(pool)));
+    }
+
+    /**
+     * Returns a workflow whose runs and steps wait for pools with a {@linkplain Policies#poolKey key} from the input.
+     *
+     * @param key must depend on the input alone
+     */
+    @CheckReturnValue
+    public Workflow<I, O> poolKey(Fn<? super I, String> key) {
+        return with(RunOptions.of(function).withPoolKey(Objects.requireNonNull(key)));
+    }
+
+    /** Returns a workflow of which at most this many runs of one key hold a slot. Call it after {@link #pool}. */
+    @CheckReturnValue
+    public Workflow<I, O> slotsPerKey(int count) {
+        return with(RunOptions.of(function).withSlotsPerKey(count));
+    }
+
+    /** Returns a workflow whose runs and steps have this {@linkplain Policies#priority priority}, unless a step sets its own. */
+    @CheckReturnValue
+    public Workflow<I, O> priority(Priority priority) {
+        return with(RunOptions.of(function).withPriority(Objects.requireNonNull(priority)));
+    }
+
+    private Workflow<I, O> with(RunOptions options) {
+        return new Workflow<>(name, inputClass, options);
+    }
+
     public String name() {
         return name;
     }
@@ -108,15 +144,18 @@ public final class Workflow<I extends @Nullable Object, O extends @Nullable Obje
     }
 
     synchronized WorkflowProgram program() {
-        if (program == null)
-            program = function instanceof Definition<?, ?> definition
+        if (program == null) {
+            WorkflowProgram steps = function() instanceof Definition<?, ?> definition
                     ? GraphBuilder.wire(name, definition)
-                    : new CodeProgram(function);
+                    : new CodeProgram(function());
+            program = function instanceof RunOptions options ? options.around(steps) : steps;
+        }
         return program;
     }
 
+    /** The user's function. */
     Serializable function() {
-        return function;
+        return RunOptions.of(function).function();
     }
 
     /** The class that was given for the input, or else the type argument of the static field that holds this workflow. */
@@ -140,7 +179,7 @@ public final class Workflow<I extends @Nullable Object, O extends @Nullable Obje
 
     /** The class of the user's program that contains the definition. */
     Class<?> owner() {
-        return function.getClass().getNestHost();
+        return function().getClass().getNestHost();
     }
 
     @Override

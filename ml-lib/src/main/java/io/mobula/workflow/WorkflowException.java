@@ -39,7 +39,11 @@ public final class WorkflowException extends RuntimeException {
         /** An artifact is not in its store. */
         ARTIFACT_MISSING,
         /** The contents of an artifact differ from those that were saved. */
-        ARTIFACT_DAMAGED
+        ARTIFACT_DAMAGED,
+        /** An asset that the step produces, checks or reads has failed a blocking check. */
+        ASSET_CHECK_FAILED,
+        /** No version of this asset is recorded. */
+        ASSET_UNKNOWN
     }
 
     private final Code code;
@@ -81,7 +85,7 @@ public final class WorkflowException extends RuntimeException {
 
     private static Code code(Failure failure) {
         return switch (failure.reason()) {
-            case THREW -> Code.STEP_FAILED;
+            case THREW -> failure.isOfCheck() ? Code.ASSET_CHECK_FAILED : Code.STEP_FAILED;
             case TIMED_OUT -> Code.STEP_TIMED_OUT;
             case LOST -> Code.STEP_LOST;
             case UNKNOWN -> Code.STEP_OUTCOME_UNKNOWN;

@@ -16,7 +16,7 @@ enum WorkflowLoader implements RunProgram.Loader {
                 () -> (Workflow<?, ?>) Objects.requireNonNull(values.load(definition.definition()));
         Workflow<?, ?> workflow = stored.get();
         // Plain code may change what it has captured, so each run gets its own copy.
-        if (workflow.program() instanceof CodeProgram)
+        if (!(workflow.function() instanceof Workflow.Definition))
             return (scope, input) -> stored.get().program().run(scope, input);
         if (!workflow.graph().equals(Graph.load(definition.outline(), values)))
             throw new IllegalStateException(

@@ -1,8 +1,14 @@
 package io.mobula.workflow;
 
 import io.mobula.run.exec.RunProgram;
+import java.util.Map;
 
 /** A workflow in the form that the engine executes. */
-sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphProgram {
+sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphProgram, RunOptions.Program {
     Graph graph();
+
+    /** The version of the code of each step that produces an asset, by {@code Producer.codeKey}. Empty for plain code. */
+    default Map<String, String> assetCode() {
+        return Map.of();
+    }
 }

@@ -18,6 +18,7 @@ import io.mobula.run.log.RunCopy;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Values;
+import io.mobula.run.view.PoolView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -132,7 +133,12 @@ public final class Workflows {
     public void register(Workflow<?, ?> workflow) {
         JsonInput input = JsonInput.of(workflow.inputType());
         var registration = new Registration(
-                workflow.name(), client.storage().program(), client.now(), input.typeName(), input.example());
+                workflow.name(),
+                client.storage().program(),
+                client.now(),
+                input.typeName(),
+                input.example(),
+                workflow.program().assetCode());
         new RegisteredWorkflows(client).register(registration, define(workflow));
     }
 
@@ -189,6 +195,11 @@ public final class Workflows {
                         .reversed())
                 .map(run -> RunStatus.of(run, client))
                 .toList();
+    }
+
+    /** The pools whose slots a live run holds or waits for, sorted by name. Reads the journals of all live runs. */
+    public List<PoolStatus> pools() {
+        return PoolView.all(client).stream().map(PoolStatus::of).toList();
     }
 
     /**

@@ -9,16 +9,13 @@ import io.mobula.api.Retry;
 import io.mobula.api.Task;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.RunClient;
-import io.mobula.run.log.Streams;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,7 +69,10 @@ class CrashAtEveryWriteTest {
             try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
                 var left = new AtomicInteger(writes);
                 var client = new RunClient(
-                        mobula, limited(RunStorage.of(mobula), left), InstantSource.system(), WorkflowLoader.INSTANCE);
+                        mobula,
+                        FaultyStorage.limited(RunStorage.of(mobula), left),
+                        InstantSource.system(),
+                        WorkflowLoader.INSTANCE);
                 Run<String> run =
                         new Workflows(client, Optional.empty()).startOnce("key", workflow(trace), List.of(1, 2));
                 Trace.until(() -> left.get() < 0 || run.status().state().hasEnded());
@@ -88,16 +88,5 @@ class CrashAtEveryWriteTest {
         assertTrue(lives > 3, "lives: " + lives);
         assertEquals(11, Set.copyOf(trace.words()).size());
         finished.forEach((path, count) -> assertEquals(count, trace.count(path), path));
-    }
-
-    /** A storage whose journal takes only so many writes of events. */
-    private static RunStorage limited(RunStorage storage, AtomicInteger writesLeft) {
-        return FaultyStorage.of(storage, change -> {
-            boolean isEvents =
-                    change.parts().stream().anyMatch(part -> part.stream().startsWith(Streams.EVENTS.of()));
-            return isEvents && writesLeft.decrementAndGet() < 0
-                    ? CompletableFuture.completedFuture(OptionalLong.empty())
-                    : storage.journal().write(change);
-        });
     }
 }

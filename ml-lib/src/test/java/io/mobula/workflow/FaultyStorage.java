@@ -5,12 +5,14 @@ import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.log.Streams;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -38,6 +40,17 @@ public final class FaultyStorage {
                         ? CompletableFuture.failedFuture(
                                 new ObjectStoreFullException(ErrorCode.DURABLE_STORE_FULL, "No room", null))
                         : storage.journal().write(change));
+    }
+
+    /** A storage whose journal takes only so many writes of events. */
+    static RunStorage limited(RunStorage storage, AtomicInteger writesLeft) {
+        return of(storage, change -> {
+            boolean isEvents =
+                    change.parts().stream().anyMatch(part -> part.stream().startsWith(Streams.EVENTS.of()));
+            return isEvents && writesLeft.decrementAndGet() < 0
+                    ? CompletableFuture.completedFuture(OptionalLong.empty())
+                    : storage.journal().write(change);
+        });
     }
 
     private static Object call(Object target, Method method, Object[] arguments) throws Throwable {

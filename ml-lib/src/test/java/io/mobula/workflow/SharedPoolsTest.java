@@ -6,12 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.Priority;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.log.PoolShares;
+import io.mobula.run.log.Streams;
 import io.mobula.workflow.StepStatus.State;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -103,6 +110,119 @@ class SharedPoolsTest {
 
         Trace.until(() -> run.status().state() == RunStatus.State.CANCELLED);
         assertEquals(List.of(), trace.words());
+    }
+
+    /** Each item of the input waits for the mutex with the item's first letter as its key. */
+    private Workflow<List<String>, List<Long>> queued(Priority priority) {
+        Trace trace = Trace.in(folder);
+        return Workflow.define(
+                "queued",
+                (w, names) -> w.map(
+                        "each",
+                        names,
+                        name -> w.task("use")
+                                .pool(Pool.mutex("db"))
+                                .priority(priority)
+                                .poolKey(name.map(text -> text.charAt(0)))
+                                .run(() -> trace.note(name.get()))));
+    }
+
+    private Run<?> enqueue(Workflows program, Priority priority, String... names) throws InterruptedException {
+        Run<?> run = program.start(queued(priority), List.of(names));
+        Trace.until(() -> run.steps().size() == names.length);
+        return run;
+    }
+
+    private PoolShares shares() {
+        return RunStorage.of(programs.getFirst())
+                .journal()
+                .find(Streams.POOL.of("db"))
+                .map(stream -> PoolShares.read(stream.header()))
+                .orElse(PoolShares.UNUSED);
+    }
+
+    @Test
+    void keysTakeTurnsWithinAPriority() throws Exception {
+        Workflows program = newProgram();
+        Run<String> first = holding(program, "first");
+        List<Run<?>> runs = List.of(
+                enqueue(program, Priority.LOW, "low"),
+                enqueue(program, Priority.NORMAL, "a", "a", "a", "a"),
+                enqueue(program, Priority.NORMAL, "b", "b"),
+                enqueue(program, Priority.HIGH, "high", "high"));
+        first.send(ANSWER, "");
+        runs.forEach(Run::result);
+        assertEquals(
+                "high high a b a b a a low", String.join(" ", Trace.in(folder).words()));
+    }
+
+    @Test
+    void priorityHoldsAmongProgramsAndEqualOnesTakeTurns() throws Exception {
+        Run<String> first = holding(newProgram(), "first");
+        var runs = new ArrayList<Run<?>>();
+        for (String name : List.of("low", "a", "b", "high")) {
+            Priority priority =
+                    Map.of("low", Priority.LOW, "high", Priority.HIGH).getOrDefault(name, Priority.NORMAL);
+            runs.add(enqueue(newProgram(), priority, name, name, name));
+            String program = RunStorage.of(programs.getLast()).program();
+            Trace.until(() -> shares().queue().contains(program));
+        }
+        Trace.until(() -> shares().hasTurn(RunStorage.of(programs.getLast()).program()));
+        first.send(ANSWER, "");
+        runs.forEach(Run::result);
+        String order = String.join(" ", Trace.in(folder).words());
+        assertTrue(order.matches("(high ){3}((a b ){3}|(b a ){3})low low low"), order);
+    }
+
+    @Test
+    void wholeRunsShareAPoolWithALimitForEachKey() throws Exception {
+        Workflow<String, String> workflow = Workflow.durable("tenant", String.class, (w, _) -> w.signal(ANSWER))
+                .pool(Pool.slots("runs", 2))
+                .poolKey(tenant -> tenant)
+                .slotsPerKey(1);
+        Workflows one = newProgram();
+        Workflows other = newProgram();
+        Run<String> first = one.start(workflow, "a/1");
+        Trace.awaitStep(first, "answer", State.WAITING);
+        Run<String> sameKey = other.start(workflow, "a/1");
+        Trace.awaitStep(sameKey, "!run", State.WAITING);
+        Trace.awaitStep(other.start(workflow, "b"), "answer", State.WAITING);
+        Run<String> third = one.start(workflow, "c");
+        Trace.until(() -> uses(one)
+                .equals("tenant-1 a/1 HOLDING, tenant-3 b HOLDING, tenant-4 c WAITING, tenant-2 a/1 WAITING_FOR_KEY"));
+        assertEquals(OptionalInt.of(2), one.pools().getFirst().slots());
+
+        third.cancel();
+        assertThrows(WorkflowException.class, third::result);
+        first.send(ANSWER, "done");
+        assertEquals("done", first.result());
+        Trace.awaitStep(sameKey, "answer", State.WAITING);
+    }
+
+    private static String uses(Workflows program) {
+        return program.pools().stream()
+                .flatMap(pool -> Stream.concat(pool.holding().stream(), pool.waiting().stream()))
+                .map(use -> use.run() + use.step() + " " + use.key() + " " + use.state())
+                .collect(Collectors.joining(", "));
+    }
+
+    @Test
+    void wrongKeysAreRefused() {
+        Workflow<String, Integer> keyed = Workflow.define(
+                "keyed",
+                String.class,
+                (w, key) -> w.task("use").pool(Pool.mutex("db")).poolKey(key).run(() -> 1));
+        Workflows program = newProgram();
+        Run<Integer> tooLong = program.start(keyed, "k".repeat(201));
+        assertTrue(assertThrows(WorkflowException.class, tooLong::result)
+                .getMessage()
+                .contains("at most 200"));
+        Run<Integer> missing = program.start(keyed, null);
+        assertTrue(assertThrows(WorkflowException.class, missing::result)
+                .getMessage()
+                .contains("pool key is null"));
+        assertEquals(1, program.start(keyed, "line\n\ud800").result());
+        assertThrows(IllegalArgumentException.class, () -> keyed.slotsPerKey(1));
     }
 
     @Test

@@ -22,6 +22,14 @@ public final class Blocks {
         return Guards.around(scope.at(path).with(policy.tasks()), policy, guarded -> attempts(guarded, policy, body));
     }
 
+    /** Runs the steps of a whole workflow with the pool and the options of the policy. Their paths do not change. */
+    public static <T extends @Nullable Object> T workflow(Scope scope, Policy policy, Function<Scope, T> body) {
+        Scope own = scope.with(policy.tasks());
+        if (policy.pool().isEmpty()) return body.apply(own);
+        return PoolGuard.around(
+                own, own.path() + "!run", policy.pool().get(), inner -> inner.nested(inner.path(), body));
+    }
+
     /**
      * Runs the block at this path, and then its handlers, even after a cancel. The block's failure stays.
      *

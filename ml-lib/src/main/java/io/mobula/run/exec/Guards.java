@@ -1,9 +1,7 @@
 package io.mobula.run.exec;
 
-import io.mobula.run.core.AttemptId;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
-import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
@@ -26,7 +24,7 @@ final class Guards {
                 policy.deadline(),
                 inner -> policy.pool().isEmpty()
                         ? body.apply(inner)
-                        : pool(inner, policy.pool().get(), body));
+                        : PoolGuard.around(inner, inner.path(), policy.pool().get(), body));
     }
 
     /** Cancels the body when the time is up. */
@@ -69,46 +67,7 @@ final class Guards {
      * Whether the scope only replays recorded steps. A cancelled scope starts nothing and needs no guard, but its
      * finished steps must be replayed to be undone.
      */
-    private static boolean onlyReplays(Scope scope, String guard) {
+    static boolean onlyReplays(Scope scope, String guard) {
         return scope.cancellation.isCancelled() && !scope.run.history.has(guard);
-    }
-
-    /**
-     * Waits for a slot in the pool, and returns false after a cancel. A run that was paused while it waited gives its slot
-     * to the next one.
-     */
-    private static boolean acquire(Scope scope, Pools.Limit limit, AttemptId holder) {
-        LiveRun run = scope.run;
-        while (scope.await(run.unpaused()) && scope.await(run.acquire(limit, holder))) {
-            if (run.unpaused().isDone()) return true;
-            run.services.pools().release(limit.name(), holder);
-        }
-        return false;
-    }
-
-    private static <T extends @Nullable Object> T pool(Scope scope, Pools.Limit limit, Function<Scope, T> body) {
-        LiveRun run = scope.run;
-        String path = scope.path() + "!pool";
-        if (scope.pools.contains(limit.name()) || onlyReplays(scope, path)) return body.apply(scope);
-        StepHistory entry = scope.open(path, StepKind.POOL, limit.name());
-        if (entry.hasEnded()) return body.apply(scope.holding(limit.name()));
-        AttemptId holder = run.attempt(entry);
-        try {
-            if (!run.slots.containsKey(holder)) {
-                boolean lostSlot = entry.last() instanceof RunEvent.Running;
-                if (lostSlot) run.writer.append(entry.began());
-                if (acquire(scope, limit, holder)) run.writer.append(new RunEvent.Running(path, "", run.now()));
-                // After a cancel, the body is entered without a slot only to replay and undo its finished steps.
-                else if (!lostSlot && !run.history.has(scope.path())) scope.checkNotCancelled(scope.path());
-            }
-            return body.apply(scope.holding(limit.name()));
-        } finally {
-            // The next holder may belong to another run, so it may start only when this end is on disk.
-            var released = run.writer.commit(scope.success(path, Value.NOTHING)).thenAccept(written -> {
-                String pool = written ? run.slots.remove(holder) : null;
-                if (pool != null) run.services.pools().release(pool, holder);
-            });
-            run.hooks().pending(released);
-        }
     }
 }

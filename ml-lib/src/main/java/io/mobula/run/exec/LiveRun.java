@@ -10,14 +10,13 @@ import io.mobula.run.host.Work;
 import io.mobula.run.log.Commands;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
+import io.mobula.run.log.PoolTicket;
 import io.mobula.run.log.RunCommand;
-import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunHistory;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.StepHistory;
-import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import java.util.List;
@@ -36,12 +35,14 @@ public final class LiveRun {
     final Services services;
     final RunSummary.Identity identity;
     final String id;
+    final String program;
     final RunCommand.Start start;
     final int generation;
     final RunHistory history;
     final RunWriter writer;
     final Optional<RunTrace> trace;
     final SignalInbox signals;
+    final RunAssets assets;
     final RetryPauses retryPauses = new RetryPauses();
     /** Cancelled when the run ends here in any way. Only this cancels cleanup steps. */
     final Cancellation life = new Cancellation();
@@ -68,6 +69,8 @@ public final class LiveRun {
         this.store = store;
         this.identity = stored.summary().identity();
         this.id = identity.id();
+        this.program = stored.summary().program();
+        this.assets = new RunAssets(services.storage().journal());
         Commands commands = store.commands(id);
         this.start = commands.start();
         this.definition = commands.definition();
@@ -88,8 +91,9 @@ public final class LiveRun {
     private void inherit(StepHistory step) {
         if (trace.isPresent()) trace.get().inherit(step);
         if (step.isOpen() && step.kind().runsOnHost()) attempts.add(attempt(step));
-        if (step.kind() == StepKind.POOL && step.last() instanceof RunEvent.Running) {
-            String pool = step.began().step().detail();
+        assets.inherit(step);
+        if (PoolTicket.holdsSlot(step, program)) {
+            String pool = PoolTicket.parse(step.began().step().detail()).countedPool();
             if (services.pools().inherit(pool, attempt(step))) slots.put(attempt(step), pool);
         }
     }
@@ -115,9 +119,9 @@ public final class LiveRun {
             Class<?> owner = classes.apply(definition.ownerClass());
             Thread.currentThread().setContextClassLoader(owner.getClassLoader());
             Scope root = Scope.root(this, owner, cancellation);
-            RunProgram program = programs.load(definition, root.values());
+            RunProgram code = programs.load(definition, root.values());
             try {
-                end(new Ending.Succeeded(root.nested("", scope -> program.run(scope, input(scope)))));
+                end(new Ending.Succeeded(root.nested("", scope -> code.run(scope, input(scope)))));
             } catch (StepFailure failure) {
                 end(failure.ending());
             }
@@ -257,11 +261,11 @@ public final class LiveRun {
         }
     }
 
-    CompletableFuture<Boolean> acquire(Pools.Limit pool, AttemptId step) {
+    CompletableFuture<Boolean> acquire(Pools.Claim claim, AttemptId step) {
         synchronized (acquireLock) {
             checkAlive();
-            slots.put(step, pool.name());
-            return services.pools().acquire(pool, step);
+            slots.put(step, claim.pool());
+            return services.pools().acquire(claim, step);
         }
     }
 

@@ -7,6 +7,7 @@ import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -50,8 +51,13 @@ public final class LocalSteps {
     }
 
     private static void record(Scope scope, String path, RunEvent.Step step) {
+        scope.run.writer.append(entry(scope, path, step).toArray(RunEvent[]::new));
+    }
+
+    /** The events of an entry that ends as it begins. */
+    static List<RunEvent> entry(Scope scope, String path, RunEvent.Step step) {
         LiveRun run = scope.run;
-        run.writer.append(
+        return List.of(
                 new RunEvent.Began(path, step, run.generation, 1, run.now()), scope.success(path, Value.NOTHING));
     }
 

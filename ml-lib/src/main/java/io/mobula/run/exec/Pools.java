@@ -2,14 +2,15 @@ package io.mobula.run.exec;
 
 import io.mobula.api.spi.Journal;
 import io.mobula.run.core.AttemptId;
+import io.mobula.run.core.PoolQueue;
 import io.mobula.run.host.Threads;
 import io.mobula.run.log.PoolShares;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -30,21 +31,29 @@ public final class Pools {
     /**
      * The limits of one pool.
      *
-     * @param interval the least time between two starts
+     * @param slotsPerKey how many of the slots the steps of one key may hold
      */
-    public record Limit(String name, int slots, Duration interval) {}
+    public record Limit(String name, PoolShares.Size size, OptionalInt slotsPerKey) {}
 
-    private record Waiter(Limit limit, CompletableFuture<Boolean> admitted) {}
+    /** A step's wait for a slot of the pool with this name and size. */
+    record Claim(String pool, PoolShares.Size size, PoolQueue.Place place) {}
+
+    private record Waiter(PoolShares.Size size, CompletableFuture<Boolean> admitted) {}
 
     private static final class Pool {
         final Set<AttemptId> holders = new HashSet<>();
-        final LinkedHashMap<AttemptId, Waiter> waiters = new LinkedHashMap<>();
+        final PoolQueue<Waiter> waiters = new PoolQueue<>();
+
+        /** The size that the latest step has named. */
+        Optional<PoolShares.Size> size = Optional.empty();
 
         /** Whether the interval after the latest start is still running. */
         boolean inRateInterval;
 
+        /** The highest priority with which another program waits. Set when this one has the turn. */
+        OptionalInt priorityOfOthers = OptionalInt.empty();
+
         boolean hasTurn;
-        boolean othersWait;
         int slotsOfOthers;
         boolean startedInTurn;
         boolean startedSinceRead;
@@ -54,6 +63,18 @@ public final class Pools {
 
         /** Wakes the pool's thread. */
         CompletableFuture<Boolean> changed = new CompletableFuture<>();
+
+        boolean othersWait() {
+            return priorityOfOthers.isPresent();
+        }
+
+        /** Whether a step waits here that comes before those of the other programs. Equal priorities take turns. */
+        boolean hasNextStep() {
+            if (waiters.isEmpty()) return false;
+            int own = waiters.first().place().priority();
+            int others = priorityOfOthers.orElse(Integer.MIN_VALUE);
+            return own > others || (own == others && !startedInTurn);
+        }
 
         boolean isUnused() {
             return !inRateInterval && holders.isEmpty() && waiters.isEmpty();
@@ -100,16 +121,17 @@ public final class Pools {
         pools.values().forEach(pool -> pool.changed.complete(true));
     }
 
-    /** Completes when the step has its slot. The steps of one program are admitted in the order in which they asked. */
-    synchronized CompletableFuture<Boolean> acquire(Limit limit, AttemptId step) {
+    /** Completes when the step has its slot. {@link PoolQueue} orders the steps of one program. */
+    synchronized CompletableFuture<Boolean> acquire(Claim claim, AttemptId step) {
         if (hooks.isDryRun()) return CompletableFuture.completedFuture(true);
-        var waiter = new Waiter(limit, new CompletableFuture<>());
-        Pool pool = pools.computeIfAbsent(limit.name(), name -> {
+        var waiter = new Waiter(claim.size(), new CompletableFuture<>());
+        Pool pool = pools.computeIfAbsent(claim.pool(), name -> {
             var fresh = new Pool();
             threads.execute(() -> syncShares(name, fresh));
             return fresh;
         });
-        pool.waiters.put(step, waiter);
+        pool.size = Optional.of(claim.size());
+        pool.waiters.add(step, claim.place(), waiter);
         update(pool);
         return waiter.admitted();
     }
@@ -130,24 +152,23 @@ public final class Pools {
 
     private void update(Pool pool) {
         admit(pool);
-        if (!pool.hasTurn || pool.othersWait) pool.changed.complete(true);
+        if (!pool.hasTurn || pool.othersWait()) pool.changed.complete(true);
     }
 
     private void admit(Pool pool) {
-        while (pool.hasTurn
-                && !(pool.othersWait && pool.startedInTurn)
-                && !pool.inRateInterval
-                && !pool.waiters.isEmpty()) {
-            Waiter first = pool.waiters.firstEntry().getValue();
-            if (pool.holders.size() + pool.slotsOfOthers >= first.limit().slots()) break;
-            pool.holders.add(pool.waiters.pollFirstEntry().getKey());
+        while (pool.hasTurn && !pool.inRateInterval && pool.hasNextStep()) {
+            PoolQueue.Entry<Waiter> next = pool.waiters.first();
+            Waiter first = next.waiter();
+            if (pool.holders.size() + pool.slotsOfOthers >= first.size().slots()) break;
+            pool.waiters.startFirst();
+            pool.holders.add(next.step());
             pool.startedInTurn = true;
             pool.startedSinceRead = true;
             first.admitted().complete(true);
-            if (first.limit().interval().isPositive()) {
+            if (first.size().interval().isPositive()) {
                 pool.inRateInterval = true;
                 long untilMillis = timers.now()
-                        + first.limit().interval().plusNanos(999_999).toMillis();
+                        + first.size().interval().plusNanos(999_999).toMillis();
                 var _ = timers.at(untilMillis).thenRunAsync(() -> endRateInterval(pool), threads);
             }
         }
@@ -185,23 +206,29 @@ public final class Pools {
         PoolShares shares = stored.living();
         pool.changed = changed;
         if (!shares.equals(stored.written())) return shares;
-        if (shares.hasTurn(program) && stored.version() != pool.passedVersion) {
+        boolean isFirst = shares.hasTurn(program);
+        if (isFirst && stored.version() != pool.passedVersion) {
             pool.hasTurn = true;
-            pool.othersWait = shares.queue().size() > 1;
+            pool.priorityOfOthers = shares.priorityOfOthers(program);
             pool.slotsOfOthers = shares.slotsOfOthers(program);
             admit(pool);
-            boolean needsTurn = pool.othersWait
-                    ? !pool.waiters.isEmpty() && !pool.startedInTurn
-                    : !pool.waiters.isEmpty() || pool.startedSinceRead;
+            boolean needsTurn = pool.hasNextStep() || (!pool.othersWait() && pool.startedSinceRead);
             pool.startedSinceRead = false;
-            if (needsTurn || pool.inRateInterval) return shares;
+            if (needsTurn || pool.inRateInterval) return withOwnSize(shares, pool);
         }
-        if (shares.hasTurn(program)) pool.passedVersion = stored.version();
+        if (isFirst) pool.passedVersion = stored.version();
         pool.hasTurn = false;
         pool.startedInTurn = false;
-        if (shares.hasTurn(program) || pool.waiters.isEmpty()) shares = shares.dequeued(program);
         shares = shares.withSlots(program, pool.holders.size());
-        return pool.waiters.isEmpty() ? shares : shares.enqueued(program);
+        if (isFirst || pool.waiters.isEmpty()) shares = shares.dequeued(program);
+        if (!pool.waiters.isEmpty())
+            shares = shares.enqueued(program, pool.waiters.first().place().priority());
+        if (isFirst) shares = shares.byPriority();
+        return isFirst || shares.hasTurn(program) ? withOwnSize(shares, pool) : shares;
+    }
+
+    private static PoolShares withOwnSize(PoolShares shares, Pool pool) {
+        return pool.size.map(shares::withSize).orElse(shares);
     }
 
     private synchronized boolean removeIfUnused(String name, Pool pool) {

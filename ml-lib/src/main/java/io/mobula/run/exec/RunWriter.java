@@ -1,5 +1,7 @@
 package io.mobula.run.exec;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.host.Threads;
@@ -41,6 +43,7 @@ final class RunWriter {
     private static final long LINGER_MILLIS = 2;
 
     private static final int MOST_RECORD_BYTES = 512 << 10;
+    private static final int PART_BYTES = 32;
     private static final long RETRY_MILLIS = 1_000;
     private static final int RETRIES_PER_WARNING = 60;
     /** The events of finished rounds are removed after this many new events, or when their files are this large. */
@@ -54,6 +57,9 @@ final class RunWriter {
         final Set<SavedValue.File> files = new LinkedHashSet<>();
         final CompletableFuture<Boolean> written = new CompletableFuture<>();
 
+        /** Changes to other streams, which take effect together with the events. */
+        final List<Transaction.Part> others = new ArrayList<>(0);
+
         /** The events once more, if the run is traced. */
         final List<RunEvent> traced = new ArrayList<>();
 
@@ -63,6 +69,7 @@ final class RunWriter {
         @Nullable
         Ending ending;
 
+        long otherBytes;
         int events;
         boolean due;
         boolean endsRound;
@@ -127,6 +134,26 @@ final class RunWriter {
         return change(batch -> add(batch, event));
     }
 
+    /** Writes the events at once, in one transaction with changes to other streams. Those must have no conditions. */
+    synchronized CompletableFuture<Boolean> commit(List<RunEvent> events, Transaction others) {
+        return change(batch -> {
+            events.forEach(event -> add(batch, event));
+            batch.others.addAll(others.parts());
+            batch.otherBytes += sizeBytes(others);
+        });
+    }
+
+    /** About the size of the names, headers and records in a transaction. */
+    static long sizeBytes(Transaction change) {
+        long total = 0;
+        for (Transaction.Part part : change.parts()) {
+            total += PART_BYTES + part.stream().getBytes(UTF_8).length;
+            if (part instanceof Transaction.Append append) total += append.record().length;
+            if (part instanceof Transaction.SetHeader set) total += set.header().length;
+        }
+        return total;
+    }
+
     private void add(Batch batch, RunEvent event) {
         batch.add(event);
         if (trace.isPresent()) batch.traced.add(event);
@@ -166,7 +193,7 @@ final class RunWriter {
     }
 
     private Batch openBatch() {
-        if (batches.isEmpty() || batches.getLast().record.size() >= MOST_RECORD_BYTES) {
+        if (batches.isEmpty() || batches.getLast().record.size() + batches.getLast().otherBytes >= MOST_RECORD_BYTES) {
             batches.add(new Batch());
             hooks.pending(batches.getLast().written);
         }
@@ -224,6 +251,7 @@ final class RunWriter {
 
     private boolean write(Batch batch, Transaction change) {
         change.append(stream, batch.record.toBytes()).keep(stream, batch.files);
+        batch.others.forEach(change::add);
         if (batch.summary != null) RunStore.setSummary(change, batch.summary);
         if (batch.ending != null)
             change.append(Streams.RUN.of(stored.summary().id()), RunCodec.bytes(batch.ending))

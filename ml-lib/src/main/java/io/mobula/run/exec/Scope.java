@@ -202,7 +202,7 @@ public final class Scope {
         return copy;
     }
 
-    Scope with(TaskOptions more) {
+    public Scope with(TaskOptions more) {
         Scope copy = at(path);
         copy.options = more.within(options);
         return copy;

@@ -2,19 +2,32 @@ package io.mobula.run.exec;
 
 import io.mobula.api.Priority;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.PrintableText;
 import io.mobula.run.core.Demand;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Options that only tasks use. A task takes each from the nearest scope that sets it. */
+/**
+ * Options that steps inherit. A step takes each from the nearest scope that sets it.
+ *
+ * @param poolKey the key by which the steps that wait for a pool take turns
+ */
 public record TaskOptions(
-        Map<String, Double> amounts, Optional<Priority> priority, Optional<Caching> cache, boolean atMostOnce) {
+        Map<String, Double> amounts,
+        Optional<Priority> priority,
+        Optional<Caching> cache,
+        boolean atMostOnce,
+        Optional<String> poolKey) {
+    private static final int MOST_KEY_CHARS = 200;
+
     static final TaskOptions NONE = of(Resources.none());
     static final TaskOptions DEFAULTS = of(Resources.cpus(1));
-    public static final TaskOptions AT_MOST_ONCE = new TaskOptions(Map.of(), Optional.empty(), Optional.empty(), true);
+    public static final TaskOptions AT_MOST_ONCE =
+            new TaskOptions(Map.of(), Optional.empty(), Optional.empty(), true, Optional.empty());
 
     /**
      * How long, and under which key, the result of a task is cached.
@@ -24,15 +37,25 @@ public record TaskOptions(
     public record Caching(Duration age, List<String> keys) {}
 
     public static TaskOptions of(Resources resources) {
-        return new TaskOptions(Map.copyOf(resources.amounts()), Optional.empty(), Optional.empty(), false);
+        return new TaskOptions(
+                Map.copyOf(resources.amounts()), Optional.empty(), Optional.empty(), false, Optional.empty());
     }
 
     public static TaskOptions of(Priority priority) {
-        return new TaskOptions(Map.of(), Optional.of(priority), Optional.empty(), false);
+        return new TaskOptions(Map.of(), Optional.of(priority), Optional.empty(), false, Optional.empty());
     }
 
     public static TaskOptions of(Caching cache) {
-        return new TaskOptions(Map.of(), Optional.empty(), Optional.of(cache), false);
+        return new TaskOptions(Map.of(), Optional.empty(), Optional.of(cache), false, Optional.empty());
+    }
+
+    /** Throws {@link IllegalArgumentException} if the key is missing or too long. */
+    public static TaskOptions ofPoolKey(@Nullable String key) {
+        if (key == null) throw new IllegalArgumentException("The pool key is null. Use the empty text for no key");
+        if (key.length() > MOST_KEY_CHARS)
+            throw new IllegalArgumentException(
+                    "The pool key has " + key.length() + " characters: it may have at most " + MOST_KEY_CHARS);
+        return new TaskOptions(Map.of(), Optional.empty(), Optional.empty(), false, Optional.of(PrintableText.of(key)));
     }
 
     TaskOptions within(TaskOptions outer) {
@@ -40,14 +63,23 @@ public record TaskOptions(
         var all = new HashMap<>(outer.amounts);
         all.putAll(amounts);
         return new TaskOptions(
-                Map.copyOf(all), priority.or(outer::priority), cache.or(outer::cache), atMostOnce || outer.atMostOnce);
+                Map.copyOf(all),
+                priority.or(outer::priority),
+                cache.or(outer::cache),
+                atMostOnce || outer.atMostOnce,
+                poolKey.or(outer::poolKey));
     }
 
     TaskOptions withoutCache() {
-        return new TaskOptions(amounts, priority, Optional.empty(), atMostOnce);
+        return new TaskOptions(amounts, priority, Optional.empty(), atMostOnce, poolKey);
+    }
+
+    /** The priority as a number, which is 0 for the normal one. */
+    int rank() {
+        return priority.orElse(Priority.NORMAL).compareTo(Priority.NORMAL);
     }
 
     Demand demand() {
-        return new Demand(amounts, priority.orElse(Priority.NORMAL).compareTo(Priority.NORMAL));
+        return new Demand(amounts, rank());
     }
 }

@@ -17,11 +17,8 @@ import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -48,8 +45,13 @@ public final class TaskStep {
     private final RunEvent.Step identity;
     private final Policy policy;
     private final TaskCode.Saved code;
+    private final AssetInputs inputs;
+    private final AssetOutputs outputs;
 
-    private TaskStep(Scope scope, RunEvent.Step identity, Policy policy, TaskCode code) {
+    private TaskStep(
+            Scope scope, RunEvent.Step identity, Policy policy, TaskCode code, Optional<String> recordedInputs) {
+        this.inputs = new AssetInputs(scope, policy.assets(), recordedInputs);
+        this.outputs = new AssetOutputs(scope, policy.assets(), inputs);
         this.scope = scope;
         this.run = scope.run;
         this.identity = identity;
@@ -67,9 +69,11 @@ public final class TaskStep {
         var identity = new RunEvent.Step(StepKind.TASK, code.hash(), "", 0);
         Scope own = scope.at(path).with(policy.tasks());
         if (undo.isPresent()) own.options = own.options.withoutCache(); // a cached result might have been undone
+        if (policy.assets().check().isPresent()) own.options = own.options.withoutCache();
         Optional<StepHistory> recorded = own.recorded(path, identity);
+        Optional<String> recordedInputs = AssetInputs.takeEntries(own, policy.assets());
         Function<Scope, Value> attempts = guarded -> {
-            Value result = run(guarded, identity, policy, code, recorded);
+            Value result = run(guarded, identity, policy, code, recorded, recordedInputs);
             undo.ifPresent(body -> scope.undos.add(failed -> undo(failed, StepPaths.undo(path), body.apply(result))));
             return result;
         };
@@ -80,11 +84,16 @@ public final class TaskStep {
 
     private static void undo(Scope failed, String path, TaskCode code) {
         var identity = new RunEvent.Step(StepKind.UNDO, code.hash(), failed.path(), 0);
-        var _ = run(failed.at(path), identity, Policy.NONE, code, failed.recorded(path, identity));
+        var _ = run(failed.at(path), identity, Policy.NONE, code, failed.recorded(path, identity), Optional.empty());
     }
 
     private static Value run(
-            Scope scope, RunEvent.Step identity, Policy policy, TaskCode code, Optional<StepHistory> recorded) {
+            Scope scope,
+            RunEvent.Step identity,
+            Policy policy,
+            TaskCode code,
+            Optional<StepHistory> recorded,
+            Optional<String> recordedInputs) {
         if (recorded.filter(StepHistory::hasEnded).isPresent()) return Scope.result(recorded.get());
         if (recorded.isEmpty() && !scope.await(scope.run.unpaused())) scope.checkNotCancelled(scope.path());
         if (recorded.isPresent() && scope.run.hooks().isDryRun()) scope.stop();
@@ -94,7 +103,8 @@ public final class TaskStep {
                 scope,
                 new RunEvent.Step(identity.kind(), identity.codeHash(), identity.detail(), repeats),
                 policy,
-                code);
+                code,
+                recordedInputs);
         StepHistory step = recorded.orElseGet(task::firstAttempt);
         while (!step.hasEnded()) step = step.isOpen() ? task.adopt(step) : task.retry(step);
         return Scope.result(step);
@@ -102,15 +112,19 @@ public final class TaskStep {
 
     private StepHistory firstAttempt() {
         StepHistory step = scope.begin(scope.path(), identity);
+        resolveInputs(step);
         Optional<StepCache.Entry> cached = scope.options
                 .cache()
                 .filter(_ -> identity.repeats() == 0)
                 .flatMap(rule -> cache().find(cacheKey(rule), rule.age(), run.now()))
                 .filter(entry -> entry.artifacts().stream()
                         .allMatch(use -> use.isRead() || code.body().isStored(use, scope.values())));
-        if (cached.isEmpty()) return launch(step);
+        Optional<List<RunEvent>> versions =
+                cached.flatMap(_ -> scope.options.cache()).flatMap(rule -> outputs.reuse(cacheKey(rule)));
+        if (versions.isEmpty()) return launch(step);
         var hit = new RunEvent.Succeeded(scope.path(), cached.get().value(), true, run.now());
         var events = new ArrayList<RunEvent>(List.of(step.began(), hit));
+        events.addAll(versions.get());
         for (ArtifactUse use : cached.get().artifacts()) events.add(new RunEvent.Used(scope.path(), use));
         run.writer.append(events.toArray(RunEvent[]::new));
         return step.after(hit);
@@ -121,8 +135,18 @@ public final class TaskStep {
         CompletableFuture<Boolean> timer = run.services.timers().at(dueMillis);
         run.retryPauses.add(scope.path(), step.began().attempt(), timer);
         if (!scope.awaitTimer(timer) || !scope.await(run.unpaused())) throw scope.fail(Failure.cancelled(scope.path()));
-        return launch(step.after(new RunEvent.Began(
-                scope.path(), identity, run.generation, step.began().attempt() + 1, run.now())));
+        StepHistory next = step.after(new RunEvent.Began(
+                scope.path(), identity, run.generation, step.began().attempt() + 1, run.now()));
+        resolveInputs(next);
+        return launch(next);
+    }
+
+    /** Finds the versions of the assets that the attempt reads. Fails the step if it may not read them. */
+    private void resolveInputs(StepHistory attempt) {
+        Optional<Failure> refusal = inputs.resolve();
+        if (refusal.isEmpty()) return;
+        run.writer.append(attempt.began(), failure(refusal.get(), Optional.empty()));
+        throw new StepFailure(refusal.get());
     }
 
     private StepHistory launch(StepHistory step) {
@@ -158,18 +182,25 @@ public final class TaskStep {
                         scope.path(), scope.options.demand().amounts(), used.cpuMillis(), used.allocatedBytes())));
         RunEvent end = switch (result.ending()) {
             case Ending.Succeeded(Value value) -> {
-                var entry = new StepCache.Entry(value, result.artifacts());
-                for (ArtifactUse use : entry.artifacts()) run.writer.append(new RunEvent.Used(scope.path(), use));
-                scope.options.cache().ifPresent(rule -> cache().put(cacheKey(rule), entry, rule.age(), run.now()));
+                for (ArtifactUse use : result.artifacts()) run.writer.append(new RunEvent.Used(scope.path(), use));
                 yield scope.success(scope.path(), value);
             }
             case Ending.Failed(Failure failure, var _) ->
                 failure.reason() == Failure.Reason.LOST ? lost(step, failure) : failed(step, failure);
         };
-        var _ = run.writer.commitSoon(end).thenAccept(written -> {
+        Optional<TaskOptions.Caching> caching = scope.options.cache();
+        String key = caching.map(this::cacheKey).orElse("");
+        AssetOutputs.Recorded recorded = outputs.record(end, result.assets(), key);
+        if (caching.isPresent() && recorded.end() instanceof RunEvent.Succeeded success)
+            cache().put(
+                            key,
+                            new StepCache.Entry(success.value(), result.artifacts()),
+                            caching.get().age(),
+                            run.now());
+        var _ = recorded.written().thenAccept(written -> {
             if (written && run.attempts.remove(attempt)) run.services.hosts().recorded(attempt);
         });
-        return step.after(end);
+        return step.after(recorded.end());
     }
 
     private RunEvent failed(StepHistory step, Failure failure) {
@@ -219,12 +250,8 @@ public final class TaskStep {
 
     private String cacheKey(TaskOptions.Caching rule) {
         var key = new RecordWriter().number(identity.codeHash()).list(rule.keys(), RecordWriter::text);
-        byte[] bytes = key.list(code.arguments(), RecordWriter::value).toBytes();
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("Every JVM has SHA-256", impossible);
-        }
+        outputs.addTo(key.list(code.arguments(), RecordWriter::value));
+        return key.sha256();
     }
 
     /** Records the node and the output of one attempt. */

@@ -5,7 +5,7 @@
  * <p>A {@link io.mobula.run.exec.Scope} is the position of one thread in the run. Methods that take one block until
  * their step has ended, and throw {@link io.mobula.run.exec.StepFailure} if it has no result.
  *
- * <p>Depends on the API, {@code run.core}, {@code run.log} and {@code run.host}.
+ * <p>Depends on the API, {@code run.core}, {@code run.log}, {@code run.asset} and {@code run.host}.
  */
 @NullMarked
 package io.mobula.run.exec;

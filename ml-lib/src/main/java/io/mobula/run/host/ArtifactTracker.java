@@ -1,21 +1,30 @@
 package io.mobula.run.host;
 
+import io.mobula.run.asset.AssetReport;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Values;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the artifacts that the body of one attempt saves and reads. Thread safety: any thread. */
+/**
+ * Collects the artifacts that the body of one attempt saves and reads, and its reports about assets. Thread safety: any
+ * thread.
+ */
 public final class ArtifactTracker {
     private static final ScopedValue<ArtifactTracker> CURRENT = ScopedValue.newInstance();
 
     private final AttemptId attempt;
     private final Values values;
     private final Set<ArtifactUse> uses = new LinkedHashSet<>();
+    private final Map<String, AssetReport> reports = new LinkedHashMap<>();
+    private boolean isResultEmpty;
 
     ArtifactTracker(AttemptId attempt, Values values) {
         this.attempt = attempt;
@@ -42,6 +51,19 @@ public final class ArtifactTracker {
     /** The uses so far, in their order. */
     public synchronized List<ArtifactUse> uses() {
         return List.copyOf(uses);
+    }
+
+    public synchronized void report(String asset, UnaryOperator<AssetReport> change) {
+        reports.put(asset, change.apply(reports.getOrDefault(asset, AssetReport.EMPTY)));
+    }
+
+    /** Notes that the result says nothing about the data that the body has written. */
+    public synchronized void noteEmptyResult() {
+        isResultEmpty = true;
+    }
+
+    synchronized AssetReports reports() {
+        return new AssetReports(Map.copyOf(reports), isResultEmpty);
     }
 
     @Nullable

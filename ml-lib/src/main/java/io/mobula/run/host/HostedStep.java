@@ -39,6 +39,7 @@ final class HostedStep {
     private OptionalLong beganMillis = OptionalLong.empty();
     private boolean announced;
     private volatile List<ArtifactUse> artifacts = List.of();
+    private volatile AssetReports assets = AssetReports.NONE;
     private volatile Optional<ThreadUsage> usage = Optional.empty();
     /** The reason for the interrupt; null until the body is stopped. */
     private volatile @Nullable Failure stopped;
@@ -84,6 +85,7 @@ final class HostedStep {
                 }
             });
             artifacts = tracker.uses();
+            assets = tracker.reports();
             ended.accept(new Ending.Succeeded(save(values, value)));
         } catch (Exception | Error thrown) {
             ended.accept(new Ending.Failed(values.failure(id.path(), thrown)));
@@ -150,6 +152,7 @@ final class HostedStep {
                 counts ? ending : new Ending.Failed(stopped),
                 output.takeRest(),
                 artifacts,
-                usage.filter(_ -> announced));
+                usage.filter(_ -> announced),
+                assets);
     }
 }

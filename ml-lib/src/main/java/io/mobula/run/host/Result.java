@@ -12,7 +12,13 @@ import java.util.Optional;
  * @param output the part of the body's output that was not reported while it ran
  * @param usage empty for a short body
  */
-public record Result(Ending ending, String output, List<ArtifactUse> artifacts, Optional<ThreadUsage> usage) {
+public record Result(
+        Ending ending, String output, List<ArtifactUse> artifacts, Optional<ThreadUsage> usage, AssetReports assets) {
+    /** Reads the results of a host of the first release. */
+    public Result(Ending ending, String output, List<ArtifactUse> artifacts, Optional<ThreadUsage> usage) {
+        this(ending, output, artifacts, usage, AssetReports.NONE);
+    }
+
     static Result of(Failure failure) {
         return new Result(new Ending.Failed(failure), "", List.of(), Optional.empty());
     }

@@ -13,6 +13,9 @@ public record Failure(String step, Reason reason, String message, Thrown thrown)
     private static final int MOST_MESSAGE_CHARS = 2_000;
     private static final int MOST_STACK_CHARS = 8_000;
 
+    /** Marks the failure of an asset's check among the thrown types. Earlier releases could not read a new reason. */
+    private static final String CHECK = "asset_check_failed";
+
     public enum Reason {
         THREW,
         TIMED_OUT,
@@ -48,6 +51,15 @@ public record Failure(String step, Reason reason, String message, Thrown thrown)
 
     public static Failure cancelled(String step) {
         return new Failure(step, Reason.CANCELLED, "it was cancelled");
+    }
+
+    /** A step that a blocking check of an asset has stopped. */
+    public static Failure ofCheck(String step, String message) {
+        return new Failure(step, Reason.THREW, message, new Thrown(List.of(CHECK), "", Value.NOTHING));
+    }
+
+    public boolean isOfCheck() {
+        return thrown.types().contains(CHECK);
     }
 
     /** A step that did not end within its time limit. */

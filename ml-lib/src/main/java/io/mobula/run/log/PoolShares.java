@@ -1,8 +1,12 @@
 package io.mobula.run.log;
 
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -10,25 +14,51 @@ import java.util.stream.Stream;
 /**
  * The stored state of a pool that several programs may use.
  *
+ * <p>Deciders of the first release read only the queue and the slots, and drop the rest when they write. So the limit on
+ * slots never depends on the rest.
+ *
  * @param queue the programs that want to start steps. The first one has the turn: only it may give out slots
  * @param slots the number of slots that each program holds. That of the program with the turn may be outdated
+ * @param priorities the priority of the next step of each program in the queue, unless it is 0
+ * @param size the limits that the program with the turn has used last, for people only
  */
-public record PoolShares(List<String> queue, Map<String, Integer> slots) {
-    public static final PoolShares UNUSED = new PoolShares(List.of(), Map.of());
+public record PoolShares(
+        List<String> queue, Map<String, Integer> slots, Map<String, Integer> priorities, Optional<Size> size) {
+    public static final PoolShares UNUSED = new PoolShares(List.of(), Map.of(), Map.of(), Optional.empty());
+
+    /**
+     * The limits of a pool.
+     *
+     * @param interval the least time between two starts
+     */
+    public record Size(int slots, Duration interval) {}
+
+    public PoolShares {
+        if (queue.isEmpty() && slots.isEmpty()) size = Optional.empty();
+    }
 
     public static PoolShares read(byte[] header) {
         var in = new RecordReader(header);
         List<String> queue = in.list(RecordReader::text);
-        var slots = new TreeMap<String, Integer>();
-        in.list(_ -> Map.entry(in.text(), in.smallNumber()))
-                .forEach(share -> slots.put(share.getKey(), share.getValue()));
-        return new PoolShares(queue, slots);
+        Map<String, Integer> slots = in.map(RecordReader::smallNumber);
+        if (!in.hasMore()) return new PoolShares(queue, slots, Map.of(), Optional.empty());
+        return new PoolShares(
+                queue,
+                slots,
+                in.map(_ -> (int) in.number()),
+                in.optional(_ -> new Size((int) in.number(), Duration.ofSeconds(in.number(), in.number()))));
     }
 
     public byte[] toBytes() {
         return new RecordWriter()
                 .list(queue, RecordWriter::text)
-                .list(slots.entrySet(), (out, share) -> out.text(share.getKey()).number(share.getValue()))
+                .map(slots, (out, number) -> out.number(number))
+                .map(priorities, (out, number) -> out.number(number))
+                .optional(
+                        size,
+                        (out, limits) -> out.number(limits.slots)
+                                .number(limits.interval.toSeconds())
+                                .number(limits.interval.toNanosPart()))
                 .toBytes();
     }
 
@@ -46,21 +76,58 @@ public record PoolShares(List<String> queue, Map<String, Integer> slots) {
         return slots.values().stream().mapToInt(Integer::intValue).sum() - slots.getOrDefault(program, 0);
     }
 
+    /** The highest priority with which another program waits; empty if none does. */
+    public OptionalInt priorityOfOthers(String program) {
+        return queue.stream()
+                .filter(other -> !other.equals(program))
+                .mapToInt(this::priority)
+                .max();
+    }
+
     public PoolShares withSlots(String program, int count) {
-        var next = new TreeMap<>(slots);
-        if (count == 0) next.remove(program);
-        else next.put(program, count);
-        return new PoolShares(queue, next);
+        return new PoolShares(queue, with(slots, program, count), priorities, size);
+    }
+
+    public PoolShares withSize(Size limits) {
+        return new PoolShares(queue, slots, priorities, Optional.of(limits));
     }
 
     /** Adds the program at the end of the queue, unless it has a place. */
-    public PoolShares enqueued(String program) {
+    public PoolShares enqueued(String program, int priority) {
         return new PoolShares(
-                Stream.concat(queue.stream(), Stream.of(program)).distinct().toList(), slots);
+                Stream.concat(queue.stream(), Stream.of(program)).distinct().toList(),
+                slots,
+                with(priorities, program, priority),
+                size);
     }
 
     public PoolShares dequeued(String program) {
         return new PoolShares(
-                queue.stream().filter(other -> !other.equals(program)).toList(), slots);
+                queue.stream().filter(other -> !other.equals(program)).toList(),
+                slots,
+                with(priorities, program, 0),
+                size);
+    }
+
+    /** Moves higher priorities to the front. This passes the turn, so only the program that had it may write the result. */
+    public PoolShares byPriority() {
+        return new PoolShares(
+                queue.stream()
+                        .sorted(Comparator.comparingInt(program -> -priority(program)))
+                        .toList(),
+                slots,
+                priorities,
+                size);
+    }
+
+    private int priority(String program) {
+        return priorities.getOrDefault(program, 0);
+    }
+
+    private static Map<String, Integer> with(Map<String, Integer> numbers, String program, int number) {
+        var next = new TreeMap<>(numbers);
+        if (number == 0) next.remove(program);
+        else next.put(program, number);
+        return next;
     }
 }

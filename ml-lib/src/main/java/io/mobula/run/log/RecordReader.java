@@ -5,7 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.mobula.api.spi.SavedValue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Reads the fields that a {@link RecordWriter} has written. Throws {@link IllegalStateException} for other bytes. */
@@ -49,6 +52,17 @@ public final class RecordReader {
         var items = new ArrayList<T>(count);
         for (int i = 0; i < count; i++) items.add(each.apply(this));
         return items;
+    }
+
+    /** The entries are in the order in which they were written. */
+    public <T> Map<String, T> map(Function<RecordReader, T> each) {
+        var entries = new LinkedHashMap<String, T>();
+        for (int left = length(); left > 0; left--) entries.put(text(), each.apply(this));
+        return entries;
+    }
+
+    public <T> Optional<T> optional(Function<RecordReader, T> present) {
+        return list(present).stream().findFirst();
     }
 
     public Value value() {

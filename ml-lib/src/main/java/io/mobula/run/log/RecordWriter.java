@@ -4,9 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.SavedValue;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Writes the fields of one journal record, after a byte with the version of the format. */
@@ -49,6 +54,14 @@ public final class RecordWriter {
         return this;
     }
 
+    public <T> RecordWriter map(Map<String, T> entries, BiConsumer<RecordWriter, T> each) {
+        return list(entries.entrySet(), (_, entry) -> each.accept(text(entry.getKey()), entry.getValue()));
+    }
+
+    public <T> RecordWriter optional(Optional<T> item, BiConsumer<RecordWriter, T> present) {
+        return list(item.stream().toList(), present);
+    }
+
     public RecordWriter value(Value value) {
         return bytes(value.saved().bytes()).files(value.saved().files()).flag(value.isList());
     }
@@ -71,6 +84,15 @@ public final class RecordWriter {
 
     public int size() {
         return size;
+    }
+
+    /** The SHA-256 hash of the record, in hexadecimal digits. */
+    public String sha256() {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(toBytes()));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("Every JVM has SHA-256", impossible);
+        }
     }
 
     public byte[] toBytes() {

@@ -1,21 +1,40 @@
 package io.mobula.run.log;
 
+import java.util.Map;
+
 /**
  * A workflow that a program has stored under its name, so that others can start it.
  *
  * @param program the program whose decider executes the runs
  * @param inputType the Java type of the input, with its type arguments
  * @param exampleInput JSON text that shows the form of the input
+ * @param assetCode the version of the code for each step and asset that it produces
  */
 public record Registration(
-        String workflow, String program, long registeredMillis, String inputType, String exampleInput) {
+        String workflow,
+        String program,
+        long registeredMillis,
+        String inputType,
+        String exampleInput,
+        Map<String, String> assetCode) {
+    public Registration(String workflow, String program, long registeredMillis, String inputType, String exampleInput) {
+        this(workflow, program, registeredMillis, inputType, exampleInput, Map.of());
+    }
+
     public byte[] toBytes() {
         var out = new RecordWriter().text(workflow).text(program).number(registeredMillis);
-        return out.text(inputType).text(exampleInput).toBytes();
+        out.text(inputType).text(exampleInput);
+        return (assetCode.isEmpty() ? out : out.map(assetCode, RecordWriter::text)).toBytes();
     }
 
     public static Registration read(byte[] record) {
         var in = new RecordReader(record);
-        return new Registration(in.text(), in.text(), in.number(), in.text(), in.text());
+        return new Registration(
+                in.text(),
+                in.text(),
+                in.number(),
+                in.text(),
+                in.text(),
+                in.hasMore() ? in.map(RecordReader::text) : Map.of());
     }
 }

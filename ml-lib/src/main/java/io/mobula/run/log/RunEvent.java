@@ -31,7 +31,11 @@ public sealed interface RunEvent {
     /** An attempt is due. It may wait for resources before it runs. */
     record Began(String path, Step step, int generation, int attempt, long atMillis) implements RunEvent {}
 
-    /** The body runs on this node, or a pool has given its slot. Not written for short bodies. */
+    /**
+     * The body runs on this node, or a pool has given its slot. Not written for short bodies.
+     *
+     * @param node for a slot, the program that has given it
+     */
     record Running(String path, String node, long atMillis) implements RunEvent {}
 
     record Succeeded(String path, Value value, boolean cached, long atMillis) implements RunEvent {

@@ -26,6 +26,10 @@ public enum Streams {
     HOST("host/"),
     /** For each pool in use: its {@link PoolShares}. */
     POOL("pool/"),
+    /** For each asset: its versions as the records, and the newest one also as the header. */
+    ASSET("asset/"),
+    /** For each asset, version and name of a check that came after the version: the result as the header. */
+    ASSET_CHECK("asset-check/"),
     /** For each cache key: the times as the header, and the value as the only record. */
     CACHE("cache/"),
     /** For each registered workflow: its {@link Registration} as the header and first record, and then its code. */

@@ -9,11 +9,14 @@ import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Streams;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The notes about a run that need more of its journal than its summary. */
 public record RunNotes(RunClient client) {
@@ -26,14 +29,24 @@ public record RunNotes(RunClient client) {
         if (run.isOrphaned()) return storedRequest(id) + note;
         if (!note.isEmpty()) return note;
         if (run.state() == RunSummary.State.SUCCEEDED && isShort(id)) return failedSteps(id);
-        List<String> signals = run.state() == RunSummary.State.RUNNING && isShort(id) ? awaitedSignals(id) : List.of();
-        return signals.isEmpty() ? "" : "waits for signal " + String.join(", ", signals);
+        if (run.state() != RunSummary.State.RUNNING || !isShort(id)) return "";
+        List<StepHistory> steps = client.store().stepsInOrder(id);
+        return Stream.of(StepKind.SIGNAL, StepKind.POOL)
+                .filter(kind -> !awaited(steps, kind).isEmpty())
+                .map(kind -> "waits for " + kind.name().toLowerCase(Locale.ROOT) + " "
+                        + String.join(", ", awaited(steps, kind)))
+                .findFirst()
+                .orElse("");
     }
 
     /** The names of the signals for which the run waits. */
     List<String> awaitedSignals(String id) {
-        return client.store().stepsInOrder(id).stream()
-                .filter(step -> step.isOpen() && step.kind() == StepKind.SIGNAL)
+        return awaited(client.store().stepsInOrder(id), StepKind.SIGNAL);
+    }
+
+    private static List<String> awaited(List<StepHistory> steps, StepKind kind) {
+        return steps.stream()
+                .filter(step -> step.last() instanceof RunEvent.Began && step.kind() == kind)
                 .map(step -> step.began().step().detail())
                 .distinct()
                 .toList();

@@ -1,0 +1,167 @@
+package io.mobula.run.asset;
+
+import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.Transaction;
+import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.Registration;
+import io.mobula.run.log.RunStore;
+import io.mobula.run.log.Streams;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads and writes the assets of a journal. Methods block.
+ *
+ * <p>A version or a check is written without a condition, so that it can join the transaction that ends a step, which
+ * must not fail because of another run.
+ */
+public record AssetStore(Journal journal) {
+    /** When an asset has more than twice these limits, its oldest versions are dropped until it is within them. */
+    static final int KEPT_VERSIONS = 100;
+
+    private static final int KEPT_BYTES = 1 << 20;
+    private static final int DELETES_PER_COMMIT = 1_000;
+
+    /** Adds a version to a transaction, as the newest one of its asset. */
+    public static void add(Transaction change, StoredVersion made) {
+        String stream = Streams.ASSET.of(made.asset());
+        byte[] record = made.toBytes();
+        change.setHeader(stream, record).append(stream, record);
+        // The same version may have been checked before, and its new results must count.
+        for (CheckResult check : made.report().checks())
+            change.delete(checkPrefix(made.asset(), made.version()) + check.name());
+    }
+
+    /** Adds a check of a recorded version to a transaction. It replaces an earlier one of its name. */
+    public static void add(Transaction change, String asset, String version, CheckResult check) {
+        var record = new RecordWriter();
+        CheckResult.write(record, check);
+        change.setHeader(checkPrefix(asset, version) + check.name(), record.toBytes());
+    }
+
+    /** The newest version, with all its checks. */
+    public Optional<StoredVersion> current(String asset) {
+        return journal.find(Streams.ASSET.of(asset))
+                .map(stream -> StoredVersion.read(stream.header()))
+                .map(made -> withChecks(made, checks(checkPrefix(asset, made.version()))));
+    }
+
+    /** The newest version of each asset, with all its checks, sorted by name. */
+    public List<StoredVersion> all() {
+        Map<String, List<CheckResult>> checks = checks(Streams.ASSET_CHECK.of());
+        return journal.listAll(Streams.ASSET.of()).stream()
+                .map(stream -> withChecks(StoredVersion.read(stream.header()), checks))
+                .toList();
+    }
+
+    /** The kept versions with all their checks, the newest first. */
+    public List<StoredVersion> versions(String asset) {
+        Map<String, List<CheckResult>> checks = checks(checkPrefix(asset));
+        return records(asset).reversed().stream()
+                .map(record -> withChecks(StoredVersion.read(record), checks))
+                .toList();
+    }
+
+    /** The code of the producing steps in each registered workflow. */
+    public Map<String, Map<String, String>> registeredCode() {
+        return journal.listAll(Streams.WORKFLOW.of()).stream()
+                .map(stream -> Registration.read(stream.header()))
+                .collect(Collectors.toMap(Registration::workflow, Registration::assetCode));
+    }
+
+    public boolean needsTrim(String asset) {
+        return overfull(asset).isPresent();
+    }
+
+    /** Drops the oldest versions and their checks, if the asset has too many. */
+    public void trim(String asset) {
+        for (var stream = overfull(asset); stream.isPresent(); stream = overfull(asset)) {
+            var kept = new ArrayDeque<byte[]>();
+            long keptBytes = 0;
+            for (byte[] record : records(asset).reversed()) {
+                keptBytes += record.length;
+                if (kept.size() == KEPT_VERSIONS || keptBytes > KEPT_BYTES) break;
+                kept.addFirst(record);
+            }
+            String name = stream.get().name();
+            Transaction change =
+                    new Transaction().expect(name, stream.get().version()).delete(name);
+            change.setHeader(name, stream.get().header());
+            var prefixes = new HashSet<String>();
+            for (byte[] record : kept) {
+                change.append(name, record);
+                prefixes.add(checkPrefix(asset, StoredVersion.read(record).version()));
+            }
+            journal.listAll(checkPrefix(asset)).stream()
+                    .filter(check -> !prefixes.contains(prefixOf(check)))
+                    .limit(DELETES_PER_COMMIT)
+                    .forEach(check -> change.delete(check.name()));
+            runs().commit(change);
+        }
+    }
+
+    /** Deletes all versions and checks. Returns false if the asset had no version. */
+    public boolean forget(String asset) {
+        boolean existed = journal.find(Streams.ASSET.of(asset)).isPresent();
+        // The asset goes first, so that a crash cannot leave a version without its failed check.
+        List<String> streams = Stream.concat(
+                        Stream.of(Streams.ASSET.of(asset)),
+                        journal.listAll(checkPrefix(asset)).stream().map(Journal.Stream::name))
+                .toList();
+        for (int from = 0; from < streams.size(); from += DELETES_PER_COMMIT) {
+            var change = new Transaction();
+            streams.subList(from, Math.min(streams.size(), from + DELETES_PER_COMMIT))
+                    .forEach(change::delete);
+            runs().commit(change);
+        }
+        return existed;
+    }
+
+    private Optional<Journal.Stream> overfull(String asset) {
+        return journal.find(Streams.ASSET.of(asset))
+                .filter(stream -> stream.records() > 2 * KEPT_VERSIONS || stream.sizeBytes() > 2L * KEPT_BYTES);
+    }
+
+    private List<byte[]> records(String asset) {
+        var records = new ArrayList<byte[]>();
+        runs().read(Streams.ASSET.of(asset), 0, records::add);
+        return records;
+    }
+
+    /** The checks in the streams with this prefix, by the prefix of their version. */
+    private Map<String, List<CheckResult>> checks(String prefix) {
+        return journal.listAll(prefix).stream()
+                .collect(Collectors.groupingBy(
+                        AssetStore::prefixOf,
+                        Collectors.mapping(
+                                stream -> CheckResult.read(new RecordReader(stream.header())), Collectors.toList())));
+    }
+
+    private static StoredVersion withChecks(StoredVersion made, Map<String, List<CheckResult>> checks) {
+        return made.withLater(checks.getOrDefault(checkPrefix(made.asset(), made.version()), List.of()));
+    }
+
+    /** Names and versions contain no tabs, so tabs separate them. */
+    private static String checkPrefix(String asset) {
+        return Streams.ASSET_CHECK.of(asset) + "\t";
+    }
+
+    private static String checkPrefix(String asset, String version) {
+        return checkPrefix(asset) + version + "\t";
+    }
+
+    private static String prefixOf(Journal.Stream check) {
+        return check.name().substring(0, check.name().lastIndexOf('\t') + 1);
+    }
+
+    private RunStore runs() {
+        return new RunStore(journal);
+    }
+}

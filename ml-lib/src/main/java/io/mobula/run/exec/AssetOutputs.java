@@ -1,0 +1,190 @@
+package io.mobula.run.exec;
+
+import io.mobula.api.spi.Transaction;
+import io.mobula.run.asset.AssetReport;
+import io.mobula.run.asset.AssetStore;
+import io.mobula.run.asset.AssetTexts;
+import io.mobula.run.asset.CheckResult;
+import io.mobula.run.asset.Producer;
+import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.host.AssetReports;
+import io.mobula.run.log.Failure;
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.RunEvent;
+import io.mobula.run.log.StepKind;
+import io.mobula.run.log.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Records the end of a task's attempt, in one transaction with the versions that it has made or the result of its check. */
+final class AssetOutputs {
+    /** A transaction of the journal is limited, and the run's other events share it. */
+    private static final int MOST_BYTES = 1 << 20;
+
+    /**
+     * The end of an attempt as it is recorded. Checks may have changed it.
+     *
+     * @param written completes with whether it is on disk
+     */
+    record Recorded(RunEvent end, CompletableFuture<Boolean> written) {}
+
+    private final Scope scope;
+    private final LiveRun run;
+    private final TaskAssets declared;
+    private final AssetInputs inputs;
+
+    AssetOutputs(Scope scope, TaskAssets declared, AssetInputs inputs) {
+        this.scope = scope;
+        this.run = scope.run;
+        this.declared = declared;
+        this.inputs = inputs;
+    }
+
+    /** Adds the assets to the key of a cached result. The key of a task without assets stays as it is. */
+    void addTo(RecordWriter cacheKey) {
+        if (declared.isEmpty()) return;
+        cacheKey.map(inputs.versions(), RecordWriter::text)
+                .list(
+                        declared.produces(),
+                        (out, asset) -> out.text(asset.name())
+                                .text(asset.code())
+                                .optional(asset.maxAge().map(Duration::toMillis), RecordWriter::number));
+    }
+
+    /**
+     * The entry to write with a cached result. Empty if the task must run, because one of its assets is no longer as the
+     * cached task has left it, is blocked or is too old.
+     */
+    Optional<List<RunEvent>> reuse(String cacheKey) {
+        var versions = new TreeMap<String, String>();
+        for (TaskAssets.Output output : declared.produces()) {
+            Optional<StoredVersion> current = run.assets
+                    .store
+                    .current(output.name())
+                    .filter(made -> made.producer()
+                            .filter(step -> step.cacheKey().equals(cacheKey))
+                            .isPresent())
+                    .filter(made -> made.blockingCheck().isEmpty() && !made.isTooOld(run.now()));
+            if (current.isEmpty()) return Optional.empty();
+            versions.put(output.name(), current.get().version());
+        }
+        return Optional.of(versions.isEmpty() ? List.of() : madeEntry(versions));
+    }
+
+    /** @param cacheKey empty if the result is not cached */
+    Recorded record(RunEvent end, AssetReports reports, String cacheKey) {
+        if (!(end instanceof RunEvent.Succeeded success))
+            return declared.check().isPresent() ? recordCheck(declared.check().get(), end) : recordOnly(end);
+        for (String asset : reports.byAsset().keySet())
+            if (declared.produces().stream().noneMatch(output -> output.name().equals(asset)))
+                return fail("its body reports on asset '" + asset
+                        + "', which the step does not declare. Add it with produces(…)");
+        if (declared.check().isPresent()) return recordCheck(declared.check().get(), end);
+        return declared.produces().isEmpty() ? recordOnly(end) : recordVersions(success, reports, cacheKey);
+    }
+
+    private Recorded recordVersions(RunEvent.Succeeded success, AssetReports reports, String cacheKey) {
+        var change = new Transaction();
+        var versions = new TreeMap<String, String>();
+        Optional<Failure> blocked = Optional.empty();
+        for (TaskAssets.Output output : declared.produces()) {
+            StoredVersion made = version(output, success.value(), reports, cacheKey);
+            AssetStore.add(change, made);
+            versions.put(made.asset(), made.version());
+            blocked = blocked.or(
+                    () -> made.blockingCheck().map(check -> checkFailure(made.asset(), made.version(), check)));
+        }
+        if (RunWriter.sizeBytes(change) > MOST_BYTES)
+            return fail(
+                    "the records of its %d assets with %d inputs take more than 1 MiB. Divide them among several steps"
+                            .formatted(versions.size(), inputs.versions().size()));
+        // A failed step passes no version on to the steps after it.
+        Recorded recorded = blocked.isPresent()
+                ? commit(change, List.of(), failed(blocked.get()))
+                : commit(change, madeEntry(versions), success);
+        versions.keySet().forEach(run.assets::trim);
+        return recorded;
+    }
+
+    private StoredVersion version(TaskAssets.Output output, Value result, AssetReports reports, String cacheKey) {
+        AssetReport report = reports.of(output.name());
+        if (report.version().isEmpty()) {
+            boolean isNew = output.isNewEachTime() || reports.isResultEmpty() || result.equals(Value.NOTHING);
+            String version =
+                    isNew ? StoredVersion.uniqueVersion() : StoredVersion.digest(new RecordWriter().value(result));
+            report = new AssetReport(version, report.metadata(), report.checks());
+        }
+        var producer = new Producer(
+                run.identity.workflow(), run.id, scope.path(), output.code(), run.start.scheduledForMillis(), cacheKey);
+        return new StoredVersion(
+                output.name(), report, run.now(), output.maxAge(), Optional.of(producer), inputs.versions());
+    }
+
+    /** A check fails if its body returns false, or if its last attempt throws or times out. */
+    private Recorded recordCheck(TaskAssets.Check check, RunEvent end) {
+        boolean passed =
+                end instanceof RunEvent.Succeeded success && !success.value().equals(saved(false));
+        String message = "";
+        if (end instanceof RunEvent.Failed failed) {
+            Failure.Reason reason = failed.failure().reason();
+            boolean isVerdict = reason == Failure.Reason.THREW || reason == Failure.Reason.TIMED_OUT;
+            if (failed.retryAtMillis().isPresent() || !isVerdict) return recordOnly(end);
+            message = AssetTexts.note(failed.failure().message());
+        }
+        var result = new CheckResult(check.name(), check.isBlocking(), passed, message);
+        String version = inputs.versions().getOrDefault(check.asset(), "");
+        var change = new Transaction();
+        AssetStore.add(change, check.asset(), version, result);
+        return commit(
+                change,
+                List.of(),
+                result.blocks()
+                        ? failed(checkFailure(check.asset(), version, result))
+                        : scope.success(scope.path(), saved(passed)));
+    }
+
+    /** Waits for the disk, because the next steps read the assets from the journal. */
+    private Recorded commit(Transaction change, List<RunEvent> before, RunEvent end) {
+        var events = new ArrayList<>(before);
+        events.add(end);
+        CompletableFuture<Boolean> written = run.writer.commit(events, change);
+        if (!scope.join(written)) throw new RunStopped();
+        return new Recorded(end, written);
+    }
+
+    private List<RunEvent> madeEntry(Map<String, String> versions) {
+        run.assets.note(path(), versions, run.now());
+        return LocalSteps.entry(scope, path(), RunEvent.Step.local(StepKind.VALUE, RunAssets.encode(versions)));
+    }
+
+    private Recorded recordOnly(RunEvent end) {
+        return new Recorded(end, run.writer.commitSoon(end));
+    }
+
+    private Recorded fail(String why) {
+        return recordOnly(failed(new Failure(scope.path(), Failure.Reason.THREW, why)));
+    }
+
+    private RunEvent failed(Failure failure) {
+        return new RunEvent.Failed(scope.path(), failure, OptionalLong.empty(), run.now());
+    }
+
+    private Failure checkFailure(String asset, String version, CheckResult check) {
+        return Failure.ofCheck(
+                scope.path(), "version %s of asset '%s' has failed %s".formatted(version, asset, check.describe()));
+    }
+
+    private Value saved(boolean passed) {
+        return scope.save(passed, "the result of " + scope.path());
+    }
+
+    private String path() {
+        return scope.path() + TaskAssets.MADE;
+    }
+}

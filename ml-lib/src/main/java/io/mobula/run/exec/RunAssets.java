@@ -1,0 +1,90 @@
+package io.mobula.run.exec;
+
+import io.mobula.api.spi.Journal;
+import io.mobula.run.asset.AssetStore;
+import io.mobula.run.log.StepHistory;
+import io.mobula.run.log.StepKind;
+import io.mobula.run.log.StepPaths;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The versions of assets that the steps of one run have read and made. They are entries in the run's history, so a new
+ * decider knows them too.
+ *
+ * <p>Thread safety: any thread.
+ */
+final class RunAssets {
+    private static final Logger LOG = LoggerFactory.getLogger(RunAssets.class);
+
+    private record Timed<T>(T value, long atMillis) {
+        Timed<T> orLater(Timed<T> other) {
+            return other.atMillis >= atMillis ? other : this;
+        }
+    }
+
+    final AssetStore store;
+
+    /** The versions in the latest entry for each path without numbers, such as {@code fit/train!made}. */
+    private final Map<String, Timed<Map<String, String>>> entries = new ConcurrentHashMap<>();
+
+    private final Map<String, Timed<String>> made = new ConcurrentHashMap<>();
+
+    RunAssets(Journal journal) {
+        this.store = new AssetStore(journal);
+    }
+
+    /** The detail of an entry: a line for each asset, with a tab before the version. */
+    static String encode(Map<String, String> versions) {
+        return versions.entrySet().stream()
+                .map(one -> one.getKey() + "\t" + one.getValue())
+                .collect(Collectors.joining("\n"));
+    }
+
+    static Map<String, String> decode(String detail) {
+        var versions = new TreeMap<String, String>();
+        detail.lines().map(line -> line.split("\t", 2)).forEach(parts -> versions.put(parts[0], parts[1]));
+        return versions;
+    }
+
+    /** Notes an entry that an earlier decider has written, if it is about assets. */
+    void inherit(StepHistory step) {
+        if (step.kind() == StepKind.VALUE
+                && (step.path().endsWith(TaskAssets.READ) || step.path().endsWith(TaskAssets.MADE)))
+            note(step.path(), decode(step.began().step().detail()), step.firstMillis());
+    }
+
+    void note(String path, Map<String, String> versions, long atMillis) {
+        entries.merge(StepPaths.label(path), new Timed<>(versions, atMillis), Timed::orLater);
+        if (path.endsWith(TaskAssets.MADE))
+            versions.forEach((asset, version) -> made.merge(asset, new Timed<>(version, atMillis), Timed::orLater));
+    }
+
+    /** The versions in an entry; none if its step has not run. */
+    Map<String, String> versions(String source) {
+        return Optional.ofNullable(entries.get(source)).map(Timed::value).orElse(Map.of());
+    }
+
+    /** The latest version of the asset that this run has made. */
+    Optional<String> made(String asset) {
+        return Optional.ofNullable(made.get(asset)).map(Timed::value);
+    }
+
+    /** Drops old versions. If that fails, the next version of the asset tries again. */
+    void trim(String asset) {
+        var own = new AssetStore(store.journal().monotonic());
+        try {
+            if (!own.needsTrim(asset)) return;
+            synchronized (this) {
+                own.trim(asset);
+            }
+        } catch (RuntimeException unavailable) {
+            LOG.debug("Could not drop old versions of asset {}", asset, unavailable);
+        }
+    }
+}

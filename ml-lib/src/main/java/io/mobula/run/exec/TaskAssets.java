@@ -1,0 +1,35 @@
+package io.mobula.run.exec;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The assets that a task declares.
+ *
+ * @param sources the earlier steps of a graph whose assets are inputs of this one, as keys of {@link RunAssets}
+ * @param check present if the task is a check
+ */
+public record TaskAssets(List<Output> produces, List<String> reads, List<String> sources, Optional<Check> check) {
+    public static final TaskAssets NONE = new TaskAssets(List.of(), List.of(), List.of(), Optional.empty());
+
+    /** Follows the path of a step in the path of the entry with the versions that it has read. */
+    public static final String READ = "!read";
+
+    /** Follows the path of a step in the path of the entry with the versions that it has made. */
+    public static final String MADE = "!made";
+
+    /**
+     * An asset that the task produces.
+     *
+     * @param code the version of the task's code
+     */
+    public record Output(String name, Optional<Duration> maxAge, boolean isNewEachTime, String code) {}
+
+    /** The check of an asset that a task performs. */
+    public record Check(String asset, String name, boolean isBlocking) {}
+
+    boolean isEmpty() {
+        return produces.isEmpty() && reads.isEmpty() && check.isEmpty();
+    }
+}

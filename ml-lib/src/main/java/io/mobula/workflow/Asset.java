@@ -1,0 +1,77 @@
+package io.mobula.workflow;
+
+import io.mobula.api.CheckReturnValue;
+import io.mobula.run.asset.AssetTexts;
+import io.mobula.run.exec.TaskAssets;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A table, a model, a report or other data that a step produces, known by its name to all workflows of a cluster or a
+ * Mobula folder. Mobula records its versions; the data stays where the step puts it.
+ *
+ * {@snippet :
+ * Asset orders = Asset.named("shop.orders").maxAge(Duration.ofDays(1));
+ * w.task("load").reads("raw.orders").produces(orders).run(() -> load());
+ * }
+ *
+ * <p>The version is the one that the body gives to its {@link AssetOutput}, or else a digest of the step's result. A step
+ * without a result makes a new version each time.
+ *
+ * <p>Immutable: each method returns a new object.
+ */
+@CheckReturnValue
+public final class Asset {
+    private final String name;
+    private final @Nullable Duration maxAge;
+    private final boolean isNewEachTime;
+    private final @Nullable String codeVersion;
+
+    private Asset(String name, @Nullable Duration maxAge, boolean isNewEachTime, @Nullable String codeVersion) {
+        this.name = name;
+        this.maxAge = maxAge;
+        this.isNewEachTime = isNewEachTime;
+        this.codeVersion = codeVersion;
+    }
+
+    /** @param name up to 200 printable characters, such as {@code shop.orders} or {@code s3://reports/daily} */
+    public static Asset named(String name) {
+        return new Asset(AssetTexts.checkAsset(name), null, false, null);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** The asset is stale when it was last made longer ago than this. Default: no limit. */
+    public Asset maxAge(Duration age) {
+        return new Asset(name, Policies.checkTime("The age of asset " + name, age), isNewEachTime, codeVersion);
+    }
+
+    /** Each success makes a new version. Use it if the result, such as a row count, may stay the same when the data changes. */
+    public Asset newEachTime() {
+        return new Asset(name, maxAge, true, codeVersion);
+    }
+
+    /** Replaces the hash of the step's code, for example by the version of a script that the step calls. */
+    public Asset codeVersion(String version) {
+        return new Asset(name, maxAge, isNewEachTime, AssetTexts.checkName("the version of code", version));
+    }
+
+    Optional<Duration> statedAge() {
+        return Optional.ofNullable(maxAge);
+    }
+
+    TaskAssets.Output output(Supplier<String> codeHash) {
+        return new TaskAssets.Output(
+                name, statedAge(), isNewEachTime, Objects.requireNonNullElseGet(codeVersion, codeHash));
+    }
+
+    @Override
+    public String toString() {
+        return "asset " + name;
+    }
+}

@@ -1,0 +1,56 @@
+package io.mobula.workflow;
+
+import io.mobula.run.asset.Staleness;
+import io.mobula.run.asset.StoredVersion;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state of an {@link Asset} at one moment.
+ *
+ * @param reasons why the asset is stale or blocked; empty if it is fresh
+ */
+public record AssetStatus(
+        String name, State state, List<Reason> reasons, Optional<Duration> maxAge, AssetVersion latest) {
+    public enum State {
+        FRESH,
+        /** The asset should be made again. Steps may still read it. */
+        STALE,
+        /** The latest version has failed a blocking check, so steps that read the asset fail. */
+        BLOCKED
+    }
+
+    /**
+     * One reason why an asset is not fresh.
+     *
+     * @param subject the name of the check, input or workflow; empty for {@link Kind#TOO_OLD}
+     */
+    public record Reason(Kind kind, String subject) {
+        public enum Kind {
+            /** A blocking check has failed. */
+            CHECK_FAILED,
+            /** An input has another version than the one that was read. */
+            INPUT_CHANGED,
+            /** The producing step has other code in the registered workflow. */
+            CODE_CHANGED,
+            /** The asset is older than its {@link Asset#maxAge}. */
+            TOO_OLD,
+            /** An input is itself stale or blocked. */
+            INPUT_STALE
+        }
+    }
+
+    static AssetStatus of(StoredVersion latest, List<Staleness.Reason> reasons) {
+        State unblocked = reasons.isEmpty() ? State.FRESH : State.STALE;
+        return new AssetStatus(
+                latest.asset(),
+                latest.blockingCheck().isPresent() ? State.BLOCKED : unblocked,
+                reasons.stream()
+                        .map(reason ->
+                                new Reason(Reason.Kind.valueOf(reason.kind().name()), reason.subject()))
+                        .toList(),
+                latest.maxAge(),
+                AssetVersion.of(latest));
+    }
+}

@@ -1,0 +1,88 @@
+package io.mobula.workflow;
+
+import io.mobula.api.spi.Body;
+import io.mobula.api.spi.CodeHash;
+import io.mobula.run.asset.AssetTexts;
+import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.exec.Policy;
+import io.mobula.run.exec.TaskAssets;
+import io.mobula.run.log.RecordWriter;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The assets in the options of a task, before its body is known. */
+record DeclaredAssets(List<Asset> produces, List<String> reads, Optional<TaskAssets.Check> check) {
+    static final DeclaredAssets NONE = new DeclaredAssets(List.of(), List.of(), Optional.empty());
+
+    private static final int MOST_PRODUCED = 100;
+    private static final int MOST_READ = 1_000;
+
+    DeclaredAssets {
+        if (produces.size() > MOST_PRODUCED || reads.size() > MOST_READ)
+            throw new IllegalArgumentException(
+                    "A step may produce at most " + MOST_PRODUCED + " assets and read at most " + MOST_READ);
+        var names = new HashSet<String>();
+        for (Asset asset : produces)
+            if (!names.add(asset.name())) throw new IllegalArgumentException("The step produces " + asset + " twice");
+    }
+
+    DeclaredAssets producing(Asset... more) {
+        return new DeclaredAssets(
+                Stream.concat(produces.stream(), Stream.of(more)).toList(), reads, check);
+    }
+
+    DeclaredAssets reading(String... more) {
+        return new DeclaredAssets(
+                produces,
+                Stream.concat(reads.stream(), Stream.of(more).map(AssetTexts::checkAsset))
+                        .distinct()
+                        .toList(),
+                check);
+    }
+
+    /** The assets of a step of this name that checks an asset. */
+    DeclaredAssets checking(String step, String asset, CheckLevel level) {
+        refuseFor(step, "a check");
+        var declared = new TaskAssets.Check(
+                AssetTexts.checkAsset(asset), step, Objects.requireNonNull(level) == CheckLevel.BLOCK);
+        return new DeclaredAssets(produces, reads, Optional.of(declared));
+    }
+
+    /** Throws {@link IllegalArgumentException} if a step of a kind that can have no assets has some. */
+    void refuseFor(String step, String kind) {
+        if (!equals(NONE))
+            throw new IllegalArgumentException(
+                    "Step '%s' is %s, so it cannot produce or read assets. Declare them on a step that ends with run(…)"
+                            .formatted(step, kind));
+    }
+
+    /** @param sources see {@link TaskAssets#sources} */
+    Policy addTo(Policy policy, Body body, List<String> sources) {
+        return equals(NONE) ? policy : policy.withAssets(new TaskAssets(outputs(body), reads, sources, check));
+    }
+
+    List<TaskAssets.Output> outputs(Body body) {
+        return produces.stream()
+                .map(asset -> asset.output(() -> codeHash(body)))
+                .toList();
+    }
+
+    /** The words and files of a command are its code, although they are captured values. */
+    private static String codeHash(Body body) {
+        var code = new RecordWriter().number(CodeHash.of(body));
+        for (Object captured : body.captured()) {
+            Object call = captured instanceof Command.WithSecrets secret ? secret.command() : captured;
+            if (call instanceof Command command)
+                code.list(command.words(), RecordWriter::text)
+                        .map(
+                                new TreeMap<>(command.files()),
+                                (out, file) -> out.text(HexFormat.of().formatHex(file)));
+        }
+        return StoredVersion.digest(code);
+    }
+}

@@ -1,0 +1,58 @@
+package io.mobula.workflow;
+
+import io.mobula.api.Priority;
+import io.mobula.run.log.PoolShares;
+import io.mobula.run.view.PoolView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+
+/**
+ * The state of a {@link Pool} at one moment.
+ *
+ * @param slots empty for a rate, and if only programs of an earlier release have recorded the pool
+ * @param interval the least time between two starts
+ * @param waiting sorted by state, priority and time. Keys take turns, so steps may start in another order
+ */
+public record PoolStatus(String name, OptionalInt slots, Duration interval, List<Use> holding, List<Use> waiting) {
+    public enum State {
+        HOLDING,
+        WAITING,
+        /** The step's key has all the slots that it may have. */
+        WAITING_FOR_KEY,
+        /** The step takes no slot until its run is resumed. */
+        PAUSED
+    }
+
+    /**
+     * A step that holds a slot or waits for one.
+     *
+     * @param step its path; empty if the slot is for the whole run
+     * @param key may be empty
+     */
+    public record Use(String run, String step, String key, Priority priority, State state, Instant since) {}
+
+    static PoolStatus of(PoolView pool) {
+        Map<Boolean, List<Use>> byHolding = pool.uses().stream()
+                .map(use -> new Use(
+                        use.run(),
+                        use.step(),
+                        use.ticket().key(),
+                        use.ticket().priority(),
+                        State.valueOf(use.state().name()),
+                        Instant.ofEpochMilli(use.sinceMillis())))
+                .collect(Collectors.partitioningBy(use -> use.state == State.HOLDING, Collectors.toUnmodifiableList()));
+        return new PoolStatus(
+                pool.name(),
+                pool.size().stream()
+                        .mapToInt(PoolShares.Size::slots)
+                        .filter(slots -> slots < Integer.MAX_VALUE)
+                        .findFirst(),
+                pool.size().map(PoolShares.Size::interval).orElse(Duration.ZERO),
+                byHolding.get(true),
+                byHolding.get(false));
+    }
+}

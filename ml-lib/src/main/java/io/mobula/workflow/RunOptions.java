@@ -1,0 +1,77 @@
+package io.mobula.workflow;
+
+import io.mobula.api.Fn;
+import io.mobula.api.Priority;
+import io.mobula.run.exec.Blocks;
+import io.mobula.run.exec.Policy;
+import io.mobula.run.exec.Scope;
+import io.mobula.run.exec.TaskOptions;
+import io.mobula.run.log.Value;
+import java.io.Serializable;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The user's function with options for the whole run. It is stored in place of the function, so that a workflow without
+ * options keeps its stored form.
+ */
+record RunOptions(
+        Serializable function,
+        @Nullable Pool pool,
+        @Nullable Fn<?, String> poolKey,
+        @Nullable Integer slotsPerKey,
+        @Nullable Priority priority)
+        implements Serializable {
+    /** The options of a function as a workflow stores it. */
+    static RunOptions of(Serializable stored) {
+        return stored instanceof RunOptions options ? options : new RunOptions(stored, null, null, null, null);
+    }
+
+    RunOptions withPool(Pool other) {
+        return new RunOptions(function, other, poolKey, null, priority);
+    }
+
+    RunOptions withPoolKey(Fn<?, String> key) {
+        return new RunOptions(function, pool, key, slotsPerKey, priority);
+    }
+
+    RunOptions withSlotsPerKey(int count) {
+        return new RunOptions(function, pool, poolKey, count, priority);
+    }
+
+    RunOptions withPriority(Priority other) {
+        return new RunOptions(function, pool, poolKey, slotsPerKey, other);
+    }
+
+    WorkflowProgram around(WorkflowProgram steps) {
+        Policy policy = pool == null ? Policy.NONE : Policy.NONE.withPool(pool.limit());
+        if (slotsPerKey != null) policy = policy.withSlotsPerKey(slotsPerKey);
+        if (priority != null) policy = policy.with(TaskOptions.of(priority));
+        return new Program(steps, policy, Optional.ofNullable(poolKey));
+    }
+
+    /** Executes the steps of a workflow with the options. */
+    record Program(WorkflowProgram steps, Policy policy, Optional<Fn<?, String>> poolKey) implements WorkflowProgram {
+        @Override
+        public Value run(Scope scope, Value input) {
+            Policy all = poolKey.map(key -> policy.with(keyOption(key, scope, input)))
+                    .orElse(policy);
+            return Blocks.workflow(scope, all, inner -> steps.run(inner, input));
+        }
+
+        private static <I extends @Nullable Object> TaskOptions keyOption(Fn<I, String> key, Scope scope, Value input) {
+            return CodeScope.call(scope, () -> TaskOptions.ofPoolKey(key.apply(CodeScope.<I>load(scope, input))));
+        }
+
+        @Override
+        public Graph graph() {
+            return steps.graph();
+        }
+
+        @Override
+        public Map<String, String> assetCode() {
+            return steps.assetCode();
+        }
+    }
+}

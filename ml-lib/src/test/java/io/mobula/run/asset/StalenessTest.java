@@ -1,0 +1,83 @@
+package io.mobula.run.asset;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mobula.run.asset.Staleness.Kind;
+import io.mobula.run.asset.Staleness.Reason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class StalenessTest {
+    private static StoredVersion made(String asset, String version, Map<String, String> inputs) {
+        return new StoredVersion(
+                asset, AssetReport.EMPTY.withVersion(version), 0, Optional.empty(), Optional.empty(), inputs);
+    }
+
+    private static Map<String, List<Reason>> reasons(StoredVersion... current) {
+        return Staleness.of(List.of(current), Map.of(), 0);
+    }
+
+    @Test
+    void aChangedInputMakesEverythingAfterItStale() {
+        assertEquals(
+                Map.of(
+                        "raw", List.of(),
+                        "table", List.of(new Reason(Kind.INPUT_CHANGED, "raw")),
+                        "model", List.of(new Reason(Kind.INPUT_STALE, "table"))),
+                reasons(
+                        made("model", "1", Map.of("table", "1")),
+                        made("raw", "2", Map.of()),
+                        made("table", "1", Map.of("raw", "1"))));
+    }
+
+    @Test
+    void anAssetIsNotStaleBecauseOfItselfOrOfAnUnknownInput() {
+        assertEquals(Map.of("log", List.of()), reasons(made("log", "2", Map.of("log", "1", "forgotten", "1"))));
+    }
+
+    @Test
+    void aCycleIsFreshUntilOneOfItsVersionsDiffers() {
+        StoredVersion a = made("a", "1", Map.of("b", "1"));
+        assertEquals(Map.of("a", List.of(), "b", List.of()), reasons(a, made("b", "1", Map.of("a", "1"))));
+        assertEquals(
+                Map.of(
+                        "a",
+                        List.of(new Reason(Kind.INPUT_CHANGED, "b")),
+                        "b",
+                        List.of(new Reason(Kind.INPUT_STALE, "a"))),
+                reasons(a, made("b", "2", Map.of("a", "1"))));
+    }
+
+    @Test
+    void ageCodeAndBlockingChecksCountButWarningsDoNot() {
+        AssetReport report = AssetReport.EMPTY
+                .withVersion("1")
+                .withCheck(new CheckResult("soft", false, false, ""))
+                .withCheck(new CheckResult("hard", true, false, ""));
+        var producer = new Producer("etl", "etl-1", "each[3]/load", "old", 0, "");
+        var table = List.of(new StoredVersion(
+                "table", report, 100, Optional.of(Duration.ofMillis(50)), Optional.of(producer), Map.of()));
+        var failed = new Reason(Kind.CHECK_FAILED, "hard");
+        String key = Producer.codeKey("each/load", "table");
+        assertEquals(
+                List.of(failed),
+                Staleness.of(table, Map.of("etl", Map.of(key, "old")), 150).get("table"));
+        assertEquals(
+                List.of(failed, new Reason(Kind.CODE_CHANGED, "etl"), new Reason(Kind.TOO_OLD, "")),
+                Staleness.of(table, Map.of("etl", Map.of(key, "new")), 151).get("table"));
+    }
+
+    @Test
+    void aRingOfTenThousandAssetsIsStaleAllAround() {
+        int count = 10_000;
+        Map<String, List<Reason>> reasons = reasons(IntStream.range(0, count)
+                .mapToObj(i -> made("a" + i, i == 0 ? "2" : "1", Map.of("a" + (i + 1) % count, "1")))
+                .toArray(StoredVersion[]::new));
+        assertEquals(
+                count, reasons.values().stream().filter(own -> own.size() == 1).count());
+    }
+}

@@ -1,0 +1,64 @@
+package io.mobula.run.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.mobula.api.Priority;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The records of pools, which deciders of several releases share. */
+class PoolRecordsTest {
+    private static final PoolShares SHARES = PoolShares.UNUSED
+            .enqueued("a", -1)
+            .enqueued("b", 0)
+            .enqueued("c", 1)
+            .withSlots("a", 2)
+            .withSize(new PoolShares.Size(Integer.MAX_VALUE, Duration.ofNanos(1_500_000_001)));
+
+    /** The same queue and slots as the first release writes them. */
+    private static final byte[] FIRST_RELEASE = {1, 3, 1, 'a', 1, 'b', 1, 'c', 1, 1, 'a', 2};
+
+    @Test
+    void sharesBeginWithTheFieldsOfTheFirstRelease() {
+        assertEquals(-1, Arrays.mismatch(FIRST_RELEASE, Arrays.copyOf(SHARES.toBytes(), FIRST_RELEASE.length)));
+        assertEquals(SHARES, PoolShares.read(SHARES.toBytes()));
+        assertEquals(
+                new PoolShares(SHARES.queue(), SHARES.slots(), Map.of(), Optional.empty()),
+                PoolShares.read(FIRST_RELEASE));
+    }
+
+    @Test
+    void higherPrioritiesGetTheTurnFirst() {
+        assertEquals(
+                List.of("c", "b", "d", "a"),
+                SHARES.enqueued("d", 0).byPriority().queue());
+        assertEquals(OptionalInt.of(0), SHARES.priorityOfOthers("c"));
+    }
+
+    @Test
+    void sharesWithoutProgramsAreUnused() {
+        assertEquals(
+                PoolShares.UNUSED,
+                SHARES.dequeued("a").dequeued("b").dequeued("c").withSlots("a", 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "acme", " ", "a] [key b]", "high priority, key x", "a/b%2F#"})
+    void aTicketIsReadAsItWasWritten(String key) {
+        for (Priority priority : Priority.values())
+            for (boolean isForKey : List.of(false, true)) {
+                var ticket = new PoolTicket("the db ", priority, key, isForKey);
+                assertEquals(ticket, PoolTicket.parse(ticket.detail()));
+                assertFalse(ticket.countedPool().contains("/"));
+            }
+        assertEquals("db", new PoolTicket("db", Priority.NORMAL, "", false).detail());
+    }
+}
