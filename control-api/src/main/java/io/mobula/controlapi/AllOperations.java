@@ -16,6 +16,7 @@ import io.mobula.controlapi.serving.ServingOperations;
 import io.mobula.controlapi.sweeps.HeadlineOperations;
 import io.mobula.controlapi.sweeps.SweepOperations;
 import io.mobula.controlapi.sweeps.TrainingOperations;
+import io.mobula.controlapi.triggers.TriggerOperations;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,6 +40,7 @@ final class AllOperations {
         // Runs
         var runs = new RunOperations(backend);
         groups.add(runs);
+        groups.add(new TriggerOperations(backend));
 
         // Sweeps, training and serving
         groups.add(new HeadlineOperations(backend, runs));

@@ -11,7 +11,6 @@ import io.mobula.tls.BadCertificateException;
 import io.mobula.tls.Credentials;
 import io.mobula.tls.TlsFiles;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
@@ -45,9 +44,10 @@ public final class ServerMain {
                 Optional.ofNullable(environment.get("MOBULA_CA")).map(Path::of));
         Path folder = ConnectTarget.folder(ConnectOptions.defaults(), environment);
         try (var backend = new ClusterBackend(target, Services.installed(), folder);
-                var api = new ControlApi(backend, target.token(), settings(List.of(arguments)))) {
+                var api = new ControlApi(backend, target.token(), settings(List.of(arguments)));
+                var duties = new DutyHost(backend)) {
             collector(List.of(arguments)).ifPresent(api::pushMetricsTo);
-            System.in.transferTo(OutputStream.nullOutputStream());
+            duties.obey(System.in);
             Thread.ofPlatform().daemon().name("stop-limit").start(ServerMain::haltLater);
         }
         var _ = socket(List.of(arguments)).getParent().toFile().delete(); // fails if another server uses it by now

@@ -17,6 +17,7 @@ import io.mobula.run.host.Hosts;
 import io.mobula.run.host.Threads;
 import io.mobula.run.log.CleanupClock;
 import io.mobula.run.log.DeciderStarts;
+import io.mobula.run.log.Registration;
 import io.mobula.run.log.Retention;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
@@ -173,11 +174,21 @@ public final class Decider implements AutoCloseable {
 
         Transaction empty = runs().fenced().expect(inbox, version).delete(inbox);
         boolean isIdle = !setup.storage().isEmbedded() && System.nanoTime() - busyNanos > IDLE.toNanos();
-        if (isIdle) retire(empty);
+        if (isIdle && isOnStandby()) busyNanos = System.nanoTime();
+        else if (isIdle) retire(empty);
         else if (inboxRead >= INBOX_RECORDS) emptyInbox(empty);
         else if (ids.isEmpty() && !runs().hasCurrentToken()) onTokenLost();
         else store.journal().changed(inbox, version).join();
         return false;
+    }
+
+    /** Whether a webhook starts a workflow of this program. Its requests must not wait for a new decider. */
+    private boolean isOnStandby() {
+        return store.journal().listAll(Streams.STANDBY.of()).stream()
+                .map(webhook -> new String(webhook.header(), UTF_8))
+                .distinct()
+                .flatMap(workflow -> store.journal().find(Streams.WORKFLOW.of(workflow)).stream())
+                .anyMatch(stream -> Registration.read(stream.header()).program().equals(program));
     }
 
     private void emptyInbox(Transaction empty) {

@@ -15,9 +15,9 @@ import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,19 +76,26 @@ sealed interface Deciders {
         private static final Logger LOG = LoggerFactory.getLogger(Deciders.class);
 
         private final Decider.Setup setup;
-        private final Map<String, Long> tokens = new HashMap<>();
+        private final Map<String, Long> tokens = new ConcurrentHashMap<>();
+        /** One lock for each program, so that a decider that cannot start delays only its own runs. */
+        private final Map<String, Object> locks = new ConcurrentHashMap<>();
 
         OnCluster(Decider.Setup setup) {
             this.setup = setup;
         }
 
         @Override
-        public synchronized void require(String program, Supplier<RunCommand.Define> code, Transaction change) {
-            change.expect(Streams.DECIDER.of(program), tokens.computeIfAbsent(program, _ -> token(program, code)));
+        public void require(String program, Supplier<RunCommand.Define> code, Transaction change) {
+            synchronized (locks.computeIfAbsent(program, _ -> new Object())) {
+                Long known = tokens.get(program);
+                long token = known == null ? token(program, code) : known;
+                tokens.put(program, token);
+                change.expect(Streams.DECIDER.of(program), token);
+            }
         }
 
         @Override
-        public synchronized void refused(String program) {
+        public void refused(String program) {
             tokens.remove(program);
         }
 

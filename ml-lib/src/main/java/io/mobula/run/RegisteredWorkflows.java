@@ -1,22 +1,34 @@
 package io.mobula.run;
 
+import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunCommand;
+import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Stores workflows with their code, and starts them for callers that lack their classes. */
 public record RegisteredWorkflows(RunClient client) {
     /** @param isNew false if a run with the key existed */
     public record Started(String id, boolean isNew) {}
+
+    /**
+     * A run that a trigger or a backfill wants.
+     *
+     * @param json the input, as valid JSON text
+     */
+    public record CausedRun(String workflow, String key, String json, long scheduledForMillis, StoredCause cause) {}
+
+    private record Entry(Registration registration, RunCommand.Define code) {}
 
     /** Thrown when a workflow cannot be started. */
     public static final class Refusal extends IllegalArgumentException {
@@ -45,7 +57,7 @@ public record RegisteredWorkflows(RunClient client) {
                 .append(stream, registration.toBytes())
                 .append(stream, RunCodec.bytes(code));
         code.keptValues().forEach(value -> change.keep(stream, value.saved().files()));
-        if (client.storage().isEmbedded()) client.requireOwnDecider(code);
+        if (client.storage().isEmbedded()) client.requireDecider(registration.program(), code);
         client.store().commit(change);
     }
 
@@ -81,27 +93,76 @@ public record RegisteredWorkflows(RunClient client) {
      */
     public Started start(String workflow, String json, Optional<String> key) {
         key.ifPresent(RunClient::checkKey);
-        List<byte[]> records = client.storage().journal().read(Streams.WORKFLOW.of(workflow), 0);
-        if (records.isEmpty()) throw unknown(workflow);
-        Registration registration = Registration.read(records.getFirst());
-        var code = (RunCommand.Define) RunCodec.command(records.getLast());
-        var values = new Values(client.storage(), ClassLoader.getPlatformClassLoader());
+        Entry entry = read(client.storage().journal(), workflow);
+        Registration registration = entry.registration();
+        Values values = values();
         while (true) {
             Optional<String> known = key.flatMap(text -> client.findKey(workflow, text));
             if (known.isPresent()) {
                 checkSameInput(known.get(), key.get(), json, values);
                 return new Started(known.get(), false);
             }
-            if (!isStartable(registration))
-                throw new Refusal(
-                        "Workflow " + workflow + " cannot be started: the embedded program that registered it has"
-                                + " ended. Start that program again, or register the workflow on a cluster",
-                        false);
+            checkStartable(registration);
             var start = new RunCommand.Start(
                     values.save(json, "the input of " + workflow), client.now(), registration.inputType());
-            Optional<String> started = client.start(workflow, key.orElse(""), start, code, registration.program());
+            Optional<String> started =
+                    client.start(workflow, key.orElse(""), start, entry.code(), registration.program());
             if (started.isPresent()) return new Started(started.get(), true);
         }
+    }
+
+    /**
+     * Tries once to start a run, in one transaction with other changes. Empty if nothing has changed, because the key is
+     * taken or a version is outdated. Throws {@link Refusal} if the workflow cannot be started.
+     *
+     * @param otherChanges gets the id of the run
+     */
+    public Optional<String> tryStart(CausedRun run, Function<String, Transaction> otherChanges) {
+        Entry entry = read(client.storage().journal().monotonic(), run.workflow());
+        Registration registration = entry.registration();
+        checkStartable(registration);
+        var start = new RunCommand.Start(
+                values().save(run.json(), "the input of " + run.workflow()),
+                run.scheduledForMillis(),
+                registration.inputType(),
+                Optional.empty(),
+                run.cause().save(values()));
+        return client.tryStart(
+                new RunClient.NewRun(run.workflow(), run.key(), start, entry.code(), registration.program()),
+                otherChanges);
+    }
+
+    /** Starts the workflow's decider, so that its next run begins at once. Throws {@link Refusal} if it cannot start. */
+    public void prepare(String workflow) {
+        Entry entry = read(client.storage().journal().monotonic(), workflow);
+        checkStartable(entry.registration());
+        client.requireDecider(entry.registration().program(), entry.code());
+    }
+
+    /** Throws {@link Refusal} if the workflow cannot be started. */
+    public Registration requireStartable(String workflow) {
+        Registration registration = find(workflow).orElseThrow(() -> unknown(workflow));
+        checkStartable(registration);
+        return registration;
+    }
+
+    private static Entry read(Journal journal, String workflow) {
+        List<byte[]> records = journal.read(Streams.WORKFLOW.of(workflow), 0);
+        if (records.isEmpty()) throw unknown(workflow);
+        return new Entry(
+                Registration.read(records.getFirst()), (RunCommand.Define) RunCodec.command(records.getLast()));
+    }
+
+    private void checkStartable(Registration registration) {
+        if (!isStartable(registration))
+            throw new Refusal(
+                    "Workflow " + registration.workflow() + " cannot be started: the embedded program that registered"
+                            + " it has ended. Start that program again, or register the workflow on a cluster",
+                    false);
+    }
+
+    private Values values() {
+        return new Values(client.storage(), ClassLoader.getPlatformClassLoader());
     }
 
     /** The input of a run that a program has started cannot be compared without its classes, and counts as the same. */

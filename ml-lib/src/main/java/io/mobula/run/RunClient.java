@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Starts runs and stores commands for them. Each method returns when its change is on disk; the decider learns of it
@@ -35,6 +36,9 @@ public final class RunClient {
 
     /** The commands for a run, and its summary after them. */
     public record Change(RunSummary summary, List<RunCommand> commands) {}
+
+    /** @param program the program that has defined the code */
+    record NewRun(String workflow, String key, RunCommand.Start start, RunCommand.Define code, String program) {}
 
     private final RunStorage storage;
     private final RunStore store;
@@ -118,9 +122,9 @@ public final class RunClient {
         return new RunCommand.Define(owner.getName(), definition, outline, classPath);
     }
 
-    /** Starts the decider of this program, so that it notices the runs that other programs start for it. */
-    void requireOwnDecider(RunCommand.Define code) {
-        deciders.require(storage.program(), () -> code, new Transaction());
+    /** Starts the decider of a program, so that it notices the runs that others start for it. */
+    void requireDecider(String program, RunCommand.Define code) {
+        deciders.require(program, () -> code, new Transaction());
     }
 
     /** Throws {@link IllegalArgumentException} if the text cannot be the key of a run. */
@@ -147,30 +151,43 @@ public final class RunClient {
     /** Starts a run for the program that has defined the code. */
     Optional<String> start(
             String workflow, String key, RunCommand.Start start, RunCommand.Define code, String program) {
-        String counter = Streams.NUMBER.of(workflow);
         while (key.isEmpty() || findKey(workflow, key).isEmpty()) {
-            var change = new Transaction();
-            deciders.require(program, () -> code, change);
-            long stored = storage.journal()
-                    .monotonic()
-                    .find(counter)
-                    .map(stream -> new RecordReader(stream.header()).number())
-                    .orElse(0L);
-            long number = numbers.merge(workflow, stored + 1, (tried, next) -> Math.max(tried + 1, next));
-            var identity = new RunSummary.Identity(workflow, number, key, now());
-            var summary = new RunSummary(identity, program, RunSummary.State.RUNNING, now(), "");
-            change.expect(Streams.RUN.of(summary.id()), Journal.ABSENT)
-                    .setHeader(counter, new RecordWriter().number(number).toBytes());
-            if (!key.isEmpty()) {
-                String keyStream = Streams.KEY.of(workflow, key);
-                change.expect(keyStream, Journal.ABSENT)
-                        .setHeader(keyStream, summary.id().getBytes(UTF_8));
-            }
-            RunStore.setSummary(change, summary);
-            RunStore.addCommands(change, summary, List.of(start.within(tracer().current()), code));
-            if (store.commit(change).isPresent()) return Optional.of(summary.id());
-            deciders.refused(program);
+            Optional<String> id = tryStart(new NewRun(workflow, key, start, code, program), _ -> new Transaction());
+            if (id.isPresent()) return id;
         }
+        return Optional.empty();
+    }
+
+    /**
+     * Tries once to start a run, together with other changes. Empty if nothing has changed, because the key is taken or
+     * a version is outdated.
+     *
+     * @param otherChanges gets the id of the run
+     */
+    Optional<String> tryStart(NewRun run, Function<String, Transaction> otherChanges) {
+        var change = new Transaction();
+        deciders.require(run.program(), run::code, change);
+        String counter = Streams.NUMBER.of(run.workflow());
+        long stored = storage.journal()
+                .monotonic()
+                .find(counter)
+                .map(stream -> new RecordReader(stream.header()).number())
+                .orElse(0L);
+        long number = numbers.merge(run.workflow(), stored + 1, (tried, next) -> Math.max(tried + 1, next));
+        var identity = new RunSummary.Identity(run.workflow(), number, run.key(), now());
+        var summary = new RunSummary(identity, run.program(), RunSummary.State.RUNNING, now(), "");
+        change.expect(Streams.RUN.of(summary.id()), Journal.ABSENT)
+                .setHeader(counter, new RecordWriter().number(number).toBytes());
+        if (!run.key().isEmpty()) {
+            String keyStream = Streams.KEY.of(run.workflow(), run.key());
+            change.expect(keyStream, Journal.ABSENT)
+                    .setHeader(keyStream, summary.id().getBytes(UTF_8));
+        }
+        RunStore.setSummary(change, summary);
+        RunStore.addCommands(change, summary, List.of(run.start().within(tracer().current()), run.code()));
+        otherChanges.apply(summary.id()).parts().forEach(change::add);
+        if (store.commit(change).isPresent()) return Optional.of(summary.id());
+        deciders.refused(run.program());
         return Optional.empty();
     }
 

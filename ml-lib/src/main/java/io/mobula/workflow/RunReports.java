@@ -1,11 +1,15 @@
 package io.mobula.workflow;
 
+import static io.mobula.run.cli.Console.text;
+import static io.mobula.run.cli.Console.word;
+
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
+import io.mobula.run.cli.Console;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.RunNotes;
@@ -18,7 +22,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +31,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The output of {@code mobula runs}. */
 record RunReports(Mobula mobula, RunClient client, CommandProvider.Terminal terminal) {
@@ -253,8 +255,7 @@ record RunReports(Mobula mobula, RunClient client, CommandProvider.Terminal term
     }
 
     private void printJson(Object report) {
-        terminal.out()
-                .println(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(report));
+        new Console(terminal).printJson(report);
     }
 
     Workflows workflows() {
@@ -281,16 +282,5 @@ record RunReports(Mobula mobula, RunClient client, CommandProvider.Terminal term
 
     private String age(Instant since) {
         return text(Duration.between(since, Instant.ofEpochMilli(client.now())));
-    }
-
-    private static String text(Duration time) {
-        if (time.toSeconds() < 2) return Math.max(0, time.toMillis()) + " ms";
-        if (time.toMinutes() < 2) return time.toSeconds() + " s";
-        if (time.toHours() < 2) return time.toMinutes() + " min";
-        return time.toDays() < 2 ? time.toHours() + " h" : time.toDays() + " days";
-    }
-
-    private static String word(Enum<?> state) {
-        return state.name().toLowerCase(Locale.ROOT);
     }
 }

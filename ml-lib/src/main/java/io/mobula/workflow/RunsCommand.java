@@ -5,17 +5,18 @@ import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
+import io.mobula.run.cli.Arguments;
+import io.mobula.run.cli.Console;
 import io.mobula.run.view.JsonSignal;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The command {@code mobula runs}, which shows and steers runs. It needs none of their classes. */
 public final class RunsCommand implements CommandProvider {
@@ -61,21 +62,18 @@ public final class RunsCommand implements CommandProvider {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        var words = new RunsArguments(arguments);
+        var words = new Arguments(arguments, Set.of("--from", "--id", "--jar", "--key", "--workflow"));
         boolean local = words.flag("--local");
         ToIntFunction<RunReports> action = parse(words, terminal);
         words.checkAllUsed();
-        if (!local && !terminal.hasCluster())
-            terminal.err().println("(No cluster is running; using the runs of embedded programs.)");
-        terminal.err().flush();
-        Mobula mobula = local || !terminal.hasCluster() ? terminal.embedded() : terminal.mobula();
+        Mobula mobula = new Console(terminal).connect(local, "runs");
         int exitCode =
                 action.applyAsInt(new RunReports(mobula, RunClient.of(mobula, WorkflowLoader.INSTANCE), terminal));
         terminal.out().flush();
         return exitCode;
     }
 
-    private static ToIntFunction<RunReports> parse(RunsArguments words, Terminal terminal) {
+    private static ToIntFunction<RunReports> parse(Arguments words, Terminal terminal) {
         String action = words.next().orElse("list");
         if (action.equals("upgrade")) return UpgradeCheck.parse(words)::run;
         Consumer<RunReports> parsed = parse(action, words, terminal);
@@ -85,7 +83,7 @@ public final class RunsCommand implements CommandProvider {
         };
     }
 
-    private static Consumer<RunReports> parse(String action, RunsArguments words, Terminal terminal) {
+    private static Consumer<RunReports> parse(String action, Arguments words, Terminal terminal) {
         return switch (action) {
             case "list" -> {
                 RunReports.Form form = form(words);
@@ -162,11 +160,11 @@ public final class RunsCommand implements CommandProvider {
                 });
             }
             case "delete" -> request(words, "deleteRun", Run::delete, "is deleted");
-            default -> throw new IllegalArgumentException("Unknown action '" + PrintableText.of(action) + "'");
+            default -> throw Arguments.unknownAction(action);
         };
     }
 
-    private static RunReports.Form form(RunsArguments words) {
+    private static RunReports.Form form(Arguments words) {
         RunReports.Form table = words.flag("--all") ? RunReports.Form.ALL : RunReports.Form.BRIEF;
         return words.flag("--json") ? RunReports.Form.JSON : table;
     }
@@ -176,7 +174,7 @@ public final class RunsCommand implements CommandProvider {
     }
 
     private static Consumer<RunReports> request(
-            RunsArguments words, String operation, Consumer<Run<?>> request, String effect) {
+            Arguments words, String operation, Consumer<Run<?>> request, String effect) {
         return onRun(words.require("RUN"), (reports, run) -> {
             request.accept(run);
             reports.terminal().recordChange(operation, run.id());
@@ -184,9 +182,9 @@ public final class RunsCommand implements CommandProvider {
         });
     }
 
-    private static Consumer<RunReports> start(RunsArguments words) {
+    private static Consumer<RunReports> start(Arguments words) {
         String workflow = words.require("WORKFLOW");
-        String json = checkJson("input", words.next().orElse("null"));
+        String json = Arguments.checkJson("input", words.next().orElse("null"));
         Optional<String> key = words.option("--key");
         return reports -> {
             RegisteredWorkflows.Started run = new RegisteredWorkflows(reports.client()).start(workflow, json, key);
@@ -196,10 +194,10 @@ public final class RunsCommand implements CommandProvider {
         };
     }
 
-    private static Consumer<RunReports> signal(RunsArguments words) {
+    private static Consumer<RunReports> signal(Arguments words) {
         String id = words.require("RUN");
         String name = words.require("NAME");
-        String json = checkJson("payload", words.require("JSON"));
+        String json = Arguments.checkJson("payload", words.require("JSON"));
         var signal = new JsonSignal(
                 name, words.option("--id").orElseGet(() -> UUID.randomUUID().toString()), json);
         return onRun(id, (reports, run) -> {
@@ -207,16 +205,5 @@ public final class RunsCommand implements CommandProvider {
             reports.terminal().recordChange("signalRun", id);
             reports.confirm(run, effect);
         });
-    }
-
-    private static String checkJson(String what, String json) {
-        try {
-            JsonMapper.shared().readValue(json, Object.class);
-            return json;
-        } catch (JacksonException malformed) {
-            throw new IllegalArgumentException(
-                    "The " + what + " is not JSON. Write, for example: true, 5, '\"text\"' or '{\"by\": \"ops\"}'",
-                    malformed);
-        }
     }
 }

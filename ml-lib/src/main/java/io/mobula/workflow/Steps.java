@@ -133,6 +133,11 @@ public final class Steps {
         return CodeScope.scope().scheduledFor();
     }
 
+    /** The reason why the run was started, such as the new files or the body of a webhook. */
+    public Cause cause() {
+        return Cause.of(CodeScope.scope().cause());
+    }
+
     public String runId() {
         return CodeScope.scope().runIdentity().id();
     }

@@ -1,6 +1,7 @@
 package io.mobula.workflow;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.cli.Arguments;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +18,7 @@ import java.util.Objects;
 
 /** The action {@code mobula runs upgrade --dry-run}: compares a run with a workflow in other jars. */
 record UpgradeCheck(String id, List<Path> jars, String className, String fieldName) {
-    static UpgradeCheck parse(RunsArguments words) {
+    static UpgradeCheck parse(Arguments words) {
         String id = words.require("RUN");
         if (!words.flag("--dry-run"))
             throw new IllegalArgumentException(

@@ -105,4 +105,12 @@ public final class Wiring {
         return GraphBuilder.current()
                 .derive(List.of(), call -> call.scope().save(call.scope().scheduledFor(), "the scheduled time"));
     }
+
+    /** The reason why the run was started, such as the new files or the body of a webhook. */
+    public Out<Cause> cause() {
+        return GraphBuilder.current()
+                .derive(
+                        List.of(),
+                        call -> call.scope().save(Cause.of(call.scope().cause()), "the cause of the run"));
+    }
 }

@@ -25,7 +25,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LibraryArchitectureTest {
     private static final String[] LIBRARIES = {
-        "io.mobula.tune..", "io.mobula.train..", "io.mobula.serve..", "io.mobula.run..", "io.mobula.workflow.."
+        "io.mobula.tune..",
+        "io.mobula.train..",
+        "io.mobula.serve..",
+        "io.mobula.run..",
+        "io.mobula.workflow..",
+        "io.mobula.trigger.."
     };
 
     private static final Set<String> CLOCKS = Set.of(
@@ -48,7 +53,12 @@ class LibraryArchitectureTest {
     private final JavaClasses all = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages(
-                    "io.mobula.tune", "io.mobula.train", "io.mobula.serve", "io.mobula.run", "io.mobula.workflow");
+                    "io.mobula.tune",
+                    "io.mobula.train",
+                    "io.mobula.serve",
+                    "io.mobula.run",
+                    "io.mobula.workflow",
+                    "io.mobula.trigger");
 
     @Test
     void theLibrariesStandOnTheApiAndAreWithoutTheRuntime() {
@@ -65,7 +75,9 @@ class LibraryArchitectureTest {
                         "io.mobula.serve..",
                         "io.mobula.run..",
                         "io.mobula.workflow..",
+                        "io.mobula.trigger..",
                         "java..",
+                        "javax.xml.stream..",
                         "javax.crypto..",
                         "com.sun.management..",
                         "org.jspecify..",
@@ -149,7 +161,11 @@ class LibraryArchitectureTest {
                 .beFreeOfCycles()
                 .check(all);
         for (String inner : new String[] {
-            "io.mobula.serve.(*)..", "io.mobula.train.(*)..", "io.mobula.tune.(*)..", "io.mobula.run.(*).."
+            "io.mobula.serve.(*)..",
+            "io.mobula.train.(*)..",
+            "io.mobula.tune.(*)..",
+            "io.mobula.run.(*)..",
+            "io.mobula.trigger.(*).."
         }) slices().matching(inner).namingSlices("$1").should().beFreeOfCycles().check(all);
     }
 

@@ -52,6 +52,7 @@ class PublicApiTest {
             "io.mobula.train.collective",
             "io.mobula.train.data",
             "io.mobula.tune",
+            "io.mobula.trigger",
             "io.mobula.workflow");
     /**
      * Interfaces that programs implement, in addition to all {@link Serializable} ones. Only other interfaces may get

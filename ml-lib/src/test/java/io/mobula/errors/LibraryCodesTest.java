@@ -7,6 +7,7 @@ import io.mobula.train.TrainException;
 import io.mobula.train.checkpoint.CheckpointException;
 import io.mobula.train.collective.CollectiveException;
 import io.mobula.train.data.DataException;
+import io.mobula.trigger.TriggerException;
 import io.mobula.tune.SweepException;
 import io.mobula.workflow.WorkflowException;
 import java.io.IOException;
@@ -40,6 +41,7 @@ class LibraryCodesTest {
         add(known, "COLLECTIVE_", CollectiveException.Reason.values(), CollectiveException.class);
         add(known, "", ServeException.Code.values(), ServeException.class);
         add(known, "", WorkflowException.Code.values(), WorkflowException.class);
+        add(known, "", TriggerException.Code.values(), TriggerException.class);
         assertEquals(known, documented);
     }
 

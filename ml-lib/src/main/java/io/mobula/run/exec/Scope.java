@@ -11,6 +11,7 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import java.time.Instant;
@@ -80,6 +81,10 @@ public final class Scope {
 
     public Instant scheduledFor() {
         return Instant.ofEpochMilli(run.start.scheduledForMillis());
+    }
+
+    public StoredCause cause() {
+        return StoredCause.load(run.start.cause(), values());
     }
 
     public Instant clock() {

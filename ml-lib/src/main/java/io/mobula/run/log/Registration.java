@@ -21,6 +21,10 @@ public record Registration(
         this(workflow, program, registeredMillis, inputType, exampleInput, Map.of());
     }
 
+    public boolean takesInput() {
+        return !inputType.equals(Void.class.getName());
+    }
+
     public byte[] toBytes() {
         var out = new RecordWriter().text(workflow).text(program).number(registeredMillis);
         out.text(inputType).text(exampleInput);

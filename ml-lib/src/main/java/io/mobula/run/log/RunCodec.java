@@ -107,6 +107,10 @@ public final class RunCodec {
                 if (start.isJson()) out.text(start.inputType());
                 start.traceParent()
                         .ifPresent(span -> out.text(span.traceparent()).text(span.state()));
+                // A decider of an earlier release reads the texts as a missing span, and ignores the cause.
+                if (start.hasCause() && start.traceParent().isEmpty())
+                    out.text("").text("");
+                if (start.hasCause()) out.value(start.cause());
             }
             case Define(String owner, Value definition, Value outline, Value classPath) ->
                 out.number(2).text(owner).value(definition).value(outline).value(classPath);
@@ -128,12 +132,12 @@ public final class RunCodec {
         var in = new RecordReader(record);
         int kind = in.smallNumber();
         return switch (kind) {
-            case 1 -> new Start(in.value(), in.number(), "", traceParent(in));
+            case 1 -> new Start(in.value(), in.number(), "", traceParent(in), cause(in));
             case 2 -> new Define(in.text(), in.value(), in.value(), in.value());
             case 3 -> new Send(in.text(), in.text(), in.value(), in.flag());
             case 4 -> new Restart(in.list(RecordReader::text), in.list(RecordReader::text));
             case 5 -> in.constant(Control.values());
-            case 6 -> new Start(in.value(), in.number(), in.text(), traceParent(in));
+            case 6 -> new Start(in.value(), in.number(), in.text(), traceParent(in), cause(in));
             case 7 -> new RunCommand.SkipPause(byName(in, in::smallNumber));
             default -> throw RecordReader.unreadable("it is a command of the unknown kind " + kind);
         };
@@ -141,6 +145,10 @@ public final class RunCodec {
 
     private static Optional<TraceContext> traceParent(RecordReader in) {
         return in.hasMore() ? TraceContext.parse(in.text(), in.text()) : Optional.empty();
+    }
+
+    private static Value cause(RecordReader in) {
+        return in.hasMore() ? in.value() : Value.NOTHING;
     }
 
     public static byte[] bytes(RunSummary summary) {
@@ -190,7 +198,7 @@ public final class RunCodec {
                 new Failure.Thrown(in.list(RecordReader::text), in.text(), in.value()));
     }
 
-    private static <T> Map<String, T> byName(RecordReader in, Supplier<T> nextValue) {
+    static <T> Map<String, T> byName(RecordReader in, Supplier<T> nextValue) {
         var values = new TreeMap<String, T>();
         for (int left = in.smallNumber(); left > 0; left--) values.put(in.text(), nextValue.get());
         return values;

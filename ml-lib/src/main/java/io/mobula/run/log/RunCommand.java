@@ -17,11 +17,13 @@ public sealed interface RunCommand {
      *
      * @param inputType if not empty, the input is JSON text that the decider converts to this type
      * @param traceParent the span within which the run was started
+     * @param cause a {@link StoredCause}; nothing if the run was started directly
      */
-    record Start(Value input, long scheduledForMillis, String inputType, Optional<TraceContext> traceParent)
+    record Start(
+            Value input, long scheduledForMillis, String inputType, Optional<TraceContext> traceParent, Value cause)
             implements RunCommand {
         public Start(Value input, long scheduledForMillis, String inputType) {
-            this(input, scheduledForMillis, inputType, Optional.empty());
+            this(input, scheduledForMillis, inputType, Optional.empty(), Value.NOTHING);
         }
 
         public Start(Value input, long scheduledForMillis) {
@@ -29,7 +31,11 @@ public sealed interface RunCommand {
         }
 
         public Start within(Optional<TraceContext> span) {
-            return new Start(input, scheduledForMillis, inputType, span);
+            return new Start(input, scheduledForMillis, inputType, span, cause);
+        }
+
+        public boolean hasCause() {
+            return cause.saved().bytes().length > 0;
         }
 
         public boolean isJson() {
@@ -38,7 +44,7 @@ public sealed interface RunCommand {
 
         @Override
         public List<Value> keptValues() {
-            return List.of(input);
+            return List.of(input, cause);
         }
     }
 

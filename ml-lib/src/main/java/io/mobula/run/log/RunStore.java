@@ -40,6 +40,14 @@ public record RunStore(Journal journal) {
         return runs;
     }
 
+    /** The runs of one workflow, sorted by id. */
+    public List<Stored> listOf(String workflow) {
+        return journal.listAll(Streams.RUN.of(workflow + "-")).stream()
+                .map(RunStore::stored)
+                .filter(run -> run.summary().identity().workflow().equals(workflow))
+                .toList();
+    }
+
     public Commands commands(String id) {
         return new Commands(commands(id, 0));
     }

@@ -34,6 +34,14 @@ public enum Streams {
     CACHE("cache/"),
     /** For each registered workflow: its {@link Registration} as the header and first record, and then its code. */
     WORKFLOW("workflow/"),
+    /** For each kind and name of a trigger, live backfill or notification. Control nodes know this prefix. */
+    DUTY("duty/"),
+    /** For each trigger: its waiting causes, and the files and requests that it has seen. */
+    TRIGGER_DATA("trigger/"),
+    /** For each backfill: its progress as the header, and its definition as the only record. */
+    BACKFILL("backfill/"),
+    /** For each webhook: the name of its workflow, whose decider does not retire. */
+    STANDBY("standby/"),
     /** For each setting: its value. */
     SETTING("setting/");
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,6 +22,10 @@ import org.slf4j.LoggerFactory;
  * standard input does. Thread safety: any thread.
  */
 public final class ServerProcess implements AutoCloseable {
+    /** On the server's standard input: it shall run triggers and other duties. Any other byte ends that. */
+    public static final int IN_CHARGE = '1';
+
+    private static final int NOT_IN_CHARGE = '0';
     private static final Logger LOG = LoggerFactory.getLogger(ServerProcess.class);
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -42,6 +47,9 @@ public final class ServerProcess implements AutoCloseable {
 
     // Guarded by this.
     private @Nullable Started started;
+    /** The process that was last told that it is in charge. */
+    private @Nullable Started inCharge;
+
     private boolean closed;
 
     /**
@@ -75,7 +83,18 @@ public final class ServerProcess implements AutoCloseable {
                 });
     }
 
-    private synchronized boolean isClosed() {
+    /** Tells the server whether it runs the cluster's duties, and starts it for that. Call it again after its end. */
+    public synchronized void setInCharge(boolean wanted) throws IOException {
+        Started next = wanted ? running() : null;
+        if (Objects.equals(next, inCharge)) return;
+        Started told = next == null ? Objects.requireNonNull(inCharge) : next;
+        inCharge = next;
+        if (!told.process.isAlive()) return;
+        told.process.getOutputStream().write(wanted ? IN_CHARGE : NOT_IN_CHARGE);
+        told.process.getOutputStream().flush();
+    }
+
+    public synchronized boolean isClosed() {
         return closed;
     }
 
@@ -147,7 +166,7 @@ public final class ServerProcess implements AutoCloseable {
         int code = process.onExit().join().exitValue();
         if (isClosed()) return;
         warn.accept("The server of the control API ended with exit code " + code
-                + ". The next request starts it again. If it ran out of memory, raise mobula.api.heap");
+                + ". It starts again when it is needed. If it ran out of memory, raise mobula.api.heap");
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.mobula.apirelay.ServerProcess;
 import io.mobula.config.ApiConfig;
 import io.mobula.config.MonitoringConfig;
 import io.mobula.config.TlsConfig;
+import io.mobula.journal.JournalLog;
 import io.mobula.watch.EventLog;
 import io.mobula.watch.Severity;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +30,7 @@ final class NodeApi implements AutoCloseable {
     private final ApiConfig config;
     private final EventLog events;
     private final Path urlFile;
+    private final ServerProcess server;
 
     private volatile Optional<String> url = Optional.empty();
 
@@ -41,6 +44,7 @@ final class NodeApi implements AutoCloseable {
         this.config = setup.config().api();
         this.events = events;
         this.urlFile = setup.config().node().dataDir().resolve(ApiConfig.URL_FILE);
+        this.server = new ServerProcess(urlFile.resolveSibling("api"), this::command, this::warn);
     }
 
     /** The address for browsers; empty if the node does not serve. */
@@ -48,10 +52,12 @@ final class NodeApi implements AutoCloseable {
         return url;
     }
 
-    synchronized void listen() {
+    /** The server also runs the cluster's duties, even if the API has no port. */
+    synchronized void listen(Supplier<Optional<JournalLog>> journal) {
         if (closed) return;
+        boolean installed = NodeApi.class.getResource("/" + SERVER_MAIN.replace('.', '/') + ".class") != null;
+        if (installed) DutyWatch.start(journal, server);
         try {
-            boolean installed = NodeApi.class.getResource("/" + SERVER_MAIN.replace('.', '/') + ".class") != null;
             if (installed && config.port().isPresent()) open(config.port().get());
             else Files.deleteIfExists(urlFile);
         } catch (IOException e) {
@@ -63,7 +69,6 @@ final class NodeApi implements AutoCloseable {
     private void open(ApiConfig.Port preferred) throws IOException {
         OptionalInt previous = previousPort();
         Files.deleteIfExists(urlFile);
-        var server = new ServerProcess(urlFile.resolveSibling("api"), this::command, this::warn);
         listener = Optional.of(ApiListener.open(config.host(), preferred, previous, server));
         if (setup.config().monitoring().otlpEndpoint().isPresent()) server.keepRunning();
         int port = listener.get().port();
@@ -121,5 +126,6 @@ final class NodeApi implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         listener.ifPresent(ApiListener::close);
+        server.close();
     }
 }

@@ -131,7 +131,7 @@ public final class NodeDaemon implements AutoCloseable {
             control.close();
             throw e;
         }
-        control.onFirstReplica(api::listen);
+        control.onFirstReplica(() -> api.listen(control::journal));
         reportStarted();
         begun.complete(null);
     }

@@ -115,6 +115,11 @@ public final class JournalReplica implements Closeable {
         }
     }
 
+    /** Whether the name of any stream begins with the prefix. */
+    public boolean hasStreams(String prefix) {
+        return store.hasStreams(prefix);
+    }
+
     SegmentStore store() {
         return store;
     }

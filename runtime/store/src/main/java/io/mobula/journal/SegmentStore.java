@@ -302,6 +302,10 @@ final class SegmentStore implements Closeable {
         return index.find(name);
     }
 
+    synchronized boolean hasStreams(String prefix) {
+        return index.hasStreams(prefix);
+    }
+
     synchronized List<Journal.Stream> list(String prefix, String after) {
         return index.list(prefix, after);
     }

@@ -147,6 +147,11 @@ final class StreamIndex {
         return Optional.ofNullable(streams.get(name)).map(entry -> entry.describe(name));
     }
 
+    boolean hasStreams(String prefix) {
+        String first = streams.ceilingKey(prefix);
+        return first != null && first.startsWith(prefix);
+    }
+
     List<Journal.Stream> list(String prefix, String after) {
         var page = new ArrayList<Journal.Stream>();
         int bytes = 0;

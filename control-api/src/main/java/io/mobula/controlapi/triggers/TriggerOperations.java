@@ -1,0 +1,139 @@
+package io.mobula.controlapi.triggers;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.error.ValueException;
+import io.mobula.controlapi.operation.ApiException;
+import io.mobula.controlapi.operation.ApiRequest;
+import io.mobula.controlapi.operation.Backend;
+import io.mobula.controlapi.operation.Handler;
+import io.mobula.controlapi.operation.Operations;
+import io.mobula.controlapi.operation.Page;
+import io.mobula.controlapi.operation.Reply;
+import io.mobula.run.RegisteredWorkflows;
+import io.mobula.run.RunClient;
+import io.mobula.trigger.Backfills;
+import io.mobula.trigger.TriggerException;
+import io.mobula.trigger.Triggers;
+import io.mobula.trigger.cli.TriggerJson;
+import io.mobula.trigger.exec.Webhooks;
+import io.mobula.workflow.Workflows;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Shows and steers triggers and backfills, and receives webhooks. */
+public final class TriggerOperations implements Operations {
+    private final Backend backend;
+
+    // Guarded by this.
+    private @Nullable Mobula session;
+    private @Nullable Webhooks webhooks;
+
+    public TriggerOperations(Backend backend) {
+        this.backend = backend;
+    }
+
+    @Override
+    public Map<String, Handler> handlers() {
+        Map<String, Handler> plain = Map.of(
+                "listTriggers",
+                request ->
+                        Reply.json(Page.of(triggers().list(), request.paging()).map(TriggerJson::of)),
+                "getTrigger",
+                this::status,
+                "pauseTrigger",
+                request -> change(request, triggers()::pause),
+                "resumeTrigger",
+                request -> change(request, triggers()::resume),
+                "removeTrigger",
+                this::remove,
+                "fireTrigger",
+                this::fire,
+                "receiveWebhook",
+                this::receive,
+                "listBackfills",
+                request -> Reply.json(Page.of(backfills().list(), request.paging())),
+                "cancelBackfill",
+                this::cancel);
+        var all = new HashMap<>(plain);
+        all.replaceAll((_, handler) -> request -> answer(handler, request));
+        return all;
+    }
+
+    private static Reply answer(Handler handler, ApiRequest request) throws Exception {
+        try {
+            return handler.handle(request);
+        } catch (TriggerException refused) {
+            int status = switch (refused.code()) {
+                case TRIGGER_UNKNOWN, BACKFILL_UNKNOWN -> 404;
+                case WEBHOOK_SIGNATURE_INVALID -> 403;
+                case TRIGGER_PAUSED -> 409;
+                case TRIGGER_QUEUE_FULL -> 429;
+            };
+            throw new ApiException(status, refused.code().name(), refused.detail() + ".");
+        } catch (RegisteredWorkflows.Refusal refused) {
+            throw ApiException.conflict(refused.getMessage() + ".");
+        }
+    }
+
+    private Reply status(ApiRequest request) {
+        return Reply.json(TriggerJson.of(triggers().status(request.path("name"))));
+    }
+
+    private Reply change(ApiRequest request, Consumer<String> change) {
+        change.accept(request.path("name"));
+        return status(request);
+    }
+
+    private Reply remove(ApiRequest request) {
+        triggers().remove(triggers().status(request.path("name")).name());
+        return Reply.noContent();
+    }
+
+    private Reply fire(ApiRequest request) {
+        JsonNode body = request.body(JsonNode.class);
+        String name = request.path("name");
+        return Reply.json(
+                body.has("input")
+                        ? triggers().fire(name, body.get("input").toString())
+                        : triggers().fire(name));
+    }
+
+    private Reply receive(ApiRequest request) throws IOException {
+        byte[] body = request.bytes().readAllBytes();
+        try {
+            return Reply.json(webhooks().receive(request.path("name"), request::header, body));
+        } catch (ValueException noSecret) {
+            // The caller has shown no right to learn the secret's name.
+            throw ApiException.conflict("The secret of this webhook cannot be read. `mobula triggers show` names it.");
+        }
+    }
+
+    private Reply cancel(ApiRequest request) {
+        backfills().cancel(request.path("id"));
+        return Reply.json(backfills().status(request.path("id")));
+    }
+
+    private Triggers triggers() {
+        return Triggers.on(backend.session());
+    }
+
+    private Backfills backfills() {
+        return Backfills.on(backend.session());
+    }
+
+    private Webhooks webhooks() {
+        Mobula current = backend.session();
+        synchronized (this) {
+            if (webhooks == null || !current.equals(session)) {
+                var _ = Workflows.on(current);
+                webhooks = new Webhooks(RunClient.of(current));
+                session = current;
+            }
+            return webhooks;
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.mobula.run.duty;
+
+import io.mobula.api.spi.Journal;
+import io.mobula.run.log.RunCodec;
+import io.mobula.run.log.RunStore;
+import io.mobula.run.log.Streams;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The streams with one prefix that have changed between two transactions.
+ *
+ * @param changed in the order of their changes
+ * @param streams the number of all streams with the prefix
+ * @param upTo the transaction from which the next search continues
+ */
+public record StreamChanges(List<Journal.Stream> changed, int streams, long upTo) {
+    /** Cost: linear in the number of streams with the prefix, also if none has changed. */
+    public static StreamChanges since(Journal journal, String prefix, long transaction) {
+        Journal.Changes page = journal.changes(prefix, "", transaction);
+        // Later pages may show newer changes. Those are left for the next search, so that none before them is skipped.
+        long upTo = Math.max(transaction, page.lastTransaction());
+        var changed = new ArrayList<>(page.changed());
+        int streams = page.streams();
+        while (page.last().isPresent()) {
+            page = journal.changes(prefix, page.last().get(), transaction);
+            changed.addAll(page.changed());
+            streams += page.streams();
+        }
+        changed.removeIf(stream -> stream.version() > upTo);
+        changed.sort(Comparator.comparingLong(Journal.Stream::version));
+        return new StreamChanges(changed, streams, upTo);
+    }
+
+    /** The number of the journal's newest transaction. */
+    public static long lastTransaction(Journal journal) {
+        return journal.changes(Streams.SETTING.of("never"), "", Long.MAX_VALUE).lastTransaction();
+    }
+
+    /** The changed streams as runs. The prefix must be that of runs. */
+    public List<RunStore.Stored> runs() {
+        return changed.stream()
+                .map(stream -> new RunStore.Stored(RunCodec.summary(stream.header()), stream.version()))
+                .toList();
+    }
+}

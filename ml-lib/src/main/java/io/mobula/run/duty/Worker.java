@@ -1,0 +1,12 @@
+package io.mobula.run.duty;
+
+/** Looks after one item of a {@link Duty}. It may keep a cache, but is replaced by a new one without warning. */
+@FunctionalInterface
+public interface Worker {
+    /**
+     * Reads the item, and does what is due. Called at the start, when the item's stream has changed, and as the
+     * previous call has asked; some seconds after an exception; and sometimes without a reason. Calls for one item do
+     * not overlap, and may block. The item may have been deleted.
+     */
+    Wake work();
+}

@@ -1,0 +1,137 @@
+package io.mobula.run.duty;
+
+import io.mobula.run.host.Threads;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Calls workers when they are due, each on a thread of its own. A worker that waits costs no thread and no time. */
+final class WorkerTable {
+    private static final long RETRY_MILLIS = 5_000;
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerTable.class);
+
+    private static final class Entry {
+        final String stream;
+        final Worker worker;
+
+        /** The answer of the latest call. */
+        Wake wake = Wake.NEVER;
+
+        boolean isWorking;
+        /** Whether the worker was woken during its call. */
+        boolean isWokenAgain;
+
+        /** The latest failure, so that it is logged once. Only the working thread uses it. */
+        String failure = "";
+
+        Entry(String stream, Worker worker) {
+            this.stream = stream;
+            this.worker = worker;
+        }
+    }
+
+    private final LongSupplier clockMillis;
+    private final Map<String, Entry> entries = new HashMap<>();
+    private final TreeSet<Entry> byTime = new TreeSet<>(
+            Comparator.<Entry>comparingLong(entry -> entry.wake.atMillis()).thenComparing(entry -> entry.stream));
+    private final Map<String, Set<Entry>> byWorkflow = new HashMap<>();
+    private volatile boolean closed;
+
+    WorkerTable(LongSupplier clockMillis) {
+        this.clockMillis = clockMillis;
+    }
+
+    /** Wakes the worker of a stream, and makes it if there is none. */
+    synchronized void changed(String stream, Supplier<Worker> worker) {
+        wake(entries.computeIfAbsent(stream, _ -> new Entry(stream, worker.get())));
+    }
+
+    synchronized void remove(String stream) {
+        Entry entry = entries.remove(stream);
+        if (entry != null) setWake(entry, Wake.NEVER);
+    }
+
+    synchronized boolean watchesRuns() {
+        return !byWorkflow.isEmpty();
+    }
+
+    synchronized void runsChanged(Set<String> workflows) {
+        for (String workflow : workflows)
+            byWorkflow.getOrDefault(workflow, Set.of()).forEach(this::wake);
+        if (!workflows.isEmpty())
+            byWorkflow.getOrDefault(Wake.ANY_WORKFLOW, Set.of()).forEach(this::wake);
+    }
+
+    /** Wakes the workers whose times are not after this one. */
+    synchronized void wakeUpTo(long millis) {
+        while (!byTime.isEmpty() && byTime.getFirst().wake.atMillis() <= millis) wake(byTime.removeFirst());
+    }
+
+    private synchronized void wake(Entry entry) {
+        if (closed || !entry.equals(entries.get(entry.stream))) return;
+        entry.isWokenAgain = entry.isWorking;
+        if (entry.isWorking) return;
+        entry.isWorking = true;
+        Threads.start(() -> finish(entry, call(entry)));
+    }
+
+    private Wake call(Entry entry) {
+        try {
+            Wake next = entry.worker.work();
+            entry.failure = "";
+            return next;
+        } catch (RuntimeException failure) {
+            if (!closed && !failure.toString().equals(entry.failure))
+                LOG.warn("{} cannot continue at the moment: {}", entry.stream, failure.toString());
+            entry.failure = failure.toString();
+            return Wake.NEVER.orAt(clockMillis.getAsLong() + RETRY_MILLIS);
+        }
+    }
+
+    private synchronized void finish(Entry entry, Wake next) {
+        entry.isWorking = false;
+        if (!entry.equals(entries.get(entry.stream))) return;
+        // A run may have changed after the worker has looked, and before this table has begun to watch for it.
+        boolean beginsToWatch = next.runsOf().isPresent() && !next.runsOf().equals(entry.wake.runsOf());
+        setWake(entry, next);
+        if (entry.isWokenAgain || beginsToWatch || next.atMillis() <= clockMillis.getAsLong()) wake(entry);
+        else next.signal().ifPresent(signal -> wakeOn(signal, entry, next));
+    }
+
+    private void wakeOn(CompletableFuture<?> signal, Entry entry, Wake asked) {
+        var _ = signal.whenCompleteAsync((_, _) -> wakeIfWaiting(entry, asked), Threads::start);
+    }
+
+    private synchronized void wakeIfWaiting(Entry entry, Wake asked) {
+        if (entry.wake.equals(asked)) wake(entry);
+    }
+
+    private void setWake(Entry entry, Wake next) {
+        byTime.remove(entry);
+        entry.wake
+                .runsOf()
+                .ifPresent(workflow -> byWorkflow.computeIfPresent(workflow, (_, watchers) -> {
+                    watchers.remove(entry);
+                    return watchers.isEmpty() ? null : watchers;
+                }));
+        entry.wake = next;
+        if (next.atMillis() != Long.MAX_VALUE) byTime.add(entry);
+        next.runsOf()
+                .ifPresent(workflow -> byWorkflow
+                        .computeIfAbsent(workflow, _ -> new HashSet<>())
+                        .add(entry));
+    }
+
+    /** Starts no more calls. Those under way continue. */
+    void close() {
+        closed = true;
+    }
+}

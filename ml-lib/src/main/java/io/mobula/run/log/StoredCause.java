@@ -1,0 +1,37 @@
+package io.mobula.run.log;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The reason why a trigger or a backfill has started a run.
+ *
+ * @param kind the name of a constant of the public {@code Cause.Kind}
+ * @param source the name of the trigger or the backfill
+ */
+public record StoredCause(String kind, String source, List<String> files, Map<String, String> details) {
+    public static final StoredCause NONE = new StoredCause("NONE", "", List.of(), Map.of());
+
+    public void write(RecordWriter out) {
+        out.text(kind).text(source).list(files, RecordWriter::text);
+        out.list(
+                new TreeMap<>(details).entrySet(),
+                (_, detail) -> out.text(detail.getKey()).text(detail.getValue()));
+    }
+
+    public static StoredCause read(RecordReader in) {
+        return new StoredCause(in.text(), in.text(), in.list(RecordReader::text), RunCodec.byName(in, in::text));
+    }
+
+    /** Saves the cause as bytes, so that it can be read without any program's classes. */
+    public Value save(Values values) {
+        var out = new RecordWriter();
+        write(out);
+        return values.save(out.toBytes(), "the cause of a run");
+    }
+
+    public static StoredCause load(Value saved, Values values) {
+        return values.load(saved) instanceof byte[] bytes ? read(new RecordReader(bytes)) : NONE;
+    }
+}

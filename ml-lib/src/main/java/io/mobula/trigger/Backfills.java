@@ -1,0 +1,179 @@
+package io.mobula.trigger;
+
+import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.Journal;
+import io.mobula.run.RegisteredWorkflows;
+import io.mobula.run.RunClient;
+import io.mobula.run.duty.Duties;
+import io.mobula.run.log.Streams;
+import io.mobula.trigger.core.Cron;
+import io.mobula.trigger.core.Schedule;
+import io.mobula.trigger.exec.BackfillWorker;
+import io.mobula.trigger.exec.EarlierRuns;
+import io.mobula.trigger.log.BackfillItems;
+import io.mobula.trigger.log.BackfillPlan;
+import io.mobula.trigger.log.BackfillStore;
+import io.mobula.trigger.log.Source;
+import io.mobula.trigger.log.StoredBackfill;
+import io.mobula.trigger.log.StoredTrigger;
+import io.mobula.trigger.log.TriggerDefinition;
+import io.mobula.trigger.log.TriggerStore;
+import io.mobula.workflow.Workflows;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+
+/**
+ * Starts and watches the {@linkplain Backfill backfills} of a cluster or, in an embedded program, of the user's Mobula
+ * folder. On a cluster a backfill continues without the program that has started it.
+ *
+ * <p>Failure: {@link TriggerException} with {@code BACKFILL_UNKNOWN} for an id that no backfill has. Thread safety: any
+ * thread.
+ */
+public final class Backfills {
+    private static final int MOST_TIMES = 1_000_000;
+
+    /**
+     * What a backfill would do.
+     *
+     * @param items its times or partitions in words
+     * @param total the number of those
+     * @param runs how many of them would get a run
+     */
+    public record Preview(String workflow, String items, int total, int runs) {}
+
+    private final RunClient client;
+    private final BackfillStore store;
+
+    private Backfills(RunClient client) {
+        this.client = client;
+        this.store = new BackfillStore(client.storage().journal());
+    }
+
+    public static Backfills on(Mobula mobula) {
+        var _ = Workflows.on(mobula);
+        return new Backfills(RunClient.of(mobula));
+    }
+
+    /** Counts the runs that the backfill would start now. Changes nothing. */
+    public Preview preview(Backfill backfill) {
+        BackfillPlan plan = plan(backfill.settings());
+        return new Preview(
+                plan.workflow(), plan.items().toString(), plan.total(), EarlierRuns.countNeeded(client, plan));
+    }
+
+    /**
+     * Stores the backfill, and returns its id. Its workflow must be {@linkplain Workflows#register registered}.
+     *
+     * <p>Failure: {@code IllegalArgumentException} if it has no times, or more than a million.
+     */
+    @CanIgnoreReturnValue
+    public String start(Backfill backfill) {
+        String id = store.add(plan(backfill.settings()), client.now());
+        Duties.startIfEmbedded(client, BackfillWorker.DUTY);
+        return id;
+    }
+
+    public BackfillStatus status(String id) {
+        return store.require(id).status();
+    }
+
+    /** The backfills of the last 30 days and those that have not ended, the newest first. */
+    public List<BackfillStatus> list() {
+        return store.list().stream()
+                .map(StoredBackfill::status)
+                .sorted(Comparator.comparing(BackfillStatus::started).reversed())
+                .toList();
+    }
+
+    /**
+     * Waits for the end of a backfill, and returns its last status. Embedded, this program continues it meanwhile.
+     *
+     * @param progress gets the status at first and after each change
+     */
+    @CanIgnoreReturnValue
+    public BackfillStatus await(String id, Consumer<BackfillStatus> progress) throws InterruptedException {
+        Duties.startIfEmbedded(client, BackfillWorker.DUTY);
+        for (long reported = Journal.ABSENT; ; ) {
+            StoredBackfill backfill = store.require(id);
+            if (backfill.version() != reported) progress.accept(backfill.status());
+            reported = backfill.version();
+            if (backfill.hasEnded()) return backfill.status();
+            try {
+                client.storage()
+                        .journal()
+                        .changed(Streams.BACKFILL.of(id), reported)
+                        .get();
+            } catch (ExecutionException failed) {
+                throw failed.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failed);
+            }
+        }
+    }
+
+    /** Starts no more runs. Those that are under way continue. Does nothing if the backfill has ended. */
+    public void cancel(String id) {
+        while (true) {
+            StoredBackfill backfill = store.require(id);
+            if (backfill.hasEnded()
+                    || store.update(backfill, backfill.progress().ended(BackfillStatus.State.CANCELLED, ""))) return;
+        }
+    }
+
+    private BackfillPlan plan(Backfill.Settings settings) {
+        Optional<TriggerDefinition> trigger =
+                settings.range() instanceof Backfill.Dates ? schedule(settings.target()) : Optional.empty();
+        String workflow = trigger.map(TriggerDefinition::workflow).orElse(settings.target());
+        var _ = new RegisteredWorkflows(client).requireStartable(workflow);
+        String input = settings.inputJson()
+                .or(() -> trigger.flatMap(TriggerDefinition::inputJson))
+                .orElse("null");
+        BackfillItems items = switch (settings.range()) {
+            case Backfill.Partitions(List<String> names) -> new BackfillItems.Partitions(names);
+            case Backfill.Dates dates -> times(dates, trigger);
+        };
+        int total = items.count(MOST_TIMES + 1);
+        if (total == 0 || total > MOST_TIMES)
+            throw new IllegalArgumentException(
+                    total == 0
+                            ? "No time of the schedule within these dates has passed. Choose earlier dates"
+                            : "The backfill would have more than a million runs. Choose fewer dates");
+        return new BackfillPlan(workflow, input, items, total, settings.only(), settings.concurrency());
+    }
+
+    /** The trigger with this name, or else the only schedule of the workflow with this name. */
+    private Optional<TriggerDefinition> schedule(String name) {
+        List<TriggerDefinition> schedules = new TriggerStore(client.storage().journal())
+                .list().stream()
+                        .map(StoredTrigger::definition)
+                        .filter(trigger -> trigger.source() instanceof Source.Times)
+                        .toList();
+        Optional<TriggerDefinition> named = schedules.stream()
+                .filter(trigger -> trigger.name().equals(name))
+                .findFirst();
+        if (named.isPresent()) return named;
+        List<TriggerDefinition> ofWorkflow = schedules.stream()
+                .filter(trigger -> trigger.workflow().equals(name))
+                .toList();
+        if (ofWorkflow.size() > 1)
+            throw new IllegalArgumentException("Workflow %s has %d schedules. Name the trigger instead, such as %s"
+                    .formatted(name, ofWorkflow.size(), ofWorkflow.getFirst().name()));
+        return ofWorkflow.stream().findFirst();
+    }
+
+    private BackfillItems times(Backfill.Dates dates, Optional<TriggerDefinition> trigger) {
+        Schedule schedule = trigger.map(found -> ((Source.Times) found.source()).schedule())
+                .orElseGet(() -> Cron.parse("@daily", dates.zone().orElse(ZoneOffset.UTC)));
+        ZoneId zone = dates.zone().orElse(schedule.zone());
+        long endMillis = dates.last().plusDays(1).atStartOfDay(zone).toInstant().toEpochMilli();
+        return new BackfillItems.Times(
+                trigger.map(TriggerDefinition::name).orElse("day"),
+                schedule,
+                dates.first().atStartOfDay(zone).toInstant().toEpochMilli() - 1,
+                Math.min(endMillis - 1, client.now()));
+    }
+}

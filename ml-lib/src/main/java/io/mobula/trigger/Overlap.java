@@ -1,0 +1,13 @@
+package io.mobula.trigger;
+
+/** What a trigger does with a cause while its previous run has not ended. */
+public enum Overlap {
+    /** The cause waits, and starts its run after the earlier ones have ended. */
+    QUEUE,
+    /** The cause starts no run. */
+    SKIP,
+    /** The previous run is cancelled. When it has ended, the newest cause starts its run. */
+    REPLACE,
+    /** The run starts at once. */
+    ALLOW
+}

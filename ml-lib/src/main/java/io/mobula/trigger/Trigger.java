@@ -1,0 +1,281 @@
+package io.mobula.trigger;
+
+import io.mobula.api.CheckReturnValue;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.run.cli.Console;
+import io.mobula.run.log.RunSummary;
+import io.mobula.trigger.core.Cron;
+import io.mobula.trigger.core.Interval;
+import io.mobula.trigger.core.Schedule;
+import io.mobula.trigger.files.Glob;
+import io.mobula.trigger.files.S3Access;
+import io.mobula.trigger.files.S3Listing;
+import io.mobula.trigger.log.Source;
+import io.mobula.workflow.RunStatus;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events that start a workflow: the times of a schedule, the requests of a webhook, new files, or the ends of other
+ * runs. {@link Triggers#set} stores it.
+ *
+ * {@snippet :
+ * Trigger nights = Trigger.cron("nights", "30 2 * * *", ZoneId.of("Europe/Berlin")).overlap(Overlap.SKIP);
+ * }
+ *
+ * <p>Failure: all methods throw {@link IllegalArgumentException} for a value that cannot be used, and for an option of
+ * another kind of trigger. Thread safety: immutable.
+ */
+@CheckReturnValue
+public final class Trigger {
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,99}");
+    private static final Duration LONGEST_TIME = Duration.ofDays(3_660);
+    private static final int MOST_LOCATION_CHARS = 2_000;
+
+    private final String name;
+    private final Source source;
+    private final Overlap overlap;
+
+    Trigger(String name, Source source, Overlap overlap) {
+        this.name = checkName("trigger", name);
+        this.source = source;
+        this.overlap = Objects.requireNonNull(overlap);
+    }
+
+    /**
+     * The times of a cron expression with five fields. A local time that does not exist fires once, right after the gap;
+     * one that exists twice fires once. An expression for every hour keeps its pace when the clock changes.
+     */
+    public static Trigger cron(String name, String expression, ZoneId zone) {
+        return times(name, Cron.parse(expression, zone));
+    }
+
+    /** Fires at the multiples of the period since 1970, so 15 minutes give :00, :15, :30 and :45. */
+    public static Trigger every(String name, Duration period) {
+        return times(name, new Interval(checkTime("period", period).toMillis()));
+    }
+
+    private static Trigger times(String name, Schedule schedule) {
+        return new Trigger(name, new Source.Times(schedule, Missed.LAST, Optional.empty()), Overlap.QUEUE);
+    }
+
+    /**
+     * Requests to {@code POST /api/v1/webhooks/NAME} of the control API.
+     *
+     * @param secret the name of the stored secret with which the requests are signed
+     */
+    public static Trigger webhook(String name, String secret) {
+        return new Trigger(name, new Source.Webhook(checkName("secret", secret)), Overlap.ALLOW);
+    }
+
+    /**
+     * Files that appear or change from now on. One run gets up to 1,000 of them, in {@code w.cause().files()}.
+     *
+     * @param location the absolute path of a folder that the control nodes see, or {@code s3://bucket/prefix}
+     */
+    public static Trigger files(String name, String location) {
+        var files = new Source.NewFiles(location, Source.NewFiles.ALL, Duration.ofSeconds(10), S3Access.DEFAULT);
+        if (location.length() > MOST_LOCATION_CHARS)
+            throw new IllegalArgumentException("A location has at most " + MOST_LOCATION_CHARS + " characters");
+        if (files.isInS3()) {
+            var _ = new S3Listing(location, files.s3());
+        } else if (!Path.of(location).isAbsolute())
+            throw new IllegalArgumentException(
+                    "Trigger %s cannot watch '%s': give an absolute path, or s3://bucket/prefix"
+                            .formatted(PrintableText.of(name), PrintableText.of(location)));
+        return new Trigger(name, files, Overlap.QUEUE);
+    }
+
+    /**
+     * The ends of another workflow's runs. The new run gets the scheduled time of the one that has ended.
+     *
+     * @param ends {@code SUCCEEDED}, {@code FAILED} or {@code CANCELLED}; without any, {@code SUCCEEDED}
+     */
+    public static Trigger after(String name, String workflow, RunStatus.State... ends) {
+        List<RunSummary.State> states = Arrays.stream(ends)
+                .map(end -> RunSummary.State.valueOf(end.name()))
+                .distinct()
+                .sorted()
+                .toList();
+        if (!states.stream().allMatch(RunSummary.State::hasEnded))
+            throw new IllegalArgumentException(
+                    "A run ends as SUCCEEDED, FAILED or CANCELLED, and not as one of " + states);
+        var source = new Source.RunEnds(
+                checkName("workflow", workflow), states.isEmpty() ? List.of(RunSummary.State.SUCCEEDED) : states);
+        return new Trigger(name, source, Overlap.ALLOW);
+    }
+
+    /** Default: {@code QUEUE} for schedules and files, {@code ALLOW} for webhooks and the ends of runs. */
+    public Trigger overlap(Overlap rule) {
+        return new Trigger(name, source, rule);
+    }
+
+    /** For schedules. Default: {@code LAST}. */
+    public Trigger missed(Missed rule) {
+        Source.Times times = schedule("missed");
+        return with(new Source.Times(times.schedule(), Objects.requireNonNull(rule), times.unless()));
+    }
+
+    /** For schedules: starts a run only if the other trigger has had no cause within this time before. */
+    public Trigger unlessFired(String trigger, Duration within) {
+        return unless(Source.Arrival.Kind.FIRED, checkName("trigger", trigger), within);
+    }
+
+    /** For schedules: starts a run only if no run of the workflow has succeeded within this time before. */
+    public Trigger unlessSucceeded(String workflow, Duration within) {
+        return unless(Source.Arrival.Kind.SUCCEEDED, checkName("workflow", workflow), within);
+    }
+
+    private Trigger unless(Source.Arrival.Kind kind, String other, Duration within) {
+        Source.Times times = schedule("unless");
+        var arrival = new Source.Arrival(kind, other, checkTime("time to look back", within));
+        return with(new Source.Times(times.schedule(), times.missed(), Optional.of(arrival)));
+    }
+
+    /** For files: a pattern such as {@code *.csv}. One with a slash applies to the path below the location. */
+    public Trigger matching(String glob) {
+        var _ = new Glob(glob);
+        Source.NewFiles files = newFiles("matching");
+        return with(new Source.NewFiles(files.location(), glob, files.interval(), files.s3()));
+    }
+
+    /** For files: the time between two listings. A file counts when two show it the same. Default: 10 s. */
+    public Trigger pollEvery(Duration interval) {
+        Source.NewFiles files = newFiles("pollEvery");
+        return with(new Source.NewFiles(
+                files.location(), files.glob(), checkTime("time between listings", interval), files.s3()));
+    }
+
+    /** For files in S3: the bucket's region. Default: {@code us-east-1}. */
+    public Trigger region(String region) {
+        if (!region.matches("[a-z0-9-]{1,50}"))
+            throw new IllegalArgumentException("'" + PrintableText.of(region) + "' is no region, such as eu-central-1");
+        return withS3("region", s3 -> new S3Access(region, s3.endpoint(), s3.keyIdSecret(), s3.keySecret()));
+    }
+
+    /** For files in S3: the address of a server other than Amazon's. */
+    public Trigger endpoint(URI endpoint) {
+        if (!endpoint.toString().matches("https?://[^@?#]{1,500}") || endpoint.getHost() == null)
+            throw new IllegalArgumentException(
+                    "An endpoint is an HTTP address without a user or a query, such as https://s3.example.org");
+        return withS3(
+                "endpoint", s3 -> new S3Access(s3.region(), endpoint.toString(), s3.keyIdSecret(), s3.keySecret()));
+    }
+
+    /** For files in S3: the names of the secrets with the access key's id and with its secret. Default: no keys. */
+    public Trigger credentials(String keyIdSecret, String keySecret) {
+        return withS3(
+                "credentials",
+                s3 -> new S3Access(
+                        s3.region(), s3.endpoint(), checkName("secret", keyIdSecret), checkName("secret", keySecret)));
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public Overlap overlap() {
+        return overlap;
+    }
+
+    /** The zone of a cron expression; UTC for all other triggers. */
+    public ZoneId zone() {
+        return source instanceof Source.Times times ? times.schedule().zone() : ZoneOffset.UTC;
+    }
+
+    /** The next times of the schedule; empty for other triggers. */
+    public List<Instant> timesAfter(Instant after, int count) {
+        if (!(source instanceof Source.Times times)) return List.of();
+        return LongStream.iterate(after.toEpochMilli(), times.schedule()::next)
+                .skip(1)
+                .limit(count)
+                .mapToObj(Instant::ofEpochMilli)
+                .toList();
+    }
+
+    /** The events in words, such as "cron 30 2 * * * (Europe/Berlin)". */
+    public String description() {
+        return source.toString();
+    }
+
+    /** The options in words, such as "overlap: queue; missed: last". */
+    public String options() {
+        return "overlap: " + Console.word(overlap)
+                + switch (source) {
+                    case Source.Times times -> "; missed: " + Console.word(times.missed());
+                    case Source.NewFiles files -> "; looks every " + Console.text(files.interval());
+                    case Source.Webhook _, Source.RunEnds _ -> "";
+                };
+    }
+
+    Source source() {
+        return source;
+    }
+
+    private Trigger with(Source changed) {
+        return new Trigger(name, changed, overlap);
+    }
+
+    private Trigger withS3(String option, UnaryOperator<S3Access> change) {
+        if (!(source instanceof Source.NewFiles files && files.isInS3())) throw onlyFor("files in S3", option);
+        return with(new Source.NewFiles(files.location(), files.glob(), files.interval(), change.apply(files.s3())));
+    }
+
+    private Source.Times schedule(String option) {
+        if (source instanceof Source.Times times) return times;
+        throw onlyFor("schedules", option);
+    }
+
+    private Source.NewFiles newFiles(String option) {
+        if (source instanceof Source.NewFiles files) return files;
+        throw onlyFor("files", option);
+    }
+
+    private IllegalArgumentException onlyFor(String kind, String option) {
+        return new IllegalArgumentException(
+                PrintableText.of("'" + option + "' is only for " + kind + ", and trigger " + name + " is: " + source));
+    }
+
+    static String checkName(String of, String name) {
+        if (NAME.matcher(name).matches()) return name;
+        throw new IllegalArgumentException("'" + PrintableText.of(name) + "' cannot be the name of a " + of
+                + ": use up to 100 letters, digits, '.', '_' and '-', and begin with a letter or a digit");
+    }
+
+    private static Duration checkTime(String what, Duration time) {
+        if (time.toSeconds() < 1 || time.getNano() != 0 || time.compareTo(LONGEST_TIME) > 0)
+            throw new IllegalArgumentException(
+                    "The " + what + " is " + time + ": it must be whole seconds, from 1 s to 10 years");
+        return time;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Trigger trigger
+                && name.equals(trigger.name)
+                && source.equals(trigger.source)
+                && overlap == trigger.overlap;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(name, source, overlap);
+    }
+
+    @Override
+    public String toString() {
+        return name + ": " + description() + "; " + options();
+    }
+}

@@ -1,0 +1,38 @@
+package io.mobula.trigger;
+
+/** Thrown when a request to a trigger or a backfill is refused. */
+public final class TriggerException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** The reasons; {@code docs/errors.md} says what to do for each. */
+    public enum Code {
+        /** No trigger has this name. */
+        TRIGGER_UNKNOWN,
+        /** A webhook was called while its trigger is paused. */
+        TRIGGER_PAUSED,
+        /** Too many causes wait for the end of a run. */
+        TRIGGER_QUEUE_FULL,
+        /** The signature of a webhook is missing, wrong or too old. */
+        WEBHOOK_SIGNATURE_INVALID,
+        /** No backfill has this id. */
+        BACKFILL_UNKNOWN
+    }
+
+    private final Code code;
+    private final String detail;
+
+    public TriggerException(Code code, String detail) {
+        super(detail + " [" + code + "]");
+        this.code = code;
+        this.detail = detail;
+    }
+
+    public Code code() {
+        return code;
+    }
+
+    /** The message without the code. */
+    public String detail() {
+        return detail;
+    }
+}

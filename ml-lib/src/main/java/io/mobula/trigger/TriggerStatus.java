@@ -1,0 +1,28 @@
+package io.mobula.trigger;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A stored trigger at one moment.
+ *
+ * @param inputJson the input of its runs; empty if it has none of its own
+ * @param nextTimes the next ten times of its schedule; empty if it has none or is paused
+ * @param waiting the number of causes that wait for the end of a run
+ * @param problem why it starts nothing at the moment; may be empty
+ * @param history the latest ten firings, the newest first
+ */
+public record TriggerStatus(
+        Trigger trigger,
+        String workflow,
+        Optional<String> inputJson,
+        boolean paused,
+        List<Instant> nextTimes,
+        int waiting,
+        String problem,
+        List<Firing> history) {
+    public String name() {
+        return trigger.name();
+    }
+}

@@ -1,0 +1,226 @@
+package io.mobula.trigger;
+
+import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.Mobula;
+import io.mobula.run.RegisteredWorkflows;
+import io.mobula.run.RunClient;
+import io.mobula.run.cli.Arguments;
+import io.mobula.run.duty.Duties;
+import io.mobula.run.exec.JsonInput;
+import io.mobula.run.log.Registration;
+import io.mobula.run.log.RunStore;
+import io.mobula.trigger.exec.Starter;
+import io.mobula.trigger.exec.TimeText;
+import io.mobula.trigger.exec.TriggerWorker;
+import io.mobula.trigger.log.Source;
+import io.mobula.trigger.log.StoredTrigger;
+import io.mobula.trigger.log.TriggerDefinition;
+import io.mobula.trigger.log.TriggerState;
+import io.mobula.trigger.log.TriggerStore;
+import io.mobula.workflow.Workflow;
+import io.mobula.workflow.Workflows;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The {@linkplain Trigger triggers} of a cluster or, in an embedded program, of the user's Mobula folder.
+ *
+ * {@snippet :
+ * Triggers.on(mobula).set(Trigger.cron("nights", "30 2 * * *", zone), nightly, params);
+ * }
+ *
+ * <p>On a cluster, triggers work without the program that has set them. Embedded, they work while it runs.
+ *
+ * <p>Delivery: each cause starts one run, whatever process dies, unless {@link Overlap} or {@link Missed} say otherwise.
+ *
+ * <p>Failure: {@link TriggerException} with {@code TRIGGER_UNKNOWN} for a name that no trigger has. Thread safety: any
+ * thread.
+ */
+public final class Triggers {
+    private static final int MOST_INPUT_CHARS = 64 << 10;
+    private static final int NEXT_TIMES = 10;
+    private static final Duration OVERDUE = Duration.ofMinutes(1);
+
+    private final Workflows workflows;
+    private final RunClient client;
+    private final TriggerStore store;
+    private final RegisteredWorkflows registered;
+
+    private Triggers(Mobula mobula) {
+        this.workflows = Workflows.on(mobula);
+        this.client = RunClient.of(mobula);
+        this.store = new TriggerStore(client.storage().journal());
+        this.registered = new RegisteredWorkflows(client);
+    }
+
+    public static Triggers on(Mobula mobula) {
+        return new Triggers(mobula);
+    }
+
+    /**
+     * {@linkplain Workflows#register Registers} the workflow, and stores a trigger for it. An earlier trigger of that name
+     * is replaced. It keeps its history, its waiting causes and its pause, so a program may call this at each start.
+     *
+     * <p>Failure: {@code IllegalArgumentException} if the input cannot be stored as JSON of up to 64 KiB;
+     * {@code ValueException} if a secret of the trigger is missing.
+     */
+    public <I> void set(Trigger trigger, Workflow<I, ?> workflow, I input) {
+        String json;
+        try {
+            json = JsonMapper.shared().writeValueAsString(input);
+        } catch (JacksonException failure) {
+            throw new IllegalArgumentException(
+                    "The input of trigger " + trigger.name() + " cannot be written as JSON: "
+                            + failure.getOriginalMessage(),
+                    failure);
+        }
+        Registration registration = register(trigger, workflow);
+        var _ = JsonInput.of(registration.inputType(), input.getClass().getClassLoader())
+                .convert(json);
+        setJson(trigger, workflow.name(), Optional.of(json));
+    }
+
+    /** Like {@link #set(Trigger, Workflow, Object)}, for a workflow that takes no input, or the body of a webhook. */
+    public void set(Trigger trigger, Workflow<?, ?> workflow) {
+        Registration registration = register(trigger, workflow);
+        if (registration.takesInput() && !(trigger.source() instanceof Source.Webhook))
+            throw new IllegalArgumentException("Workflow %s needs an input, such as %s. Give it to Triggers.set"
+                    .formatted(workflow.name(), registration.exampleInput()));
+        setJson(trigger, workflow.name(), Optional.empty());
+    }
+
+    /** Stores a trigger for a workflow that is registered. The input is not checked before the first run. */
+    public void setJson(Trigger trigger, String workflow, Optional<String> inputJson) {
+        inputJson.ifPresent(Triggers::checkInput);
+        var _ = registered.requireStartable(workflow);
+        if (trigger.source() instanceof Source.RunEnds ends && ends.workflow().equals(workflow))
+            throw new IllegalArgumentException(
+                    "Trigger %s would start workflow %s after each of its own runs, without end. Use a loop in the workflow, or a schedule"
+                            .formatted(trigger.name(), workflow));
+        for (String secret : secrets(trigger.source())) {
+            var _ = client.storage().secrets().read(secret);
+        }
+        store.set(
+                new TriggerDefinition(trigger.name(), trigger.source(), trigger.overlap(), workflow, inputJson),
+                client.now());
+        Duties.startIfEmbedded(client, TriggerWorker.DUTY);
+    }
+
+    /** Embedded, this program also continues the runs of the trigger that have stopped with an earlier program. */
+    private Registration register(Trigger trigger, Workflow<?, ?> workflow) {
+        if (client.storage().isEmbedded())
+            for (RunStore.Stored run : client.store().listOf(workflow.name())) {
+                String key = run.summary().identity().key();
+                boolean isOfTrigger = key.startsWith(trigger.name() + "@") || key.startsWith(trigger.name() + "#");
+                if (isOfTrigger && client.isOrphaned(run.summary())) {
+                    var _ = workflows.find(workflow, run.summary().id());
+                }
+            }
+        workflows.register(workflow);
+        return registered.requireStartable(workflow.name());
+    }
+
+    private static List<String> secrets(Source source) {
+        return switch (source) {
+            case Source.Webhook(String secret) -> List.of(secret);
+            case Source.NewFiles files
+            when !files.s3().keySecret().isEmpty() ->
+                List.of(files.s3().keyIdSecret(), files.s3().keySecret());
+            case Source.NewFiles _, Source.Times _, Source.RunEnds _ -> List.of();
+        };
+    }
+
+    static String checkInput(String json) {
+        if (json.length() > MOST_INPUT_CHARS)
+            throw new IllegalArgumentException(
+                    "The input has " + json.length() + " characters as JSON, and the limit is " + MOST_INPUT_CHARS
+                            + ". Load large data in a first step");
+        return Arguments.checkJson("input", json);
+    }
+
+    /** Removes a trigger with its waiting causes, and returns whether it existed. Its runs and its workflow stay. */
+    @CanIgnoreReturnValue
+    public boolean remove(String name) {
+        return store.remove(name);
+    }
+
+    /**
+     * Starts no more runs until {@link #resume}. Times and the ends of runs during a pause are left out, and webhooks are
+     * refused. Files and waiting causes start their runs afterwards.
+     */
+    public void pause(String name) {
+        store.setPaused(name, true, client.now());
+    }
+
+    public void resume(String name) {
+        store.setPaused(name, false, client.now());
+    }
+
+    /** Acts as if the trigger had a cause now, also if it is paused. Its rule for overlaps applies. */
+    @CanIgnoreReturnValue
+    public Firing fire(String name) {
+        return new Starter(client).fire(name, Optional.empty());
+    }
+
+    /** Like {@link #fire(String)}, with another input for this run. */
+    @CanIgnoreReturnValue
+    public Firing fire(String name, String inputJson) {
+        return new Starter(client).fire(name, Optional.of(checkInput(inputJson)));
+    }
+
+    public TriggerStatus status(String name) {
+        return status(store.require(name), this::obstacle);
+    }
+
+    /** All triggers, sorted by name. */
+    public List<TriggerStatus> list() {
+        var obstacles = new HashMap<String, String>();
+        return store.list().stream()
+                .map(trigger -> status(trigger, workflow -> obstacles.computeIfAbsent(workflow, this::obstacle)))
+                .toList();
+    }
+
+    /** @param obstacles says why a workflow cannot be started */
+    private TriggerStatus status(StoredTrigger stored, UnaryOperator<String> obstacles) {
+        TriggerDefinition definition = stored.definition();
+        TriggerState state = stored.state();
+        var trigger = new Trigger(definition.name(), definition.source(), definition.overlap());
+        Instant now = Instant.ofEpochMilli(client.now());
+        String problem = obstacles.apply(definition.workflow());
+        if (problem.isEmpty() && !state.paused())
+            problem = state.problem().isEmpty() ? overdue(trigger, state, now) : state.problem();
+        return new TriggerStatus(
+                trigger,
+                definition.workflow(),
+                definition.inputJson(),
+                state.paused(),
+                state.paused() ? List.of() : trigger.timesAfter(now, NEXT_TIMES),
+                state.waiting().count(),
+                problem,
+                state.history());
+    }
+
+    private String obstacle(String workflow) {
+        try {
+            var _ = registered.requireStartable(workflow);
+            return "";
+        } catch (RegisteredWorkflows.Refusal refusal) {
+            return String.valueOf(refusal.getMessage());
+        }
+    }
+
+    private static String overdue(Trigger trigger, TriggerState state, Instant now) {
+        return trigger.timesAfter(Instant.ofEpochMilli(state.position()), 1).stream()
+                .filter(time -> time.plus(OVERDUE).isBefore(now))
+                .map(time -> "Its run for " + TimeText.of(time, trigger.zone())
+                        + " is overdue. `mobula events` and the logs of the control nodes may say why")
+                .findFirst()
+                .orElse("");
+    }
+}

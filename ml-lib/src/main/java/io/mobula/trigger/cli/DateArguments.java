@@ -1,0 +1,32 @@
+package io.mobula.trigger.cli;
+
+import io.mobula.api.spi.PrintableText;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeParseException;
+
+/** Reads dates and time zones from the command line. */
+final class DateArguments {
+    private DateArguments() {}
+
+    static LocalDate date(String option, String text) {
+        try {
+            if (text.length() == "2026-01-31".length()) return LocalDate.parse(text);
+        } catch (DateTimeParseException invalid) {
+            // It gets the same message as a text of another length.
+        }
+        throw new IllegalArgumentException(
+                option + " needs a date that exists, such as 2026-01-31, and not '" + PrintableText.of(text) + "'");
+    }
+
+    static ZoneId zone(String text) {
+        try {
+            return ZoneId.of(text);
+        } catch (DateTimeException unknown) {
+            throw new IllegalArgumentException(
+                    "'" + PrintableText.of(text) + "' is no time zone. Write, for example, Europe/Berlin or UTC",
+                    unknown);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.mobula.trigger.cli;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.Secrets;
+import io.mobula.run.RunClient;
+import io.mobula.run.cli.Arguments;
+import io.mobula.run.cli.Console;
+import io.mobula.run.log.RunStore;
+import io.mobula.trigger.Trigger;
+import io.mobula.trigger.TriggerStatus;
+import io.mobula.trigger.Triggers;
+import io.mobula.trigger.exec.ChangedFiles;
+import io.mobula.trigger.exec.TimeText;
+import io.mobula.trigger.files.ListedFile;
+import io.mobula.trigger.log.Source;
+import io.mobula.trigger.log.TriggerStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The action {@code mobula triggers test}, which shows what a trigger or a cron expression would see. */
+record TriggerTrial(Console console, Optional<String> from) {
+    private static final int MOST_ROWS = 10;
+
+    static Runnable parse(Arguments words, Console console, Supplier<Mobula> session) {
+        String subject = words.require("NAME or 'CRON'");
+        var trial = new TriggerTrial(console, words.option("--from"));
+        if (!subject.contains(" ") && !subject.startsWith("@")) return () -> trial.stored(session.get(), subject);
+        ZoneId zone = words.option("--zone").map(DateArguments::zone).orElse(ZoneOffset.UTC);
+        return () -> trial.times(Trigger.cron("test", subject, zone));
+    }
+
+    private void times(Trigger trigger) {
+        Instant now = Instant.now();
+        Instant after = from.map(date -> DateArguments.date("--from", date)
+                        .atStartOfDay(trigger.zone())
+                        .toInstant()
+                        .minusMillis(1))
+                .orElse(now);
+        new TriggerReports(console, now).times(trigger.timesAfter(after, MOST_ROWS), trigger.zone());
+    }
+
+    private void stored(Mobula mobula, String name) {
+        TriggerStatus status = Triggers.on(mobula).status(name);
+        RunClient client = RunClient.of(mobula);
+        switch (new TriggerStore(client.storage().journal())
+                .require(name)
+                .definition()
+                .source()) {
+            case Source.Times _ -> times(status.trigger());
+            case Source.NewFiles files -> files(files, mobula.secrets());
+            case Source.RunEnds ends -> runs(ends, client);
+            case Source.Webhook(String secret) -> webhook(name, secret);
+        }
+        if (!status.problem().isEmpty()) console.print("The trigger is blocked. " + status.problem() + ".");
+    }
+
+    private void files(Source.NewFiles source, Secrets secrets) {
+        List<ListedFile> files;
+        try {
+            files = ChangedFiles.list(source, secrets);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure.getMessage(), failure);
+        }
+        console.print("Matching files, as this machine sees them: " + files.size()
+                + ". Only new and changed ones start a run.");
+        if (files.isEmpty()) return;
+        console.table(
+                List.of("NEWEST FILES", "CHANGED"),
+                files.stream()
+                        .sorted(Comparator.comparingLong(ListedFile::changedMillis)
+                                .reversed())
+                        .limit(MOST_ROWS)
+                        .map(file -> List.of(
+                                file.address(),
+                                TimeText.of(Instant.ofEpochMilli(file.changedMillis()), ZoneOffset.UTC)))
+                        .toList());
+    }
+
+    private void runs(Source.RunEnds source, RunClient client) {
+        List<RunStore.Stored> all = client.store().listOf(source.workflow());
+        long matching = all.stream()
+                .filter(run -> source.ends().contains(run.summary().state()))
+                .count();
+        console.print("Runs of workflow %s: %d. Those that have ended in a way that fires this trigger: %d."
+                .formatted(source.workflow(), all.size(), matching));
+    }
+
+    private void webhook(String name, String secret) {
+        """
+        This sends a signed request. Set API to the address that `mobula status` shows,
+        and SECRET to the value of the secret %s.
+
+          body="{\\"time\\": $(date +%%s)}"
+          signature=$(printf %%s "$body" | openssl dgst -sha256 -hmac "$SECRET" -r | cut -d' ' -f1)
+          curl "$API/api/v1/webhooks/%s" -H "X-Hub-Signature-256: sha256=$signature" --json "$body"
+        """.formatted(secret, name).lines().forEach(console::print);
+    }
+}

@@ -1,0 +1,138 @@
+package io.mobula.trigger.exec;
+
+import io.mobula.api.Secrets;
+import io.mobula.api.error.ValueException;
+import io.mobula.run.RunClient;
+import io.mobula.run.duty.Wake;
+import io.mobula.run.log.StoredCause;
+import io.mobula.trigger.files.FolderListing;
+import io.mobula.trigger.files.Glob;
+import io.mobula.trigger.files.ListedFile;
+import io.mobula.trigger.files.S3Listing;
+import io.mobula.trigger.log.PendingCause;
+import io.mobula.trigger.log.Source;
+import io.mobula.trigger.log.StoredTrigger;
+import io.mobula.trigger.log.TriggerState;
+import io.mobula.trigger.log.TriggerStore;
+import io.mobula.workflow.Cause;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Finds new and changed files. A file counts when two listings in a row show it the same, so that it is complete. */
+public final class ChangedFiles implements CauseFinder {
+    private static final int MOST_FILES_PER_RUN = 1_000;
+    private static final int MOST_CHARS_PER_RUN = 500_000;
+
+    private final RunClient client;
+    private final Starter starter;
+    private final Source.NewFiles source;
+    private @Nullable KnownFiles known;
+
+    /** The fingerprints of the latest listing. */
+    private Set<Long> existing = Set.of();
+    /** The complete files that were not known at that listing, sorted by address. */
+    private final Deque<ListedFile> ready = new ArrayDeque<>();
+
+    private long listedMillis = Long.MIN_VALUE;
+    private String problem = "";
+
+    ChangedFiles(RunClient client, Starter starter, Source.NewFiles source) {
+        this.client = client;
+        this.starter = starter;
+        this.source = source;
+    }
+
+    /** The files that the source has now. The message of an exception says why it cannot be listed. */
+    public static List<ListedFile> list(Source.NewFiles source, Secrets secrets) throws IOException {
+        var glob = new Glob(source.glob());
+        try {
+            return source.isInS3()
+                    ? new S3Listing(source.location(), source.s3()).list(glob, secrets)
+                    : FolderListing.of(Path.of(source.location()), glob);
+        } catch (IOException | ValueException failure) {
+            throw new IOException("Could not list " + source.location() + ": " + failure.getMessage(), failure);
+        }
+    }
+
+    @Override
+    public Optional<Wake> next(StoredTrigger trigger) {
+        if (known == null) known = new KnownFiles(client.storage().journal().monotonic(), trigger.name());
+        known.refresh();
+        while (!ready.isEmpty() && known.contains(ready.getFirst().fingerprint())) ready.removeFirst();
+        if (!ready.isEmpty()) {
+            offerReady(trigger, known);
+            return Optional.empty();
+        }
+        long now = client.now();
+        long dueMillis = listedMillis + source.interval().toMillis();
+        if (now >= listedMillis && now < dueMillis) return Optional.of(Wake.NEVER.orAt(dueMillis));
+        try {
+            look(trigger, known, list(source, client.storage().secrets()));
+            problem = "";
+        } catch (IOException failure) {
+            problem = String.valueOf(failure.getMessage());
+        }
+        listedMillis = client.now();
+        return Optional.empty();
+    }
+
+    private void look(StoredTrigger trigger, KnownFiles known, List<ListedFile> files) {
+        Set<Long> before = existing;
+        existing = files.stream().map(ListedFile::fingerprint).collect(Collectors.toSet());
+        if (trigger.state().position() == TriggerState.LISTED)
+            files.stream()
+                    .filter(file -> before.contains(file.fingerprint()) && !known.contains(file.fingerprint()))
+                    .sorted(Comparator.comparing(ListedFile::address))
+                    .forEach(ready::add);
+        else ignoreOld(trigger, known, files);
+    }
+
+    /** Marks the files from before the trigger as handled. S3 gives times in whole seconds. */
+    private void ignoreOld(StoredTrigger trigger, KnownFiles known, List<ListedFile> files) {
+        long createdMillis = trigger.state().position() / 1_000 * 1_000;
+        List<Long> old = files.stream()
+                .filter(file -> file.changedMillis() < createdMillis)
+                .map(ListedFile::fingerprint)
+                .toList();
+        new TriggerStore(client.storage().journal())
+                .commit(trigger.write(
+                        known.replace(trigger, old), trigger.state().at(TriggerState.LISTED)));
+    }
+
+    private void offerReady(StoredTrigger trigger, KnownFiles known) {
+        var addresses = new ArrayList<String>();
+        var fingerprints = new ArrayList<Long>();
+        int chars = 0;
+        for (ListedFile file : ready) {
+            if (addresses.size() == MOST_FILES_PER_RUN || chars > MOST_CHARS_PER_RUN) break;
+            if (known.contains(file.fingerprint())) continue;
+            addresses.add(file.address());
+            fingerprints.add(file.fingerprint());
+            chars += file.address().length();
+        }
+        String first = addresses.getFirst();
+        var cause = new PendingCause(
+                trigger.uniqueKey(),
+                first.substring(first.lastIndexOf('/') + 1)
+                        + (addresses.size() > 1 ? " and " + (addresses.size() - 1) + " more" : ""),
+                client.now(),
+                Optional.empty(),
+                new StoredCause(Cause.Kind.FILES.name(), trigger.name(), addresses, Map.of()));
+        starter.offer(new Starter.Offer(trigger, cause, trigger.state(), known.add(trigger, fingerprints, existing)));
+    }
+
+    @Override
+    public String problem() {
+        return problem;
+    }
+}

@@ -1,0 +1,74 @@
+package io.mobula.trigger.exec;
+
+import io.mobula.run.RunClient;
+import io.mobula.run.duty.Wake;
+import io.mobula.run.log.RunStore;
+import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.StoredCause;
+import io.mobula.trigger.Firing;
+import io.mobula.trigger.core.DueTime;
+import io.mobula.trigger.log.PendingCause;
+import io.mobula.trigger.log.Source;
+import io.mobula.trigger.log.StoredTrigger;
+import io.mobula.trigger.log.TriggerStore;
+import io.mobula.workflow.Cause;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the times of a schedule that are due. */
+record ScheduledTimes(RunClient client, Starter starter, Source.Times source) implements CauseFinder {
+    @Override
+    public Optional<Wake> next(StoredTrigger trigger) {
+        long now = client.now();
+        switch (DueTime.of(source.schedule(), source.missed(), trigger.state().position(), now)) {
+            case DueTime.Wait(long untilMillis) -> {
+                return Optional.of(Wake.NEVER.orAt(untilMillis));
+            }
+            case DueTime.Rewind() -> triggers().update(trigger, trigger.state().at(now));
+            case DueTime.Skip(long time, int missed) ->
+                starter.record(offer(trigger, time, missed), Firing.Outcome.SKIPPED, "");
+            case DueTime.Fire(long time, int missed) -> {
+                if (source.unless()
+                        .filter(expected -> hasArrived(expected, time))
+                        .isPresent()) starter.record(offer(trigger, time, missed), Firing.Outcome.NOT_NEEDED, "");
+                else starter.offer(offer(trigger, time, missed));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Starter.Offer offer(StoredTrigger trigger, long timeMillis, int missed) {
+        String description =
+                TimeText.of(Instant.ofEpochMilli(timeMillis), source.schedule().zone());
+        if (missed > 0)
+            description += ", after " + (missed > DueTime.MOST_MISSED ? "over " + DueTime.MOST_MISSED : missed)
+                    + (missed == 1 ? " missed time" : " missed times");
+        var cause = new StoredCause(Cause.Kind.SCHEDULE.name(), trigger.name(), List.of(), Map.of());
+        String key = TriggerStore.key(trigger.name(), timeMillis);
+        return new Starter.Offer(
+                trigger,
+                new PendingCause(key, description, timeMillis, Optional.empty(), cause),
+                trigger.state().at(timeMillis));
+    }
+
+    private boolean hasArrived(Source.Arrival expected, long timeMillis) {
+        long since = timeMillis - expected.within().toMillis();
+        return switch (expected.kind()) {
+            case FIRED ->
+                triggers()
+                        .find(expected.name())
+                        .filter(other -> other.state().lastCauseMillis() >= Math.max(1, since))
+                        .isPresent();
+            case SUCCEEDED ->
+                client.store().listOf(expected.name()).stream()
+                        .map(RunStore.Stored::summary)
+                        .anyMatch(run -> run.state() == RunSummary.State.SUCCEEDED && run.changedMillis() >= since);
+        };
+    }
+
+    private TriggerStore triggers() {
+        return new TriggerStore(client.storage().journal());
+    }
+}

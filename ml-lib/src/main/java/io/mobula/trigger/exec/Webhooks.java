@@ -1,0 +1,133 @@
+package io.mobula.trigger.exec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.Transaction;
+import io.mobula.run.RegisteredWorkflows;
+import io.mobula.run.RunClient;
+import io.mobula.run.cli.Arguments;
+import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.Registration;
+import io.mobula.run.log.StoredCause;
+import io.mobula.trigger.Firing;
+import io.mobula.trigger.TriggerException;
+import io.mobula.trigger.log.PendingCause;
+import io.mobula.trigger.log.Source;
+import io.mobula.trigger.log.StoredTrigger;
+import io.mobula.trigger.log.TriggerStore;
+import io.mobula.workflow.Cause;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+
+/** Turns the requests of webhooks into causes. Any process may do so. Thread safety: any thread. */
+public final class Webhooks {
+    private static final int MOST_EVENT_CHARS = 100;
+
+    private final RunClient client;
+    private final Starter starter;
+    /** The requests for one trigger take turns, because each expects the version that the one before has written. */
+    private final Map<String, Lock> turns = new ConcurrentHashMap<>();
+
+    /** A request whose signature was found to be right. */
+    private record Verified(String fingerprint, String body, String event) {}
+
+    public Webhooks(RunClient client) {
+        this.client = client;
+        this.starter = new Starter(client);
+    }
+
+    /**
+     * Returns when the request's run has started, or the request is queued or skipped.
+     *
+     * @param headers finds a header by its name, in any case
+     */
+    public Firing receive(String name, Function<String, Optional<String>> headers, byte[] body) {
+        String secret = client.storage()
+                .secrets()
+                .read(webhook(find(name, journal())).secret())
+                .reveal();
+        String fingerprint = new WebhookSignature(headers).verify(secret, body, client.now());
+        String event = headers.apply("X-GitHub-Event").orElse("");
+        var request =
+                new Verified(fingerprint, text(body), event.substring(0, Math.min(event.length(), MOST_EVENT_CHARS)));
+        Lock turn = turns.computeIfAbsent(name, _ -> new ReentrantLock(true));
+        turn.lock();
+        try {
+            while (true) {
+                Optional<Firing> firing = handle(find(name, journal().monotonic()), request);
+                if (firing.isPresent()) return firing.get();
+            }
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private Optional<Firing> handle(StoredTrigger trigger, Verified request) {
+        String mark = TriggerStore.request(trigger.name(), request.fingerprint());
+        String workflow = trigger.definition().workflow();
+        String description = "webhook" + (request.event().isEmpty() ? "" : " " + request.event());
+        Optional<Journal.Stream> earlier = journal().monotonic().find(mark);
+        if (earlier.isPresent()) {
+            var in = new RecordReader(earlier.get().header());
+            Instant time = Instant.ofEpochMilli(in.number());
+            String run = client.findKey(workflow, in.text()).orElse("");
+            return Optional.of(new Firing(time, description, Firing.Outcome.REPEATED, run));
+        }
+        if (trigger.state().paused())
+            throw new TriggerException(
+                    TriggerException.Code.TRIGGER_PAUSED,
+                    "Trigger %1$s is paused. Send the request again after `mobula triggers resume %1$s`"
+                            .formatted(trigger.name()));
+        var cause = new StoredCause(
+                Cause.Kind.WEBHOOK.name(),
+                trigger.name(),
+                List.of(),
+                Map.of("body", request.body(), "event", request.event()));
+        var pending = new PendingCause(trigger.uniqueKey(), description, client.now(), input(trigger, request), cause);
+        byte[] handled =
+                new RecordWriter().number(client.now()).text(pending.key()).toBytes();
+        return starter.offer(
+                new Starter.Offer(trigger, pending, trigger.state(), new Transaction().setHeader(mark, handled)));
+    }
+
+    /** The body is the input, unless the trigger has one or the workflow takes none. */
+    private Optional<String> input(StoredTrigger trigger, Verified request) {
+        if (trigger.definition().inputJson().isPresent()) return Optional.empty();
+        Registration workflow = new RegisteredWorkflows(client)
+                .requireStartable(trigger.definition().workflow());
+        return workflow.takesInput() ? Optional.of(Arguments.checkJson("body", request.body())) : Optional.empty();
+    }
+
+    private static StoredTrigger find(String name, Journal journal) {
+        return new TriggerStore(journal).require(name);
+    }
+
+    private static Source.Webhook webhook(StoredTrigger trigger) {
+        if (trigger.definition().source() instanceof Source.Webhook webhook) return webhook;
+        throw new TriggerException(
+                TriggerException.Code.TRIGGER_UNKNOWN,
+                "Trigger " + trigger.name() + " is no webhook. `mobula triggers fire` starts its workflow");
+    }
+
+    private static String text(byte[] body) {
+        try {
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
+        } catch (CharacterCodingException binary) {
+            throw new IllegalArgumentException("The body of a webhook must be text in UTF-8", binary);
+        }
+    }
+
+    private Journal journal() {
+        return client.storage().journal();
+    }
+}

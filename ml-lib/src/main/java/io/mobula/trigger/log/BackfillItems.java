@@ -1,0 +1,93 @@
+package io.mobula.trigger.log;
+
+import io.mobula.trigger.core.Schedule;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The times or partitions of a backfill. A position is the time or the index of the latest item that is handled. */
+public sealed interface BackfillItems {
+    /**
+     * One time or partition.
+     *
+     * @param key the key of its first run
+     * @param partition empty for a time
+     */
+    record Item(long position, String key, OptionalLong timeMillis, String partition) {}
+
+    /** The position before the first item. */
+    long start();
+
+    Optional<Item> after(long position);
+
+    /** The number of items, but at most the limit. */
+    int count(int limit);
+
+    /** The beginning that the keys of all items share. */
+    String keyPrefix();
+
+    /** @param name begins the keys of the runs, so that a backfill and a trigger of this name find each other's runs */
+    record Times(String name, Schedule schedule, long start, long untilMillis) implements BackfillItems {
+        @Override
+        public Optional<Item> after(long position) {
+            long time = schedule.next(position);
+            return time > untilMillis
+                    ? Optional.empty()
+                    : Optional.of(new Item(time, TriggerStore.key(name, time), OptionalLong.of(time), ""));
+        }
+
+        @Override
+        public int count(int limit) {
+            return schedule.count(start, untilMillis, limit);
+        }
+
+        @Override
+        public String keyPrefix() {
+            return name + "@";
+        }
+
+        @Override
+        public String toString() {
+            return schedule + " from " + date(start + 1) + " to " + date(untilMillis);
+        }
+
+        private LocalDate date(long millis) {
+            return LocalDate.ofInstant(Instant.ofEpochMilli(millis), schedule.zone());
+        }
+    }
+
+    record Partitions(List<String> names) implements BackfillItems {
+        @Override
+        public long start() {
+            return -1;
+        }
+
+        @Override
+        public Optional<Item> after(long position) {
+            int index = (int) position + 1;
+            return index == names.size()
+                    ? Optional.empty()
+                    : Optional.of(
+                            new Item(index, keyPrefix() + names.get(index), OptionalLong.empty(), names.get(index)));
+        }
+
+        @Override
+        public int count(int limit) {
+            return Math.min(limit, names.size());
+        }
+
+        @Override
+        public String keyPrefix() {
+            return "partition:";
+        }
+
+        @Override
+        public String toString() {
+            return names.size() == 1
+                    ? "partition " + names.getFirst()
+                    : "partitions " + names.getFirst() + " to " + names.getLast();
+        }
+    }
+}

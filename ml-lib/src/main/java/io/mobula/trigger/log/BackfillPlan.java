@@ -1,0 +1,54 @@
+package io.mobula.trigger.log;
+
+import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.RunSummary;
+import io.mobula.trigger.Backfill;
+import java.util.List;
+import java.util.Optional;
+
+/** The part of a backfill that never changes. */
+public record BackfillPlan(
+        String workflow, String inputJson, BackfillItems items, int total, Backfill.Only only, int concurrency) {
+    public byte[] toBytes() {
+        var out = new RecordWriter().text(workflow).text(inputJson);
+        switch (items) {
+            case BackfillItems.Times times -> {
+                TriggerCodec.write(out.number(1).text(times.name()), times.schedule());
+                out.number(times.start()).number(times.untilMillis());
+            }
+            case BackfillItems.Partitions(List<String> names) -> out.number(2).list(names, RecordWriter::text);
+        }
+        return out.number(total).constant(only).number(concurrency).toBytes();
+    }
+
+    public static BackfillPlan read(byte[] record) {
+        var in = new RecordReader(record);
+        return new BackfillPlan(
+                in.text(),
+                in.text(),
+                items(in),
+                in.smallNumber(),
+                in.constant(Backfill.Only.values()),
+                in.smallNumber());
+    }
+
+    private static BackfillItems items(RecordReader in) {
+        int kind = in.smallNumber();
+        return switch (kind) {
+            case 1 -> new BackfillItems.Times(in.text(), TriggerCodec.schedule(in), in.number(), in.number());
+            case 2 -> new BackfillItems.Partitions(in.list(RecordReader::text));
+            default -> throw RecordReader.unreadable("it is a backfill of the unknown kind " + kind);
+        };
+    }
+
+    /** Whether an item gets a run, given the state of its latest one. */
+    public boolean needsRun(Optional<RunSummary.State> latest) {
+        if (latest.isEmpty()) return only != Backfill.Only.FAILED;
+        return switch (latest.get()) {
+            case RUNNING, PAUSED, CANCELLING -> false;
+            case SUCCEEDED -> only == Backfill.Only.ALL;
+            case FAILED, CANCELLED -> only != Backfill.Only.MISSING;
+        };
+    }
+}

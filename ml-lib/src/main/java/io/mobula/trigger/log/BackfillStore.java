@@ -1,0 +1,71 @@
+package io.mobula.trigger.log;
+
+import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.Transaction;
+import io.mobula.run.duty.Duty;
+import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.RunStore;
+import io.mobula.run.log.Streams;
+import io.mobula.trigger.TriggerException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads and stores backfills. Methods block. */
+public record BackfillStore(Journal journal) {
+    public static final String KIND = "backfill";
+
+    private static final String COUNTER = Streams.SETTING.of("backfill-number");
+    private static final Duration KEPT = Duration.ofDays(30);
+
+    /** Stores a new backfill, returns its id, and deletes old ones that have ended. */
+    public String add(BackfillPlan plan, long nowMillis) {
+        while (true) {
+            long number = 1
+                    + journal.find(COUNTER)
+                            .map(stream -> new RecordReader(stream.header()).number())
+                            .orElse(0L);
+            String id = "backfill-" + number;
+            var facts = new StoredBackfill.Facts(plan.workflow(), plan.items().toString(), plan.total(), nowMillis);
+            BackfillProgress progress = BackfillProgress.at(plan.items().start());
+            Transaction change = new StoredBackfill(id, facts, progress, Journal.ABSENT)
+                    .write(progress)
+                    .append(Streams.BACKFILL.of(id), plan.toBytes())
+                    .setHeader(Duty.stream(KIND, id), new byte[0])
+                    .setHeader(COUNTER, new RecordWriter().number(number).toBytes());
+            for (StoredBackfill old : list())
+                if (old.hasEnded() && nowMillis - old.facts().startedMillis() > KEPT.toMillis())
+                    change.delete(Streams.BACKFILL.of(old.id()));
+            if (new RunStore(journal).commit(change).isPresent()) return id;
+        }
+    }
+
+    public Optional<StoredBackfill> find(String id) {
+        return journal.find(Streams.BACKFILL.of(id)).map(StoredBackfill::read);
+    }
+
+    public StoredBackfill require(String id) {
+        return find(id).orElseThrow(() -> new TriggerException(
+                TriggerException.Code.BACKFILL_UNKNOWN,
+                "There is no backfill '" + PrintableText.of(id) + "'. `mobula backfill` lists those that exist"));
+    }
+
+    public List<StoredBackfill> list() {
+        return journal.listAll(Streams.BACKFILL.of()).stream()
+                .map(StoredBackfill::read)
+                .toList();
+    }
+
+    public BackfillPlan plan(String id) {
+        return BackfillPlan.read(journal.read(Streams.BACKFILL.of(id), 0).getFirst());
+    }
+
+    /** Replaces the progress. Returns false if the backfill has changed since it was read. */
+    @CanIgnoreReturnValue
+    public boolean update(StoredBackfill backfill, BackfillProgress next) {
+        return new RunStore(journal).commit(backfill.write(next)).isPresent();
+    }
+}

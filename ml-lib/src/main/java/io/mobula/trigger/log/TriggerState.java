@@ -1,0 +1,63 @@
+package io.mobula.trigger.log;
+
+import io.mobula.trigger.Firing;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The progress of a trigger.
+ *
+ * @param position for a schedule, the time up to which all is handled; for the ends of runs, the transaction; for
+ *     files, the time before which they count as old, until the first listing sets it to {@link #LISTED}
+ * @param lastCauseMillis 0 if it has had none
+ * @param lastRun the id of the run that it has started last; may be empty
+ * @param history the newest first
+ */
+public record TriggerState(
+        boolean paused,
+        long position,
+        long lastCauseMillis,
+        String lastRun,
+        Waiting waiting,
+        String problem,
+        List<Firing> history) {
+    public static final long LISTED = 0;
+    public static final TriggerState NEW = new TriggerState(false, 0, 0, "", new Waiting(0, 0), "", List.of());
+
+    private static final int MOST_HISTORY = 10;
+
+    /** The numbers of the queued causes: from {@code first} to before {@code end}. */
+    public record Waiting(long first, long end) {
+        public int count() {
+            return (int) (end - first);
+        }
+    }
+
+    public TriggerState withPaused(boolean value) {
+        return new TriggerState(value, position, lastCauseMillis, lastRun, waiting, problem, history);
+    }
+
+    public TriggerState at(long value) {
+        return new TriggerState(paused, value, lastCauseMillis, lastRun, waiting, problem, history);
+    }
+
+    public TriggerState causedAt(long millis) {
+        return new TriggerState(paused, position, millis, lastRun, waiting, problem, history);
+    }
+
+    public TriggerState withWaiting(long first, long end) {
+        return new TriggerState(paused, position, lastCauseMillis, lastRun, new Waiting(first, end), problem, history);
+    }
+
+    public TriggerState withProblem(String text) {
+        return new TriggerState(paused, position, lastCauseMillis, lastRun, waiting, text, history);
+    }
+
+    public TriggerState after(Firing firing) {
+        List<Firing> newer = Stream.concat(Stream.of(firing), history.stream())
+                .limit(MOST_HISTORY)
+                .toList();
+        String run = firing.outcome() == Firing.Outcome.STARTED ? firing.run() : lastRun;
+        return new TriggerState(paused, position, lastCauseMillis, run, waiting, problem, newer);
+    }
+}

@@ -1,0 +1,145 @@
+package io.mobula.trigger.log;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.Transaction;
+import io.mobula.run.duty.Duty;
+import io.mobula.run.duty.StreamChanges;
+import io.mobula.run.log.RunStore;
+import io.mobula.run.log.Streams;
+import io.mobula.trigger.TriggerException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Reads, stores and removes triggers, and names the streams of their data. Methods block. */
+public record TriggerStore(Journal journal) {
+    public static final String KIND = "trigger";
+
+    private static final int DELETES_PER_COMMIT = 5_000;
+
+    static String stream(String name) {
+        return Duty.stream(KIND, name);
+    }
+
+    /** The stream whose only record is a {@link PendingCause}. */
+    public static String waitingCause(String trigger, long number) {
+        return Streams.TRIGGER_DATA.of(trigger, "waiting", Long.toString(number));
+    }
+
+    /** The stream whose records list the fingerprints of the files that are handled. */
+    public static String knownFiles(String trigger) {
+        return Streams.TRIGGER_DATA.of(trigger, "files");
+    }
+
+    /** The stream that marks a webhook's request as handled. Its header has the time and the key of the run. */
+    public static String request(String trigger, String fingerprint) {
+        return Streams.TRIGGER_DATA.of(trigger, "request", fingerprint);
+    }
+
+    /** The key of the run for a time of a schedule. Backfills use the same keys. */
+    public static String key(String trigger, long timeMillis) {
+        return trigger + "@" + Instant.ofEpochMilli(timeMillis);
+    }
+
+    public Optional<StoredTrigger> find(String name) {
+        return journal.find(stream(name)).map(TriggerStore::read);
+    }
+
+    public StoredTrigger require(String name) {
+        return find(name)
+                .orElseThrow(() -> new TriggerException(
+                        TriggerException.Code.TRIGGER_UNKNOWN,
+                        "There is no trigger '" + PrintableText.of(name)
+                                + "'. `mobula triggers` lists those that exist"));
+    }
+
+    /** All triggers, sorted by name. */
+    public List<StoredTrigger> list() {
+        return journal.listAll(stream("")).stream().map(TriggerStore::read).toList();
+    }
+
+    private static StoredTrigger read(Journal.Stream stream) {
+        return TriggerCodec.trigger(stream.header(), stream.version());
+    }
+
+    /** Stores a new trigger or replaces its definition. Only events from now on count for a new source. */
+    public void set(TriggerDefinition definition, long nowMillis) {
+        String name = definition.name();
+        Transaction change;
+        do {
+            Optional<StoredTrigger> old = find(name);
+            if (old.filter(trigger -> trigger.definition().equals(definition)).isPresent()) return;
+            TriggerState state = old.map(StoredTrigger::state).orElse(TriggerState.NEW);
+            change = new Transaction();
+            Object subject = definition.source().subject();
+            if (old.filter(trigger -> trigger.definition().source().subject().equals(subject))
+                    .isEmpty()) {
+                state = state.at(present(definition.source(), nowMillis));
+                change.delete(knownFiles(name));
+            }
+            if (definition.source() instanceof Source.Webhook)
+                change.setHeader(Streams.STANDBY.of(name), definition.workflow().getBytes(UTF_8));
+            else change.delete(Streams.STANDBY.of(name));
+            long version = old.map(StoredTrigger::version).orElse(Journal.ABSENT);
+            new StoredTrigger(definition, state, version).write(change, state.withProblem(""));
+        } while (!commit(change));
+    }
+
+    /** The times and the ends of runs during a pause are left out afterwards. Files are not. */
+    public void setPaused(String name, boolean paused, long nowMillis) {
+        while (true) {
+            StoredTrigger trigger = require(name);
+            TriggerState state = trigger.state();
+            if (state.paused() == paused) return;
+            Source source = trigger.definition().source();
+            if (!paused && !(source instanceof Source.NewFiles)) state = state.at(present(source, nowMillis));
+            if (update(trigger, state.withPaused(paused))) return;
+        }
+    }
+
+    private long present(Source source, long nowMillis) {
+        return source instanceof Source.RunEnds ? StreamChanges.lastTransaction(journal) : nowMillis;
+    }
+
+    /** Removes a trigger with its waiting causes, and returns whether it existed. */
+    public boolean remove(String name) {
+        while (true) {
+            Optional<StoredTrigger> trigger = find(name);
+            if (trigger.isEmpty()) return false;
+            List<String> data = journal.listAll(Streams.TRIGGER_DATA.of(name, "")).stream()
+                    .map(Journal.Stream::name)
+                    .toList();
+            var change = new Transaction().expect(stream(name), trigger.get().version());
+            if (!commit(change.delete(stream(name)).delete(Streams.STANDBY.of(name)))) continue;
+            delete(data, () -> new Transaction().expect(stream(name), Journal.ABSENT));
+            return true;
+        }
+    }
+
+    /** Deletes streams in transactions of a limited size, each of which begins with the given conditions. */
+    public void delete(List<String> streams, Supplier<Transaction> conditions) {
+        for (int from = 0; from < streams.size(); from += DELETES_PER_COMMIT) {
+            Transaction part = conditions.get();
+            streams.subList(from, Math.min(streams.size(), from + DELETES_PER_COMMIT))
+                    .forEach(part::delete);
+            commit(part);
+        }
+    }
+
+    /** Replaces the state. Returns false if the trigger has changed since it was read. */
+    @CanIgnoreReturnValue
+    public boolean update(StoredTrigger trigger, TriggerState next) {
+        return commit(trigger.write(new Transaction(), next));
+    }
+
+    /** Returns false if an expected version is outdated. */
+    @CanIgnoreReturnValue
+    public boolean commit(Transaction change) {
+        return new RunStore(journal).commit(change).isPresent();
+    }
+}

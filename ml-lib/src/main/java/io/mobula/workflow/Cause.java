@@ -1,0 +1,64 @@
+package io.mobula.workflow;
+
+import io.mobula.run.log.StoredCause;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The reason why a run was started. A workflow reads it with {@code w.cause()}.
+ *
+ * @param source the name of the trigger or the backfill; empty for {@link Kind#NONE}
+ * @param files for {@link Kind#FILES}: the absolute paths or {@code s3://} addresses, sorted
+ * @param details the texts behind {@link #body}, {@link #event}, {@link #run}, {@link #state} and {@link #partition}
+ */
+public record Cause(Kind kind, String source, List<String> files, Map<String, String> details) {
+    public enum Kind {
+        /** A program or a person has started the run directly. */
+        NONE,
+        /** A time of a schedule has come. {@code w.scheduledFor()} returns it. */
+        SCHEDULE,
+        WEBHOOK,
+        FILES,
+        /** Another run has ended. */
+        RUN,
+        /** A person has fired the trigger. */
+        MANUAL,
+        BACKFILL
+    }
+
+    public Cause {
+        files = List.copyOf(files);
+        details = Collections.unmodifiableMap(new TreeMap<>(details));
+    }
+
+    static Cause of(StoredCause stored) {
+        return new Cause(Kind.valueOf(stored.kind()), stored.source(), stored.files(), stored.details());
+    }
+
+    /** The body of the webhook's request; empty for other causes. */
+    public String body() {
+        return details.getOrDefault("body", "");
+    }
+
+    /** The webhook's header {@code X-GitHub-Event}, which the signature does not cover; may be empty. */
+    public String event() {
+        return details.getOrDefault("event", "");
+    }
+
+    /** The id of the run that has ended; empty for other causes. */
+    public String run() {
+        return details.getOrDefault("run", "");
+    }
+
+    /** How that run has ended: {@code succeeded}, {@code failed} or {@code cancelled}; empty for other causes. */
+    public String state() {
+        return details.getOrDefault("state", "");
+    }
+
+    /** The partition of a backfill; empty for other causes, and for a backfill of times. */
+    public String partition() {
+        return details.getOrDefault("partition", "");
+    }
+}

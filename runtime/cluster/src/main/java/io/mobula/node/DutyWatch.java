@@ -1,0 +1,47 @@
+package io.mobula.node;
+
+import io.mobula.apirelay.ServerProcess;
+import io.mobula.journal.JournalLog;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Puts the control API's server in charge of triggers, backfills and notifications while this node leads the journal and
+ * the journal has any. It reads only this node's memory.
+ */
+final class DutyWatch {
+    /** The prefix of their streams in {@code io.mobula.run.log.Streams}, which the runtime cannot name. */
+    private static final String PREFIX = "duty/";
+
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+    private static final Logger LOG = LoggerFactory.getLogger(DutyWatch.class);
+
+    private DutyWatch() {}
+
+    /** Watches on a thread of its own until the server is closed. */
+    static void start(Supplier<Optional<JournalLog>> journal, ServerProcess server) {
+        Thread.ofVirtual()
+                .inheritInheritableThreadLocals(false)
+                .name("mobula-duty-watch")
+                .start(() -> {
+                    String warned = "";
+                    for (; !server.isClosed(); LockSupport.parkNanos(INTERVAL.toNanos())) {
+                        try {
+                            server.setInCharge(journal.get()
+                                    .flatMap(JournalLog::leading)
+                                    .filter(replica -> replica.hasStreams(PREFIX))
+                                    .isPresent());
+                        } catch (IOException | RuntimeException e) {
+                            if (!server.isClosed() && !e.toString().equals(warned))
+                                LOG.warn("Could not start the process that fires triggers: {}", e.toString());
+                            warned = e.toString();
+                        }
+                    }
+                });
+    }
+}
