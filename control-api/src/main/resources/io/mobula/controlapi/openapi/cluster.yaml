@@ -54,7 +54,7 @@ paths:
       tags: [cluster]
       x-role: admin
       summary: Move the work off a node, then stop it
-      description: Returns when the drain has begun. The node's `drainWaitsFor` shows its progress.
+      description: Returns when the drain has begun. The node's `drainWaitsFor` shows its progress. A control node may not leave if the others would have no majority.
       parameters:
         - $ref: "#/components/parameters/NodeName"
         - name: deadlineMillis

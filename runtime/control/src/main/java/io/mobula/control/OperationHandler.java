@@ -1,6 +1,7 @@
 package io.mobula.control;
 
 import io.mobula.core.control.ControlEntry;
+import io.mobula.core.control.DrainRules;
 import io.mobula.core.control.Draining;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
@@ -109,10 +110,14 @@ final class OperationHandler {
         Optional<ProcessId> process = leadership.named(drain.node());
         if (process.isEmpty()) {
             answer.accept(ReplicaManager.unknown(drain.node(), leadership.state));
-        } else {
-            var draining = new Draining(process.get(), drain.aim(), drain.limitMillis());
-            log(leadership, new ControlEntry.NodeDraining(draining), answer);
+            return;
         }
+        var draining = new Draining(process.get(), drain.aim(), drain.limitMillis());
+        DrainRules.refusal(
+                        drain,
+                        leadership.replicas.report(leadership.state).keepers(),
+                        leadership.state.published().view())
+                .ifPresentOrElse(answer, () -> log(leadership, new ControlEntry.NodeDraining(draining), answer));
     }
 
     private void log(Leadership leadership, ControlEntry entry, Consumer<OperationAnswer> answer) {

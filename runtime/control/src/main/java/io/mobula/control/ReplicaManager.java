@@ -270,7 +270,7 @@ final class ReplicaManager {
                 "The cluster has no living node " + name + ". Its nodes are " + String.join(", ", names));
     }
 
-    OperationAnswer report(ControlState state) {
+    OperationAnswer.Reported report(ControlState state) {
         LogStatus status = log.status();
         var names = new HashMap<String, String>();
         for (Map.Entry<ProcessId, ControlState.Member> one : state.members().entrySet())

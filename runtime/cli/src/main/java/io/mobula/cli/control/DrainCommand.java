@@ -7,7 +7,6 @@ import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.text.Console;
 import io.mobula.report.ClusterStatus;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -74,7 +73,6 @@ public final class DrainCommand implements Callable<Integer> {
             console.line("%s takes new work again.".formatted(node));
             return 0;
         }
-        if (before.control() && poller.status().nodes().size() > 1) refuseIfMajorityDependsOnIt();
         long began = System.nanoTime();
         control.get().drain(cluster.target(), node, ControlSource.Aim.LEAVE, deadline);
         Optional<String> waitsFor = follow(poller, before);
@@ -86,21 +84,6 @@ public final class DrainCommand implements Callable<Integer> {
         }
         console.line("%s has left the cluster.".formatted(node));
         return 0;
-    }
-
-    /** Without a majority, the other nodes could start nothing new, and would not even learn that this node has left. */
-    private void refuseIfMajorityDependsOnIt() {
-        List<ControlReport.Keeper> keepers =
-                control.get().report(cluster.target()).keepers();
-        if (keepers.stream().noneMatch(keeper -> keeper.node().equals(node))) return;
-        long others = keepers.stream()
-                .filter(keeper -> keeper.answers() && !keeper.node().equals(node))
-                .count();
-        if (2 * others > keepers.size()) return;
-        throw new CommandFailed(
-                ("%s was not drained: without it, no majority of the control nodes would run. Start those that are down,"
-                                + " or add two with `mobula cluster control add`.")
-                        .formatted(node));
     }
 
     /** Prints what the node waits for until it has left; returns the last of these texts. */

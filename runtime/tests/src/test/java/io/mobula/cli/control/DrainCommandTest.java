@@ -84,16 +84,6 @@ class DrainCommandTest {
     }
 
     @Test
-    void theOnlyControlNodeOfSeveralNodesIsNotDrained() throws IOException {
-        var keeper = new ClusterStatus.Node(
-                "right", 2, 1, "h:2", true, 0, 4, 0, 1, 0, 0, 0, 1_000, "", Optional.empty(), "0.1.0");
-        ClusterStatus both = status(keeper, node(1, ""));
-        String told =
-                assertThrows(CommandFailed.class, command(both, both)::call).getMessage();
-        assertTrue(told.contains("no majority of the control nodes"), told);
-    }
-
-    @Test
     void aNodeThatCameBackIsNotDrained() throws IOException {
         DrainCommand command = command(status(node(1, "")), status(node(1, "2 tasks")), status(node(2, "")));
         String told = assertThrows(CommandFailed.class, command::call).getMessage();
