@@ -15,6 +15,7 @@ import java.util.Map;
  * @param replicas the replicas whose handle is known
  * @param listeners the HTTP listeners, in the order in which they were first opened
  * @param decisions by deployment
+ * @param lastOrdinals the highest version number that users have seen, by deployment
  */
 record ControllerSnapshot(
         List<DeploymentState> deployments,
@@ -24,7 +25,8 @@ record ControllerSnapshot(
         List<Version> versions,
         List<Live> replicas,
         List<Listener> listeners,
-        Map<String, List<RolloutDetails.Decision>> decisions) {
+        Map<String, List<RolloutDetails.Decision>> decisions,
+        Map<String, Long> lastOrdinals) {
     /**
      * A version of a deployment.
      *
@@ -62,6 +64,19 @@ record ControllerSnapshot(
             List<Live> replicas,
             List<Listener> listeners) {
         this(deployments, nextReplica, nextVersion, table, versions, replicas, listeners, Map.of());
+    }
+
+    /** Reads snapshots of earlier releases, which have only the ordinals of the versions that are left. */
+    ControllerSnapshot(
+            List<DeploymentState> deployments,
+            long nextReplica,
+            long nextVersion,
+            long table,
+            List<Version> versions,
+            List<Live> replicas,
+            List<Listener> listeners,
+            Map<String, List<RolloutDetails.Decision>> decisions) {
+        this(deployments, nextReplica, nextVersion, table, versions, replicas, listeners, decisions, Map.of());
     }
 
     ControllerSnapshot {

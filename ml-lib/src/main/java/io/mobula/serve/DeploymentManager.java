@@ -79,7 +79,7 @@ final class DeploymentManager {
         if (known.isPresent()) return known.get();
         versions.refuseConflicts(fleet, facts, serve);
         for (String other : versions.withPreviousRoute(fleet, facts)) take(new FleetEvent.PreviousDropped(other));
-        long version = versions.add(fleet, facts, starter, serve);
+        long version = versions.add(facts, starter, serve);
         long ordinal = versions.ordinal(version);
         Facts.Rules rules = facts.rules();
         var plan = new DeploymentState.Plan(version, facts.limits().replicas(), rules.scaling(), rules.errorLimit());
@@ -275,6 +275,7 @@ final class DeploymentManager {
             case FleetEffect.Forget(String name) -> {
                 histories.forget(name);
                 decisions.forget(name);
+                versions.forget(name);
                 polls.gone(name);
             }
         }
@@ -406,7 +407,8 @@ final class DeploymentManager {
                 versions.snapshot(),
                 live,
                 listeners(),
-                decisions.snapshot());
+                decisions.snapshot(),
+                versions.lastOrdinals());
     }
 
     void restore(ControllerSnapshot state) {

@@ -25,15 +25,22 @@ final class Versions {
     private final Map<Long, Version> byNumber = new LinkedHashMap<>();
     private long next = 1;
 
+    /** The ordinal of each deployment's newest version, which a rollback or a failure may have retired. */
+    private final Map<String, Long> lastOrdinals = new LinkedHashMap<>();
+
     /** Adds a version, and returns its number. */
-    long add(FleetState fleet, Facts facts, ActorHandle<Starter> starter, String serve) {
-        long last = fleet.deployment(facts.name())
-                .map(there -> Math.max(
-                        ordinal(there.wanted().version()),
-                        ordinal(there.servedVersion().orElse(0))))
-                .orElse(0L);
-        byNumber.put(next, new Version(facts, last + 1, starter, serve));
+    long add(Facts facts, ActorHandle<Starter> starter, String serve) {
+        byNumber.put(next, new Version(facts, lastOrdinals.merge(facts.name(), 1L, Long::sum), starter, serve));
         return next++;
+    }
+
+    /** Lets the next deployment of this name count from 1 again. */
+    void forget(String deployment) {
+        lastOrdinals.remove(deployment);
+    }
+
+    Map<String, Long> lastOrdinals() {
+        return new LinkedHashMap<>(lastOrdinals);
     }
 
     /** The number of the version that has this starter. */
@@ -139,7 +146,10 @@ final class Versions {
 
     void restore(ControllerSnapshot state) {
         next = state.nextVersion();
-        for (ControllerSnapshot.Version v : state.versions())
+        lastOrdinals.putAll(state.lastOrdinals());
+        for (ControllerSnapshot.Version v : state.versions()) {
             byNumber.put(v.number(), new Version(v.facts(), v.ordinal(), v.starter(), ""));
+            lastOrdinals.merge(v.facts().name(), v.ordinal(), Math::max);
+        }
     }
 }

@@ -68,6 +68,8 @@ class RolloutProcessIT {
             assertEquals("two", model.call(Model::text).get());
             serve.rollback("model");
             assertEquals("one", model.call(Model::text).get());
+            assertEquals(
+                    4, model(serve, files, "four").deploy(Model::new).status().version(), "no number is used twice");
         }
     }
 }

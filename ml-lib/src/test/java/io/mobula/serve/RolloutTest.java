@@ -72,6 +72,18 @@ class RolloutTest extends ServeFixture {
     }
 
     @Test
+    void versionNumbersOnlyGrowUntilTheDeploymentIsRemoved() {
+        adding(Adder::add).deploy(() -> new Adder(1));
+        adding(Adder::add).canary(10).deploy(() -> new Adder(2));
+        serve.rollback("adder");
+        assertEquals(3, adding(Adder::add).deploy(() -> new Adder(3)).status().version());
+        serve.rollback("adder");
+        assertEquals(4, adding(Adder::add).deploy(() -> new Adder(4)).status().version());
+        serve.remove("adder");
+        assertEquals(1, adding(Adder::add).deploy(() -> new Adder(1)).status().version());
+    }
+
+    @Test
     void aCanarySharesTheRequestsUntilItIsPromotedAndCanThenBeRolledBack() throws Exception {
         adding(Adder::add).canary(50).deploy(() -> new Adder(1));
         assertEquals(
