@@ -18,6 +18,11 @@ import java.util.TreeMap;
  * <p>The process ends when the task or actor has ended and nobody holds a ref to a value that is stored there. If the
  * body was cancelled or timed out and still runs {@value #GRACE_SECONDS} seconds later, the process is killed.
  *
+ * <p>The process of a {@linkplain ActorBuilder#detached() detached} actor outlives the program, like the actor. Each
+ * restart gets a new process with the same settings; if that cannot start, the actor ends for good. The variables may
+ * have 32 KiB together. If such an actor has no restarts, a call that ignores its interrupt does not kill the process:
+ * {@link ActorContext#isProcessEnding} becomes true instead, so that the actor can hand over its work.
+ *
  * <p>Cost: the start of a JVM, about one second.
  *
  * <p>An embedded node has no other processes. It runs the body like any other, and refuses environment variables and a

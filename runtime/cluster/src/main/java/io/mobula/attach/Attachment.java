@@ -14,6 +14,8 @@ import io.mobula.control.EventFeed;
 import io.mobula.control.FollowRequests;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
+import io.mobula.core.control.Operation;
+import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryReply;
@@ -305,6 +307,11 @@ public final class Attachment implements AutoCloseable {
      */
     public CompletionStage<DirectoryReply> ask(DirectoryRequest request) {
         return requests.ask(request);
+    }
+
+    /** Sends an operation to the leader of the control log. Fails like {@link #ask}. */
+    public CompletionStage<OperationAnswer> operate(Operation operation) {
+        return requests.operate(operation);
     }
 
     /**

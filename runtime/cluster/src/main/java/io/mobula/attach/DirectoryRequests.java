@@ -3,6 +3,8 @@ package io.mobula.attach;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
+import io.mobula.core.control.Operation;
+import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import java.util.ArrayList;
@@ -14,9 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 
 /**
- * A driver's unanswered requests to the directory. They are sent to the driver's home node in order, and again to the
+ * A driver's unanswered requests to the directory and to its leader. They are sent to the driver's home node in order, and again to the
  * next home if that node is lost before it answers.
  *
  * <p>Thread safety: any thread; no method blocks. Answers are completed on their own threads, so that a callback may
@@ -35,22 +38,40 @@ final class DirectoryRequests implements AutoCloseable {
     private final ExecutorService answers = Executors.newVirtualThreadPerTaskExecutor();
 
     /** Guarded by this, like all fields below. */
-    private final Map<Long, Pending> pending = new LinkedHashMap<>();
+    private final Map<Long, Pending<?>> pending = new LinkedHashMap<>();
 
     private long lastNumber;
     private Optional<Link> home = Optional.empty();
     private Optional<MobulaException> over = Optional.empty();
 
-    private record Pending(long number, DirectoryRequest request, CompletableFuture<DirectoryReply> answer) {}
+    /** @param read returns the content of an answer of the expected kind */
+    private record Pending<T>(
+            long number, ToNode request, Function<ToDriver.Answer, Optional<T>> read, CompletableFuture<T> answer) {}
 
-    synchronized CompletionStage<DirectoryReply> ask(DirectoryRequest request) {
+    CompletionStage<DirectoryReply> ask(DirectoryRequest request) {
+        return ask(
+                new ToNode.AskDirectory(request),
+                answer -> answer instanceof ToDriver.Replied(DirectoryReply reply)
+                        ? Optional.of(reply)
+                        : Optional.empty());
+    }
+
+    CompletionStage<OperationAnswer> operate(Operation operation) {
+        return ask(
+                new ToNode.Operate(operation),
+                answer -> answer instanceof ToDriver.Operated(OperationAnswer done)
+                        ? Optional.of(done)
+                        : Optional.empty());
+    }
+
+    private synchronized <T> CompletionStage<T> ask(ToNode request, Function<ToDriver.Answer, Optional<T>> read) {
         if (over.isPresent()) return CompletableFuture.failedFuture(over.get());
         if (pending.size() >= LIMIT) {
             String message = "A request to the directory was refused: " + LIMIT
                     + " others are still unanswered. Check that the control node runs.";
             return CompletableFuture.failedFuture(new ConnectionException(ErrorCode.CONNECTION_REFUSED, message, null));
         }
-        var one = new Pending(++lastNumber, request, new CompletableFuture<>());
+        var one = new Pending<T>(++lastNumber, request, read, new CompletableFuture<>());
         pending.put(one.number(), one);
         home.ifPresent(link -> sender.execute(() -> send(one, link)));
         return one.answer();
@@ -60,19 +81,20 @@ final class DirectoryRequests implements AutoCloseable {
     synchronized void setHome(Link link) {
         if (over.isPresent()) return;
         home = Optional.of(link);
-        List<Pending> again = new ArrayList<>(pending.values());
+        List<Pending<?>> again = new ArrayList<>(pending.values());
         sender.execute(() -> again.forEach(one -> send(one, link)));
     }
 
-    private void send(Pending one, Link link) {
-        var _ = link.request(new ToNode.AskDirectory(one.request())).whenComplete((answer, broken) -> {
+    private void send(Pending<?> one, Link link) {
+        var _ = link.request(one.request()).whenComplete((answer, broken) -> {
             if (broken == null) answered(one, answer, link);
         });
     }
 
-    private void answered(Pending one, ToDriver.Answer answer, Link link) {
-        if (answer instanceof ToDriver.Replied(DirectoryReply reply)) {
-            end(one, () -> one.answer().complete(reply));
+    private <T> void answered(Pending<T> one, ToDriver.Answer answer, Link link) {
+        Optional<T> reply = one.read().apply(answer);
+        if (reply.isPresent()) {
+            end(one, () -> one.answer().complete(reply.get()));
             return;
         }
         // A node that leaves the cluster cannot answer. Its connection will end soon, and the next home gets the
@@ -83,7 +105,7 @@ final class DirectoryRequests implements AutoCloseable {
         end(one, () -> one.answer().completeExceptionally(refusal));
     }
 
-    private synchronized void end(Pending one, Runnable completion) {
+    private synchronized void end(Pending<?> one, Runnable completion) {
         if (pending.remove(one.number()) != null) answers.execute(completion);
     }
 

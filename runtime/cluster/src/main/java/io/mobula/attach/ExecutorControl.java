@@ -13,6 +13,8 @@ import io.mobula.control.ListedJob;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
+import io.mobula.core.control.Operation;
+import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryReply;
@@ -128,6 +130,11 @@ public final class ExecutorControl extends BaseControlClient {
     @Override
     public CompletionStage<DirectoryReply> ask(DirectoryRequest request) {
         return requests.ask(request);
+    }
+
+    @Override
+    public CompletionStage<OperationAnswer> operate(Operation operation) {
+        return requests.operate(operation);
     }
 
     @Override

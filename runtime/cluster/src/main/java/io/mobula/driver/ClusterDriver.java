@@ -130,7 +130,10 @@ public final class ClusterDriver implements AutoCloseable {
                 attachment.infeasibleGrace().toNanos(),
                 settings.lineageBytes());
         var connection = new NodeSessions.ClusterConnection(
-                "the cluster", addresses::view, this::traffic, DirectoryClient.of(attachment::ask, attachment::follow));
+                "the cluster",
+                addresses::view,
+                this::traffic,
+                DirectoryClient.of(attachment::ask, attachment::follow, attachment::operate));
         var share = new Share(self, attachment.jobShare());
         session = new DriverSession(core, share, links, stored, loader, settings.limits(), connection, this::close);
         var runs = new ClusterRunStorage.Services(

@@ -16,6 +16,7 @@ record ExecutorExit(int exitCode, List<String> lastLines) {
     private static final int SIGABRT = 6;
     private static final int SIGKILL = 9;
     private static final int SIGSEGV = 11;
+    private static final int SIGTERM = 15;
 
     /** Matches lines such as {@code at a.B.c(B.java:7)} and {@code ... 12 more}. */
     private static final Pattern STACK_LINE =
@@ -35,6 +36,11 @@ record ExecutorExit(int exitCode, List<String> lastLines) {
      */
     String describe(long heapBytes) {
         return exitCode == ExecutorRole.OVERDUE ? cause(heapBytes) : cause(heapBytes) + lastOutput();
+    }
+
+    /** Whether another process has ended the executor, so that the next one may well start. */
+    boolean wasSignalled() {
+        return exitCode == BY_SIGNAL + SIGKILL || exitCode == BY_SIGNAL + SIGTERM;
     }
 
     ExitBlame.Reason why() {

@@ -35,6 +35,7 @@ public final class ExecutorMain {
     /** @param arguments {@code [--capacity AMOUNTS] [--config FILE] [--set KEY=VALUE]…}, as {@link ExecutorCommand} writes them */
     public static void main(String[] arguments) throws InterruptedException {
         CommonPoolThreads.install();
+        SecretVariables.mask(System.getenv());
         InputStream pipe = System.in;
         System.setIn(InputStream.nullInputStream());
         var node = new BufferedReader(new InputStreamReader(pipe, StandardCharsets.UTF_8));

@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import io.mobula.api.spi.SecretMask;
 import io.mobula.core.directory.OwnProcess;
 import io.mobula.core.message.Demand;
 import io.mobula.output.ExitCode;
@@ -130,8 +131,10 @@ final class ExecutorProcess {
     private void copyOutput() {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line; (line = lines.readLine()) != null; ) {
-                LOG.info("pid {}: {}", pid(), line);
-                keep(line);
+                // Native code and the JVM itself may print a secret that this node has passed to the process.
+                String masked = SecretMask.ofProcess().apply(line);
+                LOG.info("pid {}: {}", pid(), masked);
+                keep(masked);
             }
         } catch (IOException ended) {
             // The process is gone, and its pipe with it.

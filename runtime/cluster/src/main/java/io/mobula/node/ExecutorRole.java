@@ -7,6 +7,7 @@ import io.mobula.attach.LoanNotifier;
 import io.mobula.call.Dialer;
 import io.mobula.control.ControlClient;
 import io.mobula.core.control.NodeDescription;
+import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.host.CapacityMode;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,11 @@ final class ExecutorRole implements ProcessRole {
     private @Nullable RunningBodies running;
     /** The placement group of this executor's bundle, once known. Only the thread of control events uses it. */
     private @Nullable GroupId own;
+
+    /** Whether this executor is the own process of a detached actor that would be lost with it. */
+    private volatile boolean handsOver;
+
+    private volatile Runnable handover = () -> {};
 
     /**
      * @param capacityMode whether the executor owns its capacity, as one for a bundle does, or borrows it from its node
@@ -102,19 +109,26 @@ final class ExecutorRole implements ProcessRole {
 
     /**
      * Handles a body that ignores its interrupt. The executor of a bundle exits at once. The executor of a job is
-     * replaced first, and then drains.
+     * replaced first, and then drains. That of a detached actor without restarts drains too, and waits for the actor.
      */
     @Override
     public void onOverdue(OverdueBody body, EventLog events) {
         LOG.warn("{}. It will end with this process. Its stack:\n{}", body.describe(), body.stack());
-        if (isForOneBundle()) Runtime.getRuntime().halt(OVERDUE);
-        replace(body.describe() + ", at " + body.where());
+        if (handsOver) handover.run();
+        else if (isForOneBundle()) Runtime.getRuntime().halt(OVERDUE);
+        else replace(body.describe() + ", at " + body.where());
     }
 
     /** Replaces the executor of a job: the error may have hit other threads too, or left a class half initialised. */
     @Override
     public void ranOutOfMemory(String body) {
-        if (!isForOneBundle()) replace(body);
+        if (handsOver) handover.run();
+        else if (!isForOneBundle()) replace(body);
+    }
+
+    @Override
+    public void onHandover(Runnable drain) {
+        handover = drain;
     }
 
     private void replace(String why) {
@@ -134,6 +148,9 @@ final class ExecutorRole implements ProcessRole {
     /** True for the executor of a bundle whose group was removed, or that was placed elsewhere. */
     @Override
     public boolean isObsolete(DirectoryChange change, ProcessId self) {
+        for (ActorRecord actor : change.actors())
+            if (isForOneBundle() && actor.host().equals(Optional.of(self)))
+                handsOver = actor.spec().detached() && actor.spec().policy().maxRestarts() == 0;
         for (GroupRecord group : change.groups()) {
             boolean here = switch (group.state()) {
                 case GroupRecord.Placed placed -> placed.nodes().contains(self);

@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import io.mobula.api.Secret;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.SessionException;
 import io.mobula.attach.Attached;
@@ -12,9 +13,11 @@ import io.mobula.control.ControlClient;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.NodeDescription;
+import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.DirectoryRequest.BundleReserved;
 import io.mobula.core.directory.GroupSpec;
+import io.mobula.core.directory.OwnProcess;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.output.EndedJobs;
@@ -37,6 +40,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,6 +75,7 @@ final class JobExecutors implements AutoCloseable {
      *
      * @param address the address where executors connect to the node
      * @param spans receives the spans of executors that have exited
+     * @param secrets reads a secret that a variable of a process names
      * @param directory sends a request to the directory, and retries until it is answered
      */
     record Node(
@@ -80,6 +85,7 @@ final class JobExecutors implements AutoCloseable {
             EventLog events,
             TaskOutputs outputs,
             SpanRing spans,
+            Function<String, Secret> secrets,
             java.util.function.Consumer<DirectoryRequest> directory) {}
 
     private final Node node;
@@ -88,6 +94,7 @@ final class JobExecutors implements AutoCloseable {
     private final ExecutorLoans loans;
     private final MemoryGuard guard;
     private final StallGuard stallGuard;
+    private final DetachedStarts detached;
 
     /** The executors of jobs and bundles. This field and those below are guarded by {@code this}. */
     private final Set<ExecutorHandle> handles = new HashSet<>();
@@ -116,6 +123,7 @@ final class JobExecutors implements AutoCloseable {
         this.guard = new MemoryGuard(
                 new MachineMemory(Path.of("/")), node.config().executor().memoryFloor(), this::processes);
         this.stallGuard = new StallGuard(node.config().executor(), this::processes);
+        this.detached = new DetachedStarts(node.secrets(), new BundleProcesses());
         later(FIRST_SPARE_AFTER, this::startSpares);
     }
 
@@ -186,12 +194,20 @@ final class JobExecutors implements AutoCloseable {
     }
 
     /** Starts the executor of a bundle whose resources are reserved on this node. */
-    synchronized void startFor(GroupSpec group, BundleReserved bundle) {
+    void startFor(GroupSpec group, BundleReserved bundle) {
+        if (group.detached()) detached.start(group, bundle);
+        else launch(group, group.process().orElseThrow(), bundle);
+    }
+
+    void heard(DirectoryChange change) {
+        detached.heard(change);
+    }
+
+    private synchronized void launch(GroupSpec group, OwnProcess own, BundleReserved bundle) {
         Demand demand = group.bundles().get(bundle.bundle().index());
         if (closed || handles.stream().anyMatch(handle -> bundle.equals(handle.bundle))) return;
         try {
-            ExecutorProcess process = ExecutorProcess.start(
-                    command(), nextFolder(), group.process().orElseThrow(), demand, this::exited);
+            ExecutorProcess process = ExecutorProcess.start(command(), nextFolder(), own, demand, this::exited);
             assign(new ExecutorHandle(assignment(group.job()), process, loans, control, this::replace, bundle));
         } catch (IOException impossible) {
             cannotStart("the process of " + bundle.bundle(), impossible);
@@ -359,7 +375,10 @@ final class JobExecutors implements AutoCloseable {
                 report(new ControlEntry.ExecutorDown(identity, cause.cause(), why, cause.ran(), cause.blamed())));
         startSpares();
         if (handle.bundle == null) scheduleRestart(handle.job);
-        else if (!expected && !handle.hasEnlisted()) giveUp(handle.bundle, "its process did not start: " + why);
+        else if (!expected && !handle.hasEnlisted() && !isClosed()) {
+            boolean again = end.wasSignalled() && detached.startAgain(handle.bundle);
+            if (!again) giveUp(handle.bundle, "its process did not start: " + why);
+        }
     }
 
     /** Warns in the job's output. A process that has not registered has no tasks whose failure would tell the program. */
@@ -416,10 +435,30 @@ final class JobExecutors implements AutoCloseable {
             all.addAll(spares);
             handles.forEach(handle -> all.add(handle.process));
         }
+        detached.close();
         guard.close();
         stallGuard.close();
         all.forEach(process -> process.end(END_GRACE));
         all.forEach(ExecutorProcess::awaitExit);
         loans.close();
+    }
+
+    private final class BundleProcesses implements DetachedStarts.Processes {
+        @Override
+        public void launch(GroupSpec group, OwnProcess own, BundleReserved bundle) {
+            JobExecutors.this.launch(group, own, bundle);
+        }
+
+        @Override
+        public void dismiss(BundleReserved bundle) {
+            synchronized (JobExecutors.this) {
+                for (ExecutorHandle handle : handles) if (bundle.equals(handle.bundle)) handle.dismiss(END_GRACE);
+            }
+        }
+
+        @Override
+        public void giveUp(BundleReserved bundle, String why) {
+            JobExecutors.this.giveUp(bundle, why);
+        }
     }
 }

@@ -20,6 +20,8 @@ import io.mobula.durable.NodeValues;
 import io.mobula.output.NodeLogs;
 import io.mobula.output.OutputLog;
 import io.mobula.process.LocalProcess;
+import io.mobula.secret.JournalSecrets;
+import io.mobula.secret.KeySource;
 import io.mobula.store.ObjectStore;
 import io.mobula.submit.SubmittedJobs;
 import java.io.IOException;
@@ -116,6 +118,7 @@ public final class NodeDaemon implements AutoCloseable {
             submitted = JobDrivers.open(setup, code, new NodeLogs(output, records.outputs()));
             submitted.setListener(records::submitted);
             drain = new NodeDrain(control.self(), new DrainActions());
+            role.onHandover(drain::replaced);
             api = new NodeApi(setup, records.events());
             var answering = new NodeAttachHost.Node(
                     setup, peers, tasks.process(), store, code, records, submitted, executors, drain, printed, api);
@@ -145,6 +148,7 @@ public final class NodeDaemon implements AutoCloseable {
                 records.events(),
                 records.outputs(),
                 records.spans(),
+                new JournalSecrets(peers.journal(), new KeySource.ClusterToken(setup.secret()))::read,
                 request -> {
                     var _ = process.directory().askForLong(request);
                 });
@@ -192,6 +196,7 @@ public final class NodeDaemon implements AutoCloseable {
             }
             case ControlEvent.Directed(var change) -> {
                 if (role.isObsolete(change, control.self())) drain.retire();
+                executors.ifPresent(jobs -> jobs.heard(change));
             }
             case ControlEvent.Settled _, ControlEvent.EarlierDeaths _ -> {}
         }

@@ -90,11 +90,12 @@ final class NodeDrain implements AutoCloseable {
 
     /** Drains this executor without a time limit, because its bundle is gone. */
     void retire() {
+        if (retires) return; // a damaged process keeps its time limit
         retires = true;
         setDrain(Optional.of(new Draining(self, Draining.Aim.LEAVE, NO_LIMIT.toMillis())));
     }
 
-    /** Drains this executor because its node has started a replacement. */
+    /** Drains this executor because its node has started a replacement, or because it is damaged. */
     void replaced() {
         retires = true;
         setDrain(Optional.of(new Draining(self, Draining.Aim.LEAVE, REPLACED_LIMIT.toMillis())));

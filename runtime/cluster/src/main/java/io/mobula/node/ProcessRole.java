@@ -43,6 +43,9 @@ interface ProcessRole {
     /** Handles a body that failed with an OutOfMemoryError. */
     void ranOutOfMemory(String body);
 
+    /** Sets the action that drains this process when it is damaged and has to hand over its actor. */
+    default void onHandover(Runnable drain) {}
+
     /** Records the overdue bodies that still run when the process exits. */
     void recordOverdueBodies(Collection<HostedTask> bodies);
 

@@ -60,7 +60,10 @@ final class TaskHosting implements AutoCloseable {
 
         private NodeSessions.ClusterConnection sight() {
             return new NodeSessions.ClusterConnection(
-                    setup.name(), control::view, this::traffic, DirectoryClient.of(control::ask, control::follow));
+                    setup.name(),
+                    control::view,
+                    this::traffic,
+                    DirectoryClient.of(control::ask, control::follow, control::operate));
         }
 
         private Traffic traffic() {

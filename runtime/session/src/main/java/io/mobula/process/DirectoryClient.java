@@ -1,10 +1,15 @@
 package io.mobula.process;
 
+import io.mobula.core.control.Operation;
+import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Sends requests to the directory of actors and groups. */
 @FunctionalInterface
@@ -20,8 +25,16 @@ public interface DirectoryClient {
     /** Makes sure that this process hears of the changes of the job's actors and groups (CTL-20). Cheap if it does already. */
     default void follow(ProcessId job) {}
 
+    /** Asks for the cluster's protocol version. Empty if the directory is not replicated, so that no version limits its use. */
+    default CompletionStage<OptionalInt> protocol() {
+        return CompletableFuture.completedFuture(OptionalInt.empty());
+    }
+
     /** A client of a cluster, where a process hears only of the jobs that it follows. */
-    static DirectoryClient of(DirectoryClient requests, Consumer<ProcessId> follower) {
+    static DirectoryClient of(
+            DirectoryClient requests,
+            Consumer<ProcessId> follower,
+            Function<Operation, CompletionStage<OperationAnswer>> operations) {
         return new DirectoryClient() {
             @Override
             public CompletionStage<DirectoryReply> ask(DirectoryRequest request) {
@@ -31,6 +44,15 @@ public interface DirectoryClient {
             @Override
             public void follow(ProcessId job) {
                 follower.accept(job);
+            }
+
+            @Override
+            public CompletionStage<OptionalInt> protocol() {
+                return operations
+                        .apply(new Operation.Report())
+                        .thenApply(answer -> answer instanceof OperationAnswer.Reported report
+                                ? OptionalInt.of(report.protocol())
+                                : OptionalInt.empty());
             }
         };
     }

@@ -44,6 +44,7 @@ public final class LocalProcess implements AutoCloseable {
     private volatile BodyWatch watch = BodyWatch.NONE;
 
     private volatile @Nullable OwnProcesses processes;
+    private volatile boolean draining;
 
     private final HeapLimit heap = new HeapLimit();
     private final StreamWindows streamWindows = new StreamWindows();
@@ -129,8 +130,13 @@ public final class LocalProcess implements AutoCloseable {
 
     /** Starts or ends the drain of this process. */
     public void setDraining(boolean wanted) {
+        draining = wanted;
         if (wanted) core.host().accept(new HostEvent.DrainStarted());
         else core.host().accept(new HostEvent.DrainEnded());
+    }
+
+    public boolean isDraining() {
+        return draining;
     }
 
     public void setLender(NodeLender node) {

@@ -30,9 +30,6 @@ final class ActorStart {
         session.checkOpen();
         if (settings.policy().detached() && settings.name().isEmpty())
             throw new IllegalStateException("A detached actor can only be found by its name: give it one with name(…)");
-        if (settings.policy().detached() && settings.remote().isolation().isPresent())
-            throw new IllegalStateException(
-                    "A detached actor outlives its job, but a process of its own ends with the job. Use either detached() or isolated(…)");
         this.session = session;
         this.runtime = session.runtime();
         this.settings = settings;
@@ -47,7 +44,8 @@ final class ActorStart {
     private RemoteSettings place() {
         if (settings.remote().isolation().isEmpty()) return settings.remote();
         String what = settings.name().isEmpty() ? factory.answerType().getSimpleName() : settings.name();
-        return new OwnProcessRequest(session, what).ask(settings.remote());
+        var request = new OwnProcessRequest(session, what);
+        return settings.policy().detached() ? request.askDetached(settings.remote()) : request.ask(settings.remote());
     }
 
     /** Starts the actor. Waits for the directory only if the actor has a name, because the name may be taken. */
@@ -132,10 +130,9 @@ final class ActorStart {
             OutgoingCalls calls = runtime.process().actors().callsTo(spec.id());
             // do not capture this entry: it holds the handle that keeps the actor alive
             Payloads.Creation until = creation;
-            if (settings.remote().isolation().isPresent()) {
-                RemoteSettings process = place;
-                calls.whenDead(() -> OwnProcessRequest.end(process));
-            }
+            RemoteSettings process = place;
+            boolean isolated = settings.remote().isolation().isPresent();
+            if (isolated && !spec.detached()) calls.whenDead(() -> OwnProcessRequest.end(process));
             calls.whenDead(() -> {
                 try {
                     until.forget().run();
@@ -143,7 +140,13 @@ final class ActorStart {
                     Reference.reachabilityFence(until.kept());
                 }
             });
-            return runtime.process().directory().create(new DirectoryRequest.CreateActor(spec, creation.bytes()));
+            var answer = runtime.process().directory().create(new DirectoryRequest.CreateActor(spec, creation.bytes()));
+            if (!isolated || !spec.detached()) return answer;
+            // The directory ends a detached actor's process with the actor. A failure may mean that only the answer was
+            // lost, but then the actor is ended too.
+            return answer.whenComplete((reply, _) -> {
+                if (!(reply instanceof DirectoryReply.Found)) OwnProcessRequest.end(process);
+            });
         }
 
         <A> ActorHandle<A> handle() {

@@ -18,6 +18,7 @@ import io.mobula.api.TaskBuilder;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.SessionException;
 import io.mobula.api.spi.Body;
+import io.mobula.api.spi.DetachedProcesses;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.TaskId;
 import io.mobula.core.message.Failure;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * The runtime's {@link Mobula}: the session of a program or of one task. Sessions derived from it differ only in
  * deadline, priority and namespace.
  */
-public final class MobulaSession implements Mobula, SessionBound {
+public final class MobulaSession implements Mobula, SessionBound, DetachedProcesses {
     static final long PUT_CODE = 0x70757400L;
 
     private static final String DEFAULT_NAMESPACE = "default";
@@ -347,6 +348,13 @@ public final class MobulaSession implements Mobula, SessionBound {
         if (name.isBlank()) throw new IllegalArgumentException("The namespace is blank");
         MobulaSession here = here();
         return new MobulaSession(here.scope, here.deadlineNanos, here.inherited, name);
+    }
+
+    @Override
+    public boolean hasDetachedProcesses(String what) {
+        if (runtime().isEmbedded()) return false;
+        new OwnProcessRequest(this, what).requireDetachedProcesses();
+        return true;
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.mobula.session;
 
 import io.mobula.api.Isolation;
+import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.PlacementException;
+import io.mobula.api.spi.ProcessVariables;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.GroupSpec;
@@ -62,6 +64,30 @@ final class OwnProcessRequest {
 
     /** Requests the process and returns the settings that place the task or actor in it. */
     RemoteSettings ask(RemoteSettings settings) {
+        settings.isolation().orElseThrow().environment().forEach(ProcessVariables::checkPlain);
+        return ask(settings, false);
+    }
+
+    /** Like {@link #ask}, for a detached actor. The process starts once that actor is registered. */
+    RemoteSettings askDetached(RemoteSettings settings) {
+        ProcessVariables.check(settings.isolation().orElseThrow().environment());
+        if (!session.runtime().isEmbedded()) requireDetachedProcesses();
+        return ask(settings, true);
+    }
+
+    /** Throws an exception unless all nodes know detached groups (ADR 40). */
+    void requireDetachedProcesses() {
+        session.checkOpen();
+        var answer = session.runtime().process().directory().hasProtocol(OwnProcess.DETACHED_SINCE_PROTOCOL);
+        if (Boolean.TRUE.equals(BlockingWaits.forFuture(answer, "A process for " + what, Long.MAX_VALUE))) return;
+        throw new ConnectionException(
+                ErrorCode.VERSION_MISMATCH,
+                "%s needs a process of its own that outlives this program, but the cluster does not speak protocol version %d yet. Upgrade all nodes, and start the control nodes that are down; `mobula cluster control status` shows the version"
+                        .formatted(what, OwnProcess.DETACHED_SINCE_PROTOCOL),
+                null);
+    }
+
+    private RemoteSettings ask(RemoteSettings settings, boolean detached) {
         Isolation how = settings.isolation().orElseThrow();
         if (settings.bundle().isPresent())
             throw new IllegalArgumentException(
@@ -69,7 +95,7 @@ final class OwnProcessRequest {
                             + " and for a process of its own: use only one of in(…) and isolated(…)");
         if (session.runtime().isEmbedded()) return besideOthers(settings, how);
         session.checkOpen();
-        GroupSpec spec = spec(settings.demand(), how);
+        GroupSpec spec = spec(settings.demand(), how, detached);
         boolean made = false;
         try {
             make(spec);
@@ -107,13 +133,13 @@ final class OwnProcessRequest {
         return settings.isolated(Optional.empty());
     }
 
-    private GroupSpec spec(Demand demand, Isolation how) {
+    private GroupSpec spec(Demand demand, Isolation how, boolean detached) {
         TaskId id = session.nextLife(GroupReservation.GROUP_CODE);
         var own = new OwnProcess(
                 how.heap().map(heap -> heap.count()).orElse(0L),
                 new TreeMap<>(how.environment()),
                 how.folder().map(Path::toString).orElse(""),
-                false);
+                detached);
         return new GroupSpec(
                 new GroupId(id.high(), id.low()),
                 session.job(),

@@ -2,6 +2,7 @@ package io.mobula.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.api.Secret;
 import io.mobula.call.Address;
 import io.mobula.code.Manifest;
 import io.mobula.config.ConfigSources;
@@ -75,7 +76,8 @@ class JobExecutorsTest {
                         "executor.flags=[\"" + String.join("\", \"", all) + "\"]")));
         var nobody = new Address.Unix(folder.resolve("nobody.sock"));
         return new JobExecutors(
-                new JobExecutors.Node(config, description, nobody, events, outputs, spans, _ -> {}), control);
+                new JobExecutors.Node(config, description, nobody, events, outputs, spans, Secret::read, _ -> {}),
+                control);
     }
 
     private long started() throws IOException {

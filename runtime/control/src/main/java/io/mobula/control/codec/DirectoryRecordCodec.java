@@ -175,7 +175,7 @@ public final class DirectoryRecordCodec {
                         .setHeapBytes(own.heapBytes())
                         .putAllEnvironment(own.environment())
                         .setFolder(own.folder())
-                        .setLasting(own.lasting())));
+                        .setLasting(own.detached())));
         return proto.build();
     }
 

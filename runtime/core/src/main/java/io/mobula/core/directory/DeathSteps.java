@@ -67,7 +67,8 @@ final class DeathSteps {
             Predicate<GroupSpec> groups,
             String why) {
         for (GroupRecord group : update.groups(among)) {
-            if (groups.test(group.spec()))
+            if (groups.test(group.spec())
+                    && update.base().detachedActorOf(group.spec()).isEmpty())
                 update.livingGroup(group.id(), group.epoch()).ifPresent(now -> GroupSteps.remove(update, now, why));
         }
         for (ActorRecord actor : update.actors(among)) {

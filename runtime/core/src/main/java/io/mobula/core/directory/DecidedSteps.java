@@ -40,7 +40,7 @@ final class DecidedSteps {
                         .ifPresent(group -> update.explain(group, waits.why()));
             case DirectoryEntry.GroupGivenUp given ->
                 waitingGroup(update, given.group(), given.epoch())
-                        .ifPresent(group -> GroupSteps.remove(update, group, given.why()));
+                        .ifPresent(group -> GroupSteps.giveUp(update, group, ActorEnd.INFEASIBLE, given.why()));
         }
     }
 

@@ -162,6 +162,15 @@ public record Directory(
         return lingering.containsKey(driver);
     }
 
+    /** The living detached actor that has this group as its own process. */
+    Optional<ActorRecord> detachedActorOf(GroupSpec group) {
+        if (!group.detached()) return Optional.empty();
+        for (Subject subject : dependents.of(group.id()))
+            if (subject instanceof Subject.OfActor(ActorId id)
+                    && view.actors().get(id).spec().detached()) return view.actor(id);
+        return Optional.empty();
+    }
+
     private DirectoryReply find(DirectoryRequest.FindActor find) {
         ActorId id = names.get(new ActorName(find.namespace(), find.name()));
         return id == null

@@ -88,9 +88,7 @@ public final class DirectoryDecisions {
         String obstacle = capacity.obstacles().get(spec.demand());
         if (obstacle == null) {
             if (placeOrAwait(actor, capacity.rooms().from(spec.id().low()))) return;
-            obstacle = Feasibility.obstacle(spec.demand(), capacity.sites())
-                            .orElseGet(
-                                    () -> "no node has " + spec.demand() + " left beside its other actors and bundles")
+            obstacle = Feasibility.obstacle(spec.demand(), capacity.sites()).orElseGet(() -> noRoom(spec.demand()))
                     + capacity.limit();
             capacity.obstacles().put(spec.demand(), obstacle);
         }
@@ -153,7 +151,9 @@ public final class DirectoryDecisions {
     private void decideInBundle(ActorRecord actor, BundleId bundle) {
         GroupRecord group = directory.view().groups().get(bundle.group());
         if (!(group.state() instanceof GroupRecord.Ready ready)) {
-            waits(actor, bundle.group() + " is not reserved yet");
+            if (!group.spec().detached()) waits(actor, bundle.group() + " is not reserved yet");
+            else if (group.lacksRoom() && group.state() instanceof GroupRecord.Waiting(String why)) waits(actor, why);
+            else waits(actor, "its process is starting");
             return;
         }
         if (!cluster.takesNew(ready.nodes().get(bundle.index()))) {
@@ -188,6 +188,11 @@ public final class DirectoryDecisions {
     private void decide(GroupRecord group) {
         GroupSpec spec = group.spec();
         Reservation kept = directory.reservations().get(group.id());
+        if (spec.detached()) {
+            // No process starts before its actor exists, whose name may be taken.
+            directory.detachedActorOf(spec).ifPresent(actor -> decideProcess(group, kept, actor.spec()));
+            return;
+        }
         // A node itself starts the separate processes that a group asks for.
         JobCapacity capacity = capacities.of(spec.job());
         FreeCapacity rooms = capacity.rooms();
@@ -209,6 +214,31 @@ public final class DirectoryDecisions {
                         + group.spec().bundles().size() + ", "
                         + Amounts.sum(group.spec().bundles()) + " together)" + capacity.limit());
         waits(group, why);
+    }
+
+    /** Places the process of a detached actor where the actor itself would go, so that siblings are spread. */
+    private void decideProcess(GroupRecord group, Reservation kept, ActorSpec actor) {
+        Demand demand = group.spec().bundles().getFirst();
+        JobCapacity capacity = capacities.of(actor.job());
+        Siblings others = siblingsOf(actor);
+        Optional<FreeCapacity.OfNode> room =
+                capacity.rooms().from(actor.id().low()).leastLoaded(demand, others);
+        if (room.isPresent()) {
+            room.get().take(demand);
+            others.add(actor.name(), room.get().node());
+            placed(group, kept, List.of(room.get().node()));
+            return;
+        }
+        waits(
+                group,
+                Feasibility.obstacle(demand, capacity.sites())
+                        .map(never ->
+                                neverFits(new Subject.OfGroup(group.id()), group.epoch(), never + capacity.limit()))
+                        .orElseGet(() -> noRoom(demand) + capacity.limit()));
+    }
+
+    private static String noRoom(Demand demand) {
+        return "no node has " + demand + " left beside its other actors and bundles";
     }
 
     /** Plans the group on these nodes, and has those start an executor that lack one. Returns false if it does not fit. */

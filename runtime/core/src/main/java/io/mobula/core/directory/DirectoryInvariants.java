@@ -102,7 +102,11 @@ public final class DirectoryInvariants {
             }
         }
         require(complete == group.state() instanceof GroupRecord.Ready, "DIR-6", group);
-        require(cluster.lives(group.spec().owner()), "DIR-7", group);
+        require(
+                cluster.lives(group.spec().owner())
+                        || directory.detachedActorOf(group.spec()).isPresent(),
+                "DIR-7",
+                group);
     }
 
     private void ledger() {

@@ -188,8 +188,8 @@ final class DirectoryUpdate {
     /** Removes a process that was started only for this actor. */
     private void endWithItsActor(GroupId id) {
         view.group(id)
-                .filter(group -> reservations.containsKey(id)
-                        && group.spec().process().filter(own -> !own.lasting()).isPresent())
+                .filter(group ->
+                        reservations.containsKey(id) && group.spec().process().isPresent())
                 .ifPresent(group -> GroupSteps.remove(this, group, "its actor has ended"));
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
  * A placement group: bundles of resources that are reserved together.
  *
  * @param job the group ends with this job
- * @param owner the process that asked for the group, which also ends with it
+ * @param owner the process that asked for the group, which also ends with it, unless it hosts a detached actor in a process of its own
  * @param process if present, each bundle gets a separate process; if empty, bundles are resources of the processes that run the job's tasks
  */
 public record GroupSpec(
@@ -35,5 +35,10 @@ public record GroupSpec(
     public GroupSpec {
         bundles = List.copyOf(bundles);
         if (bundles.isEmpty()) throw new IllegalArgumentException("a placement group needs at least one bundle");
+    }
+
+    /** Whether this group is the process of a detached actor. */
+    public boolean detached() {
+        return process.filter(OwnProcess::detached).isPresent();
     }
 }

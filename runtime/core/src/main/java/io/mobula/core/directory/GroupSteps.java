@@ -73,9 +73,17 @@ final class GroupSteps {
                     new Subject.OfGroup(remove.group()),
                     new Refused("it was removed before it was created: " + remove.why()));
         } else if (!(group.get().state() instanceof GroupRecord.Removed)) {
-            remove(update, group.get(), remove.why());
+            giveUp(update, group.get(), ActorEnd.CREATION_FAILED, remove.why());
         }
         return new Done();
+    }
+
+    /** Removes the group. If it is the process of a detached actor, that actor ends with this cause, because its user knows nothing of the group. */
+    static void giveUp(DirectoryUpdate update, GroupRecord group, ActorEnd cause, String why) {
+        update.base()
+                .detachedActorOf(group.spec())
+                .ifPresent(actor -> update.endForGood(actor, cause, why, Opaque.EMPTY));
+        remove(update, group, why);
     }
 
     /** Removes the group. Its actors end first, because they use resources of its bundles. */

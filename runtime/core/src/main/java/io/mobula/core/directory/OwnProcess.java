@@ -8,9 +8,12 @@ import java.util.TreeMap;
  *
  * @param heapBytes maximum heap size; 0 for the node's default
  * @param folder working folder; empty for a new one
- * @param lasting whether the process continues after its actor has ended
+ * @param detached whether the group is for one detached actor, and outlives its owner once that actor exists
  */
-public record OwnProcess(long heapBytes, SortedMap<String, String> environment, String folder, boolean lasting) {
+public record OwnProcess(long heapBytes, SortedMap<String, String> environment, String folder, boolean detached) {
+    /** The first protocol version with {@link #detached} groups. Replicas of earlier releases would remove them with their owners. */
+    public static final int DETACHED_SINCE_PROTOCOL = 3;
+
     public OwnProcess {
         environment = new TreeMap<>(environment);
     }

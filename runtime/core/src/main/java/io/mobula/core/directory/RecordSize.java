@@ -39,6 +39,8 @@ final class RecordSize {
     static long of(GroupRecord group) {
         long bytes = FIXED_BYTES + group.spec().name().length();
         for (Demand bundle : group.spec().bundles()) bytes += PER_ITEM_BYTES + of(bundle);
+        // Other groups keep the size that earlier releases count, so that all replicas forget the same records.
+        if (group.spec().detached()) bytes += of(group.spec().process().orElseThrow());
         return bytes
                 + switch (group.state()) {
                     case GroupRecord.Waiting waiting -> waiting.why().length();
@@ -48,6 +50,14 @@ final class RecordSize {
                         PER_ITEM_BYTES * ready.nodes().size();
                     case GroupRecord.Removed removed -> removed.why().length();
                 };
+    }
+
+    private static long of(OwnProcess process) {
+        return process.environment().entrySet().stream()
+                .mapToLong(variable -> PER_ITEM_BYTES
+                        + variable.getKey().length()
+                        + variable.getValue().length())
+                .sum();
     }
 
     private static long of(Demand demand) {

@@ -49,9 +49,18 @@ final class Siblings {
         var end = new ActorName(prefix.namespace(), prefix.name() + Character.MAX_VALUE);
         var named = directory.names().subMap(prefix, end);
         if (named.size() > MAX_COUNTED) return siblings;
-        named.forEach(
-                (name, id) -> directory.view().actors().get(id).host().ifPresent(at -> siblings.add(name.name(), at)));
+        named.forEach((name, id) ->
+                hostOf(directory.view().actors().get(id), directory).ifPresent(at -> siblings.add(name.name(), at)));
         return siblings;
+    }
+
+    /** An actor that waits for its bundle counts on the bundle's node. */
+    private static Optional<ProcessId> hostOf(ActorRecord actor, Directory directory) {
+        return actor.host()
+                .or(() -> actor.spec()
+                        .bundle()
+                        .flatMap(bundle ->
+                                directory.reservations().get(bundle.group()).node(bundle.index())));
     }
 
     void add(String name, ProcessId host) {

@@ -14,7 +14,7 @@
  * <li>DIR-4 an actor's epoch never decreases, and the number of its lives is limited by its restarts; a life that ends without its fault adds one restart;
  * <li>DIR-5 the queue contains exactly the actors and groups without a node;
  * <li>DIR-6 a placed group has a node for every bundle, and is ready exactly when all are reserved in this epoch;
- * <li>DIR-7 no living actor or group is on a dead node, in a removed group, and none that is not detached belongs to a dead owner or an ended job;
+ * <li>DIR-7 no living actor or group is on a dead node, in a removed group, and none but detached actors and their own processes belongs to a dead owner or an ended job;
  * <li>DIR-8 only living actors have a factory and a snapshot; the number of remembered ended ones is limited;
  * <li>DIR-9 the actors and bundles on a node, or in a bundle, never need more than it has;
  * <li>DIR-10 the job of a dead driver is kept exactly as long as it has a living detached actor.

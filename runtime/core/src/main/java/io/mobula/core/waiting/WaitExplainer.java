@@ -62,10 +62,10 @@ public final class WaitExplainer {
         String text;
         if (key.bundle().isPresent()) {
             BundleId bundle = key.bundle().get();
-            text = use.bundle(bundle)
-                    .flatMap(site -> reason(key.job(), demand, List.of(site)))
-                    .map(reason -> start + " of " + bundle + ": " + reason)
-                    .orElse(start + " of " + bundle + ": " + why);
+            text = start + (demand.equals(Demand.NONE) ? " for " : " of ") + bundle + ": "
+                    + use.bundle(bundle)
+                            .flatMap(site -> reason(key.job(), demand, List.of(site)))
+                            .orElse(why);
         } else if (key.node().isPresent()) {
             ProcessId node = key.node().get();
             text = start + " on " + use.view().nameOf(node) + ": " + onNode(key.job(), node, actors);

@@ -34,7 +34,7 @@ record RunningActorContext(RunningTask running, ActorInstance actor) implements 
     @Override
     public boolean isProcessEnding() {
         JobRuntime runtime = running.runtime();
-        return runtime.view().isLeaving(runtime.self());
+        return runtime.view().isLeaving(runtime.self()) || runtime.process().isDraining();
     }
 
     @Override
