@@ -6,7 +6,9 @@ import static io.mobula.serve.Arguments.positive;
 import static io.mobula.serve.Arguments.positiveNanos;
 
 import io.mobula.api.ActorFactory;
+import io.mobula.api.Secret;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.ProcessVariables;
 import io.mobula.serve.core.ErrorLimit;
 import io.mobula.serve.core.Split;
 import io.mobula.serve.infer.InferRequest;
@@ -155,16 +157,30 @@ public final class Deployment<A> {
     }
 
     /**
-     * Sets a variable that the factory reads from {@link ReplicaContext#environment}. The value is stored as plain text.
+     * Sets an environment variable of the replicas. The value is stored as plain text; see {@link #environmentSecret}.
      *
-     * <p>Replicas share their process with other work, so {@code System.getenv} and native libraries do not see the variable.
+     * <p>On a cluster, each replica of a deployment with variables runs in a JVM of its own, with a new working folder. So {@code System.getenv}, native libraries and child processes see the variable. On an embedded node, and for names that begin with {@code MOBULA_}, only {@link ReplicaContext#environment} shows it, and {@link #deploy} warns of that.
+     *
+     * <p>Failure: {@code IllegalArgumentException} if the name is blank or contains {@code =}, if name or value contain a NUL character, or if all variables together exceed 32 KiB.
      */
     public Deployment<A> environment(String variable, String value) {
-        if (variable.isBlank() || variable.indexOf('=') >= 0)
-            throw new IllegalArgumentException(
-                    "'" + variable + "' cannot be the name of an environment variable: it is blank or contains '='");
+        ProcessVariables.checkPlain(variable, value);
+        return withVariable(variable, value);
+    }
+
+    /**
+     * Sets an environment variable like {@link #environment}, to the value of a {@link Secret}. The deployment stores only the secret's name. Each replica gets the value that the secret has when the replica starts, and masks it in its output.
+     *
+     * <p>Failure: {@link #deploy} throws {@code ValueException} if there is no such secret.
+     */
+    public Deployment<A> environmentSecret(String variable, String secret) {
+        return withVariable(variable, ProcessVariables.ofSecret(secret));
+    }
+
+    private Deployment<A> withVariable(String variable, String value) {
         var all = new HashMap<>(options.environment);
         all.put(variable, value);
+        ProcessVariables.check(all);
         return with(o -> o.environment = Map.copyOf(all));
     }
 

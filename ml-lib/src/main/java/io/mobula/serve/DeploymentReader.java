@@ -39,6 +39,10 @@ final class DeploymentReader {
         eachField(
                 "environment",
                 (d, field) -> d.environment(field.key().text(), field.value().text()));
+        eachField(
+                "environment-secrets",
+                (d, field) ->
+                        d.environmentSecret(field.key().text(), field.value().text()));
         options.put("replicas", (d, value) -> d.replicas(value.whole()));
         options.put("autoscale", (d, value) -> d.autoscale(autoscaling(value)));
         options.put("canary", (d, value) -> d.canary(value.whole()));

@@ -2,6 +2,7 @@ package io.mobula.serve;
 
 import io.mobula.api.ActorCall;
 import io.mobula.api.Emitter;
+import io.mobula.api.Secret;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.serve.Batches.Repeat;
@@ -69,7 +70,10 @@ final class Replica implements AutoCloseable {
         if (!blueprints.routes().isEmpty()) JsonWarmUp.start();
         this.files = LocalFiles.use(blueprints.files());
         try {
-            var context = new RunningFactory(id, files.paths(blueprints.files()), blueprints.environment());
+            var context = new RunningFactory(
+                    id,
+                    files.paths(blueprints.files()),
+                    ReplicaVariables.revealed(blueprints.environment(), Secret::read));
             this.user = context.run(blueprints.factory().body(loader));
             for (RouteSpec spec : blueprints.routes()) {
                 Body body = spec.body().body(loader);

@@ -36,6 +36,6 @@ public interface ReplicaContext {
      */
     Path file(String name);
 
-    /** The environment variables of the replica's process, together with those of {@link Deployment#environment}, which take precedence. */
+    /** The environment variables of the replica's process, together with those of {@link Deployment#environment}, which take precedence. Unlike {@code System.getenv}, this has them on an embedded node too. */
     Map<String, String> environment();
 }

@@ -217,7 +217,10 @@ final class Serving implements Serve {
         if (!refs.isEmpty()) mobula.await(refs, refs.size(), FOREVER);
         for (ObjectRef<?> ref : refs) if (ref.state() != Future.State.SUCCESS) ref.get();
         Mobula session = mobula;
-        var room = new Starter.Room(blueprints.each(), blueprints.maxOngoing());
+        var room = new Starter.Room(
+                blueprints.each(),
+                blueprints.maxOngoing(),
+                ReplicaVariables.ofProcesses(mobula, deployment, blueprints.environment()));
         ObjectRef<Blueprints> made = put(deployment, blueprints);
         return namespace
                 .actor()

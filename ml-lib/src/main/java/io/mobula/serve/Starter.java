@@ -1,9 +1,13 @@
 package io.mobula.serve;
 
+import io.mobula.api.ActorBuilder;
 import io.mobula.api.ActorHandle;
+import io.mobula.api.Isolation;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.resource.Resources;
+import java.util.Map;
+import java.util.Optional;
 
 /** The actor that starts the replicas of one version of a deployment. It runs with the classes of the program that deployed this version. The controller cannot start them, because it runs with the classes of the first program that used {@link Serve}. */
 final class Starter {
@@ -21,8 +25,14 @@ final class Starter {
      *
      * @param each the resources that a replica reserves until it ends
      * @param maxOngoing the number of requests that a replica runs at the same time
+     * @param variables if there are any, each replica gets a process of its own with them
      */
-    record Room(Resources each, int maxOngoing) {}
+    record Room(Resources each, int maxOngoing, Map<String, String> variables) {
+        /** Also reads the starters of earlier releases, whose replicas share their process. */
+        Room(Resources each, int maxOngoing) {
+            this(each, maxOngoing, Map.of());
+        }
+    }
 
     /** @param blueprints passed to the replicas as a ref and never read here, because the value may have gigabytes */
     Starter(Mobula mobula, Room room, ObjectRef<Blueprints> blueprints) {
@@ -39,9 +49,10 @@ final class Starter {
     /** Starts a replica and returns its handle at once, without waiting for the user's factory. */
     ActorHandle<Replica> start(String id) {
         ObjectRef<Blueprints> made = blueprints;
-        return mobula.withNamespace(Serve.NAMESPACE)
-                .actor()
-                .name(actor(id))
+        ActorBuilder replica = mobula.withNamespace(Serve.NAMESPACE).actor();
+        if (!room.variables().isEmpty())
+            replica = replica.isolated(new Isolation(Optional.empty(), room.variables(), Optional.empty()));
+        return replica.name(actor(id))
                 .resources(room.each())
                 .maxConcurrency(room.maxOngoing())
                 .concurrencyGroup(CONTROL, CONTROL_CALLS)

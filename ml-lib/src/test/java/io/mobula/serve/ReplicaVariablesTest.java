@@ -1,0 +1,63 @@
+package io.mobula.serve;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.ValueException;
+import io.mobula.api.spi.ProcessVariables;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Variables on an embedded node, and those that are refused. {@link VariablesProcessIT} has the cluster. */
+@Timeout(60)
+class ReplicaVariablesTest {
+    static final class Model {
+        final Map<String, String> variables = ReplicaContext.current().environment();
+    }
+
+    @Test
+    void embeddedReplicasHaveVariablesAndSecretsInTheirContext(@TempDir Path folder) {
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder));
+                Serve serve = Serve.on(mobula)) {
+            Deployment<Model> described = serve.deployment("model", Model.class)
+                    .environment("MODEL_SIZE", "small")
+                    .environmentSecret("MODEL_KEY", "model-key");
+            assertEquals(
+                    ErrorCode.SECRET_UNKNOWN,
+                    assertThrows(ValueException.class, () -> described.deploy(Model::new))
+                            .code());
+            mobula.secrets().set("model-key", "k3y-of-the-model");
+            Handle<Model> model = described.deploy(Model::new);
+            assertEquals(
+                    List.of("small", "k3y-of-the-model"),
+                    model.call(m -> List.of(m.variables.get("MODEL_SIZE"), m.variables.get("MODEL_KEY")))
+                            .get());
+            assertNull(System.getenv("MODEL_SIZE"));
+        }
+    }
+
+    @Test
+    void variablesThatNoProcessCanHaveAreRefusedWithoutTheirValues() {
+        Deployment<Model> model = Deployment.of("model", Model.class);
+        for (String name : List.of("", " ", "A=B", "A\0B")) {
+            assertThrows(IllegalArgumentException.class, () -> model.environment(name, "x"));
+            assertThrows(IllegalArgumentException.class, () -> model.environmentSecret(name, "x"));
+        }
+        String half = "private".repeat(ProcessVariables.MOST_BYTES / 10);
+        Deployment<Model> halfFull = model.environment("A", half);
+        for (String value : List.of("private\0", ProcessVariables.ofSecret("private"), half)) {
+            String told = assertThrows(IllegalArgumentException.class, () -> halfFull.environment("B", value))
+                    .getMessage();
+            assertFalse(told.contains("private"), told);
+        }
+    }
+}
