@@ -68,8 +68,13 @@ final class FailureClassifier {
                     : Remedy.NONE;
         // The same loop would use up the memory again.
         if (cause instanceof OutOfMemoryError && !retry.on().contains(OutOfMemoryError.class)) return Remedy.NONE;
+        if (isLasting(cause) && !retry.on().contains(cause.getClass())) return Remedy.NONE;
         boolean named = retry.on().isEmpty() || retry.on().stream().anyMatch(type -> type.isInstance(cause));
         return named ? Remedy.RESTART : Remedy.NONE;
+    }
+
+    private static boolean isLasting(Throwable cause) {
+        return cause instanceof RestartAdvice advice && !advice.restartMayHelp();
     }
 
     /** The remedy for the failure that has ended a run, as a sentence without its full stop. */
@@ -78,7 +83,7 @@ final class FailureClassifier {
             return "The model and its batches must fit into the heap that the ranks of a node share. Raise"
                     + " executor.heap (without a cluster: -Xmx), put fewer ranks on a node, or make them smaller";
         if (failure.remedy() != Remedy.NONE) return "Fix the cause, or allow more restarts: retry(Retry.times(…))";
-        boolean certain = thrown == null || thrown instanceof CheckpointException;
+        boolean certain = thrown == null || thrown instanceof CheckpointException || isLasting(thrown);
         return "A restart would not help" + (certain ? "" : ", or retry(…) does not name this exception");
     }
 

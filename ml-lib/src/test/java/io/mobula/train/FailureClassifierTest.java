@@ -39,6 +39,37 @@ class FailureClassifierTest {
                 of(thrown(new IllegalStateException()), Retry.times(1)).remedy());
     }
 
+    private static final class Advising extends RuntimeException implements RestartAdvice {
+        private static final long serialVersionUID = 1L;
+
+        Advising(String message) {
+            super(message);
+        }
+
+        @Override
+        public boolean restartMayHelp() {
+            return "temporary".equals(getMessage());
+        }
+    }
+
+    @Test
+    void anExceptionThatAdvisesAgainstARestartIsRetriedOnlyIfItsOwnClassIsNamed() {
+        var lasting = new Advising("lasting");
+        Failure failure = of(thrown(lasting), Retry.times(3));
+        assertEquals(Remedy.NONE, failure.remedy());
+        assertEquals("A restart would not help", FailureClassifier.advice(failure, lasting));
+        assertEquals(
+                Remedy.NONE,
+                of(thrown(lasting), Retry.times(3).on(RuntimeException.class)).remedy());
+        assertEquals(
+                Remedy.RESTART,
+                of(thrown(lasting), Retry.times(3).on(Advising.class)).remedy());
+        assertEquals(
+                Remedy.RESTART,
+                of(thrown(new Advising("temporary")), Retry.times(3)).remedy());
+        assertEquals(Remedy.NONE, of(thrown(new Advising("temporary")), IO).remedy());
+    }
+
     @Test
     void aDeadWorkerIsRetriedWhateverTheRetryNames() {
         Failure dead = of(new ActorDiedException(ErrorCode.ACTOR_DIED, "node-2 died", null), IO);
