@@ -1,9 +1,10 @@
 package io.mobula.djl;
 
+import io.mobula.train.RestartAdvice;
 import org.jspecify.annotations.Nullable;
 
 /** A model cannot be built, trained or restored. The message names the cause and the remedy. */
-public final class DjlException extends RuntimeException {
+public final class DjlException extends RuntimeException implements RestartAdvice {
     private static final long serialVersionUID = 1L;
 
     /** The kind of failure. Each kind has its own remedy. */
@@ -39,5 +40,11 @@ public final class DjlException extends RuntimeException {
 
     public Code code() {
         return code;
+    }
+
+    /** Only a training that has diverged may take another course, with other random numbers. */
+    @Override
+    public boolean restartMayHelp() {
+        return code == Code.DIVERGED;
     }
 }

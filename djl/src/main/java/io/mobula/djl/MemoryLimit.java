@@ -1,11 +1,9 @@
 package io.mobula.djl;
 
 import ai.djl.engine.EngineException;
-import com.sun.management.OperatingSystemMXBean;
 import io.mobula.api.resource.Resources;
 import io.mobula.djl.DjlException.Code;
-import java.lang.management.ManagementFactory;
-import java.util.Locale;
+import io.mobula.train.MemoryBudget;
 import java.util.Optional;
 
 /**
@@ -13,22 +11,14 @@ import java.util.Optional;
  * memory for batches is unknown, so the sum is a lower bound.
  */
 final class MemoryLimit {
-    private final long limitBytes;
-    private final String limit;
+    private final MemoryBudget budget;
     private final int optimizerCopies;
     private double neededBytes;
 
     /** @param optimizerCopies the number of arrays that the optimizer keeps for each trainable parameter */
     MemoryLimit(Resources rank, int optimizerCopies) {
-        long reservedBytes = (long) rank.amount(Resources.MEMORY);
-        this.limitBytes = reservedBytes > 0 ? reservedBytes : machineBytes();
-        this.limit = (reservedBytes > 0 ? "the rank has reserved " : "the machine has ") + text(limitBytes);
+        this.budget = MemoryBudget.of(rank);
         this.optimizerCopies = optimizerCopies;
-    }
-
-    /** In a container, this is the container's limit. */
-    private static long machineBytes() {
-        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     }
 
     /**
@@ -45,10 +35,6 @@ final class MemoryLimit {
                 failure));
     }
 
-    private static String text(long bytes) {
-        return String.format(Locale.ROOT, "%,d MiB", Math.ceilDiv(bytes, 1 << 20));
-    }
-
     void addFrozen(String name, long values) {
         add(name, values, 1);
     }
@@ -59,11 +45,12 @@ final class MemoryLimit {
 
     private void add(String name, long values, int copies) {
         neededBytes += (double) values * Float.BYTES * copies;
-        if (neededBytes > limitBytes)
+        Optional<String> shortfall = budget.shortfall(neededBytes);
+        if (shortfall.isPresent())
             throw new DjlException(
                     Code.MODEL_TOO_LARGE,
-                    "The model does not fit: its parameters up to " + name + " need " + text((long) neededBytes)
-                            + " with their gradients and the optimizer's state, but " + limit
+                    "The model does not fit: with their gradients and the optimizer's state, its parameters up to "
+                            + name + " need " + shortfall.get()
                             + ". Each rank holds the whole model. Give the rank more memory, freeze parameters, or use"
                             + " a smaller model.");
     }

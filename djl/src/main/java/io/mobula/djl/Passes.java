@@ -10,6 +10,7 @@ import ai.djl.training.ParameterStore;
 import ai.djl.training.evaluator.Evaluator;
 import ai.djl.training.loss.Loss;
 import io.mobula.djl.DjlException.Code;
+import io.mobula.train.collective.CollectiveException;
 import java.util.Arrays;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -52,6 +53,9 @@ final class Passes {
                 if (examples.count() == 0) return Sum.NONE;
                 mean = explained(examples, () -> torch.recording(() -> meanLoss(examples)));
             }
+            // Native calls cannot be interrupted, and a restart waits for this rank to end.
+            if (Thread.currentThread().isInterrupted())
+                throw CollectiveException.aborted("step " + step + " was interrupted");
             return explained(examples, () -> {
                 torch.backward(mean);
                 return Sum.ofMean(mean.getFloat(), examples.count());

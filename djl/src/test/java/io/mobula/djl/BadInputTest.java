@@ -6,6 +6,8 @@ import static io.mobula.djl.Fixtures.classifier;
 import static io.mobula.djl.Fixtures.network;
 import static io.mobula.djl.Fixtures.points;
 import static io.mobula.djl.Fixtures.run;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
@@ -14,10 +16,12 @@ import ai.djl.nn.Block;
 import ai.djl.nn.core.Linear;
 import ai.djl.training.optimizer.Adam;
 import ai.djl.training.optimizer.Optimizer;
+import io.mobula.api.Retry;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
 import io.mobula.djl.DjlException.Code;
 import io.mobula.djl.Fixtures.Point;
+import io.mobula.train.TrainException;
 import io.mobula.train.Trainer;
 import io.mobula.train.Worker;
 import java.util.HashMap;
@@ -72,6 +76,20 @@ class BadInputTest {
                 Code.MODEL_TOO_LARGE,
                 "the rank has reserved 1 MiB",
                 () -> run(small, worker -> step(worker, network(20_000), Fixtures::encode)));
+    }
+
+    private static int restartsOf(int width, Encoder<Point> encoder) {
+        Trainer retrying = Fixtures.trainer(2)
+                .resources(Resources.cpus(0.1).memory(Bytes.mebi(1)))
+                .retry(Retry.times(2));
+        return assertThrows(TrainException.class, () -> run(retrying, worker -> step(worker, network(width), encoder)))
+                .restarts();
+    }
+
+    @Test
+    void aModelThatIsTooLargeEndsTheRunAtOnceButADivergedOneIsTriedAgain() {
+        assertEquals(0, restartsOf(20_000, Fixtures::encode));
+        assertEquals(2, restartsOf(4, (manager, _) -> Fixtures.encode(manager, List.of(new Point(1, Float.NaN)))));
     }
 
     @Test

@@ -29,10 +29,13 @@ import java.util.concurrent.CompletableFuture;
 final class TrainingBench {
     private static final Shape IMAGE = new Shape(3, 32, 32);
     private static final int BATCH = 64;
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = 3;
     private static final int WARM_STEPS = 2;
     private static final int TIMED_STEPS = 8;
-    private static final int STEPS_BETWEEN_DEATHS = 6;
+    private static final int DEATHS = 3;
+    private static final int STEPS_BEFORE_DEATH = 6;
+    /** A job that has run this long finds a spare JVM on each node again. */
+    private static final Duration UNTIL_SPARE = Duration.ofSeconds(10);
 
     private TrainingBench() {}
 
@@ -40,9 +43,12 @@ final class TrainingBench {
         boolean deaths = List.of(arguments).contains("deaths");
         if (deaths && System.getenv("MOBULA_ADDRESS") == null)
             throw new IllegalStateException("Workers end their processes, so set MOBULA_ADDRESS to a cluster");
-        try (Mobula mobula = Mobula.connect()) {
-            if (deaths) deaths(mobula);
-            else speedUp(mobula);
+        // Each death has a job of its own, because a node waits longer after each further death of a job's process.
+        for (int job = 0; job < (deaths ? DEATHS : 1); job++) {
+            try (Mobula mobula = Mobula.connect()) {
+                if (deaths) death(mobula);
+                else speedUp(mobula);
+            }
         }
     }
 
@@ -104,27 +110,27 @@ final class TrainingBench {
     }
 
     /** A worker dies just after a checkpoint, so no work is lost. The cost is the delay of the next checkpoint. */
-    private static void deaths(Mobula mobula) {
+    private static void death(Mobula mobula) {
         List<Long> commits = new ArrayList<>();
         trainer(2)
-                .retry(Retry.times(ROUNDS).backoff(Duration.ofMillis(100), 1))
+                .retry(Retry.times(1))
                 .onProgress(progress -> {
                     if (progress instanceof Progress.Committed) commits.add(System.nanoTime());
                 })
                 .fit(mobula, "deaths", TrainingBench::trainAndDie);
-        for (int i = STEPS_BETWEEN_DEATHS; i < commits.size(); i += STEPS_BETWEEN_DEATHS) {
-            double usual = (commits.get(i - 1) - commits.get(i - 3)) / 2e9;
-            double delayed = (commits.get(i) - commits.get(i - 1)) / 1e9;
-            System.out.printf("a step with its checkpoint: %.2f s; a death adds %.2f s%n", usual, delayed - usual);
-        }
+        int next = STEPS_BEFORE_DEATH;
+        double usual = (commits.get(next - 1) - commits.get(next - 3)) / 2e9;
+        double delayed = (commits.get(next) - commits.get(next - 1)) / 1e9;
+        System.out.printf("a step with its checkpoint: %.2f s; a death adds %.2f s%n", usual, delayed - usual);
     }
 
     private static long trainAndDie(Worker worker) throws IOException, InterruptedException {
         try (ParallelModel model = build(worker)) {
-            while (model.steps() <= ROUNDS * STEPS_BETWEEN_DEATHS) {
+            if (model.steps() == 0) Thread.sleep(UNTIL_SPARE);
+            while (model.steps() <= STEPS_BEFORE_DEATH) {
                 step(worker, model);
                 worker.report(new Step(model.steps()), model.state());
-                if (worker.rank() == 1 && model.steps() % STEPS_BETWEEN_DEATHS == 0) killThisProcess();
+                if (worker.rank() == 1 && model.steps() == STEPS_BEFORE_DEATH) killThisProcess();
             }
             return model.steps();
         }
