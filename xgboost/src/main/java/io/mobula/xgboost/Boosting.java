@@ -1,9 +1,11 @@
 package io.mobula.xgboost;
 
 import io.mobula.api.resource.Resources;
+import io.mobula.train.MemoryBudget;
 import io.mobula.train.Worker;
 import io.mobula.tune.Trial;
 import io.mobula.xgboost.BoostingException.Code;
+import io.mobula.xgboost.Training.NextRound;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -88,12 +90,18 @@ public final class Boosting {
         double cpus = worker.resources().amount(Resources.CPU);
         Optional<byte[]> checkpoint = worker.checkpoint(byte[].class);
         try (var thread = new NativeThread("xgboost-rank-" + worker.rank())) {
-            var run = new Training(thread, Parameters.withDefaults(parameters, cpus), training, validation);
+            var run = new Training(
+                    thread,
+                    MemoryBudget.of(worker.resources()),
+                    Parameters.withDefaults(parameters, cpus),
+                    training,
+                    validation);
             DataShape.check(run.shape().gather(worker.collective()));
             ModelKind kind = run.check(checkpoint);
             if (worker.size() > 1) RabitGroup.join(worker, thread);
             return run.run(
                     schedule,
+                    NextRound.DURING_REPORT,
                     kind,
                     checkpoint,
                     (round, saved) ->
@@ -112,10 +120,12 @@ public final class Boosting {
         NativeLibrary.load();
         Optional<byte[]> checkpoint = trial.checkpoint(byte[].class);
         try (var thread = new NativeThread("xgboost-" + trial.id())) {
-            var run = new Training(thread, Parameters.withDefaults(parameters, 1), training, validation);
+            var run = new Training(
+                    thread, MemoryBudget.ofMachine(), Parameters.withDefaults(parameters, 1), training, validation);
             DataShape.check(List.of(run.shape()));
             return run.run(
                     schedule,
+                    NextRound.AFTER_REPORT,
                     run.check(checkpoint),
                     checkpoint,
                     (round, saved) ->

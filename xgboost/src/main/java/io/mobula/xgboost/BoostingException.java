@@ -1,10 +1,14 @@
 package io.mobula.xgboost;
 
+import io.mobula.train.RestartAdvice;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when XGBoost cannot train or predict. In a training run it is the cause of the {@code TrainException}. */
-public final class BoostingException extends RuntimeException {
+public final class BoostingException extends RuntimeException implements RestartAdvice {
     private static final long serialVersionUID = 1L;
+    /** XGBoost's errors have no codes. It derives {@code base_score} from the labels. */
+    private static final Pattern BAD_LABELS = Pattern.compile("(?i)\\b(labels?|base_score) (must|contains)");
 
     /** The reason of the failure. The message ends with it. */
     public enum Code {
@@ -19,7 +23,9 @@ public final class BoostingException extends RuntimeException {
         /** The ranks could not open or reach XGBoost's ports. */
         XGBOOST_NOT_JOINED,
         /** XGBoost reported another error, such as a label that the objective does not allow. */
-        XGBOOST_FAILED
+        XGBOOST_FAILED,
+        /** The training needs more memory than the rank or its machine has. */
+        XGBOOST_TOO_LARGE
     }
 
     private final Code code;
@@ -35,5 +41,17 @@ public final class BoostingException extends RuntimeException {
 
     public Code code() {
         return code;
+    }
+
+    /** True for ports, for rows that could not be read, and for errors of XGBoost that are not about labels. */
+    @Override
+    public boolean restartMayHelp() {
+        return switch (code) {
+            case XGBOOST_NOT_LOADED, XGBOOST_BAD_PARAMETER, XGBOOST_OTHER_MODEL, XGBOOST_TOO_LARGE -> false;
+            case XGBOOST_NOT_JOINED -> true;
+            case XGBOOST_BAD_DATA, XGBOOST_FAILED ->
+                getCause() != null
+                        && !BAD_LABELS.matcher(String.valueOf(getMessage())).find();
+        };
     }
 }

@@ -3,8 +3,6 @@ package io.mobula.xgboost;
 import java.util.ArrayList;
 import java.util.List;
 import ml.dmlc.xgboost4j.java.XGBoostError;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The properties that a checkpoint must share with the training that continues it. XGBoost itself would add trees for
@@ -14,12 +12,12 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record ModelKind(String booster, String objective, int classes, int features, List<String> names) {
     static ModelKind of(NativeBooster model) throws XGBoostError {
-        JsonNode learner = JsonMapper.shared().readTree(model.configuration()).path("learner");
-        int features = learner.at("/learner_model_param/num_feature").asInt();
+        Configuration configuration = model.configuration();
+        int features = (int) configuration.number("num_feature");
         return new ModelKind(
-                learner.at("/learner_train_param/booster").asString(),
-                learner.at("/learner_train_param/objective").asString(),
-                learner.at("/learner_model_param/num_class").asInt(),
+                configuration.text("booster"),
+                configuration.text("objective"),
+                (int) configuration.number("num_class"),
                 features,
                 model.featureNames(features));
     }

@@ -79,16 +79,16 @@ final class NativeBooster implements AutoCloseable {
         return Arrays.stream(names).filter(Objects::nonNull).toList();
     }
 
-    /** Applies the parameters, and returns all that are in use, as JSON. */
+    /** Applies the parameters, and returns all that are in use. */
     @SuppressWarnings("restricted")
-    String configuration() throws XGBoostError {
+    Configuration configuration() throws XGBoostError {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment length = arena.allocate(JAVA_LONG);
             MemorySegment text = arena.allocate(ADDRESS);
             check(call(CONFIGURATION, MemorySegment.ofAddress(handle), length, text));
-            return text.get(ADDRESS, 0)
+            return Configuration.parse(text.get(ADDRESS, 0)
                     .reinterpret(length.get(JAVA_LONG, 0) + 1)
-                    .getString(0);
+                    .getString(0));
         }
     }
 

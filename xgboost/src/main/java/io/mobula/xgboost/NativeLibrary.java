@@ -54,7 +54,13 @@ final class NativeLibrary {
     }
 
     static BoostingException failure(Code code, String what, XGBoostError error) {
-        return new BoostingException(code, what + ": " + reason(error) + ".", error);
+        String reason = reason(error);
+        if (reason.contains("bad_alloc") || reason.contains("bad_malloc"))
+            return new BoostingException(
+                    Code.XGBOOST_TOO_LARGE,
+                    "XGBoost could not allocate memory: " + reason + ". " + MemoryNeed.REMEDY + ".",
+                    error);
+        return new BoostingException(code, what + ": " + reason + ".", error);
     }
 
     /** XGBoost's message on one line, without its times, source files and native stack. */

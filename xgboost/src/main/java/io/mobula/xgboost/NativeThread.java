@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import ml.dmlc.xgboost4j.java.XGBoostError;
@@ -44,17 +45,26 @@ final class NativeThread implements AutoCloseable {
         executor.execute(() -> owned.push(resource));
     }
 
-    <T> T call(Callable<T> work) throws XGBoostError, InterruptedException {
+    /** Starts the work after all earlier work. {@link #await} returns its result. */
+    <T> Future<T> start(Callable<T> work) {
+        return executor.submit(work);
+    }
+
+    static <T> T await(Future<T> work) throws XGBoostError, InterruptedException {
         try {
-            return executor.submit(work).get();
+            return work.get();
         } catch (ExecutionException e) {
             throw unwrap(e);
         }
     }
 
+    <T> T call(Callable<T> work) throws XGBoostError, InterruptedException {
+        return await(start(work));
+    }
+
     <T> T call(Callable<T> work, Duration limit) throws XGBoostError, InterruptedException, TimeoutException {
         try {
-            return executor.submit(work).get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            return start(work).get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw unwrap(e);
         }

@@ -40,9 +40,9 @@ final class Parameters {
     }
 
     /** XGBoost ignores a misspelt parameter, so that a whole sweep could search it in vain. */
-    static void refuseUnused(Set<String> names, String configuration) {
+    static void refuseUnused(Set<String> names, Configuration configuration) {
         List<String> unused = names.stream()
-                .filter(name -> !UNLISTED.contains(name) && !configuration.contains('"' + name + "\":\""))
+                .filter(name -> !UNLISTED.contains(name) && !configuration.has(name))
                 .toList();
         if (unused.isEmpty()) return;
         throw new BoostingException(

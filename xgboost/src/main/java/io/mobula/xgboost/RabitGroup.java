@@ -12,11 +12,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
-import java.util.Map;
+import java.util.Locale;
 import java.util.concurrent.TimeoutException;
 import ml.dmlc.xgboost4j.java.XGBoostError;
 import ml.dmlc.xgboost4j.java.XGBoostJNI;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Connects the ranks of a training run with Rabit, the protocol that XGBoost uses to add up their histograms. Rank 0
@@ -59,19 +58,19 @@ final class RabitGroup {
             worker.collective().barrier();
             tracker = shareTracker();
         }
-        String settings = JsonMapper.shared()
-                .writeValueAsString(Map.of(
-                        "dmlc_tracker_uri", tracker.getAddress().getHostAddress(),
-                        "dmlc_tracker_port", tracker.getPort(),
-                        "dmlc_worker_port", port,
-                        "dmlc_task_id", "%06d".formatted(worker.rank()), // sorted as text
-                        "dmlc_retry", 1));
-        thread.call(
-                () -> {
-                    check(XGBoostJNI.CommunicatorInit(settings));
-                    return thread.own(() -> check(XGBoostJNI.CommunicatorFinalize()));
-                },
-                JOIN_LIMIT);
+        int rank = worker.rank();
+        thread.call(() -> thread.own(connect(tracker, rank, port)), JOIN_LIMIT);
+    }
+
+    /** Connects the calling thread to the other ranks, until it closes the result. */
+    static AutoCloseable connect(InetSocketAddress tracker, int rank, int port) throws XGBoostError {
+        // The tracker sorts the ids as text.
+        String settings =
+                String.format(Locale.ROOT, """
+                {"dmlc_tracker_uri": "%s", "dmlc_tracker_port": %d, "dmlc_worker_port": %d,
+                 "dmlc_task_id": "%06d", "dmlc_retry": 1}""", tracker.getAddress().getHostAddress(), tracker.getPort(), port, rank);
+        check(XGBoostJNI.CommunicatorInit(settings));
+        return () -> check(XGBoostJNI.CommunicatorFinalize());
     }
 
     private static InetSocketAddress address(ServerSocketChannel listener) throws IOException {

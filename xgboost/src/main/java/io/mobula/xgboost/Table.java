@@ -99,6 +99,12 @@ public final class Table implements Rows {
         return select(row -> row % size == rank);
     }
 
+    MatrixSize size() {
+        long present = 0;
+        for (float value : values) if (!Float.isNaN(value)) present++;
+        return new MatrixSize(rows(), present);
+    }
+
     @Override
     public DMatrix toMatrix() throws XGBoostError {
         NativeLibrary.load();

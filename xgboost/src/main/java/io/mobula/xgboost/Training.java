@@ -1,30 +1,50 @@
 package io.mobula.xgboost;
 
+import io.mobula.train.MemoryBudget;
 import io.mobula.xgboost.BoostingException.Code;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import ml.dmlc.xgboost4j.java.DMatrix;
 import ml.dmlc.xgboost4j.java.XGBoostError;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The rounds of one rank or one trial. All its native memory belongs to its {@link NativeThread}. */
 final class Training {
+    private static final Logger LOG = LoggerFactory.getLogger(Training.class);
     /** The attribute of a checkpoint that holds the {@link BestRound}. */
     private static final String BEST = "mobula_best_round";
 
+    /** When the next round starts after a report without a checkpoint. */
+    enum NextRound {
+        /** For a training that may be told to stop at any report. */
+        AFTER_REPORT,
+        DURING_REPORT
+    }
+
     private final NativeThread thread;
+    private final MemoryBudget budget;
     private final Map<String, List<String>> parameters;
     private final DMatrix training;
     private final DMatrix validation;
 
     /** Loads the rows on the calling thread, where their code can use the session. */
-    Training(NativeThread thread, Map<String, List<String>> parameters, Rows training, Rows validation)
+    Training(
+            NativeThread thread,
+            MemoryBudget budget,
+            Map<String, List<String>> parameters,
+            Rows training,
+            Rows validation)
             throws IOException {
         this.thread = thread;
+        this.budget = budget;
         this.parameters = parameters;
+        MemoryNeed.checkCopy(List.of(training, validation), budget);
         this.training = load(training, Round.TRAINING);
         this.validation = load(validation, Round.VALIDATION);
     }
@@ -48,7 +68,7 @@ final class Training {
     }
 
     /**
-     * Checks the parameters and the checkpoint. It runs before the ranks connect, so that no rank waits in XGBoost for
+     * Checks the parameters, the memory and the checkpoint. It runs before the ranks connect, so that no rank waits in XGBoost for
      * one that has failed.
      */
     ModelKind check(Optional<byte[]> checkpoint) throws XGBoostError, InterruptedException {
@@ -63,7 +83,11 @@ final class Training {
         try (var probe = NativeBooster.create(training)) {
             probe.set(parameters);
             probe.describeFeatures(training);
-            Parameters.refuseUnused(parameters.keySet(), probe.configuration());
+            Configuration configuration = probe.configuration();
+            Parameters.refuseUnused(parameters.keySet(), configuration);
+            var need = new MemoryNeed(MatrixSize.of(training), MatrixSize.of(validation), configuration);
+            need.check(budget);
+            need.warning(budget).ifPresent(LOG::warn);
             return ModelKind.of(probe);
         } catch (XGBoostError e) {
             throw NativeLibrary.failure(Code.XGBOOST_BAD_PARAMETER, "XGBoost refused a parameter", e);
@@ -95,22 +119,34 @@ final class Training {
      * @param reports gets each round on the calling thread, with a checkpoint if one is due
      */
     Model run(
-            Schedule schedule, ModelKind kind, Optional<byte[]> checkpoint, BiConsumer<Round, Optional<byte[]>> reports)
+            Schedule schedule,
+            NextRound next,
+            ModelKind kind,
+            Optional<byte[]> checkpoint,
+            BiConsumer<Round, Optional<byte[]>> reports)
             throws XGBoostError, InterruptedException {
         NativeBooster booster = thread.call(() -> open(checkpoint));
         int done = thread.call(booster::rounds);
         BestRound best = thread.call(() -> booster.attribute(BEST))
                 .map(BestRound::decode)
                 .orElse(BestRound.NONE);
+        Optional<Future<Round>> started = Optional.empty();
         while (!schedule.endsAfter(done, best)) {
             int number = ++done;
-            Round round = thread.call(() -> booster.boost(number, training, validation));
+            Round round = NativeThread.await(started.orElseGet(() -> start(booster, number)));
             best = best.after(round);
-            reports.accept(
-                    round, schedule.savesAfter(number, best) ? Optional.of(save(booster, best)) : Optional.empty());
+            boolean saves = schedule.savesAfter(number, best);
+            started = !saves && next == NextRound.DURING_REPORT
+                    ? Optional.of(start(booster, number + 1))
+                    : Optional.empty();
+            reports.accept(round, saves ? Optional.of(save(booster, best)) : Optional.empty());
         }
         int kept = kind.hasTrees() ? schedule.keptAfter(done, best) : done;
         return Model.of(thread.call(kept == done ? booster::toBytes : () -> cut(booster, kept)));
+    }
+
+    private Future<Round> start(NativeBooster booster, int number) {
+        return thread.start(() -> booster.boost(number, training, validation));
     }
 
     private NativeBooster open(Optional<byte[]> checkpoint) throws XGBoostError {

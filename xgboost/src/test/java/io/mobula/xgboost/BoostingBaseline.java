@@ -1,83 +1,87 @@
 package io.mobula.xgboost;
 
-import io.mobula.api.ConnectOptions;
-import io.mobula.api.Mobula;
-import io.mobula.train.Result;
-import io.mobula.train.Trainer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import ml.dmlc.xgboost4j.java.DMatrix;
 import ml.dmlc.xgboost4j.java.XGBoostError;
 
 /**
- * Measures what limits {@link BoostingBench}: the same rounds without Mobula and without Rabit, on all rows, and on two
- * halves at the same time. Then compares the models of one and two workers on several data sets.
+ * The rounds of {@link BoostingBench} in plain XGBoost, which show what the machine allows. Each method returns the
+ * milliseconds of a round after the first.
  */
 final class BoostingBaseline {
-    private static final Map<String, Object> PARAMETERS = Map.of("objective", "binary:logistic", "max_depth", 6);
+    private record Part(DMatrix training, DMatrix validation) {}
 
-    private BoostingBaseline() {}
+    private interface Half {
+        double millis(int rank) throws Exception;
+    }
 
-    public static void main(String[] arguments) {
-        Table training = Samples.rows(500_000, 28, 1);
-        Table validation = Samples.rows(50_000, 28, 2);
-        for (int i = 0; i < 3; i++) {
-            System.out.printf(
-                    "later rounds: all rows %.2f s, one half alone %.2f s, two halves at once %.2f s%n",
-                    laterRoundsSeconds(training, validation),
-                    laterRoundsSeconds(training.shard(0, 2), validation.shard(0, 2)),
-                    IntStream.range(0, 2)
-                            .parallel()
-                            .mapToDouble(half -> laterRoundsSeconds(training.shard(half, 2), validation.shard(half, 2)))
-                            .max()
-                            .orElseThrow());
-        }
-        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
-            for (int seed = 0; seed < 5; seed++)
-                System.out.printf(
-                        "data set %d: best log loss of 1 worker %.4f, with one bin fewer %.4f, of 2 workers %.4f%n",
-                        seed,
-                        bestLoss(mobula, 1, 256, seed),
-                        bestLoss(mobula, 1, 255, seed),
-                        bestLoss(mobula, 2, 256, seed));
+    private final Map<String, List<String>> parameters;
+    private final int rounds;
+    private final Part all;
+    private final List<Part> halves;
+
+    BoostingBaseline(Map<String, ?> parameters, int rounds, Table training, Table validation) throws XGBoostError {
+        this.parameters = Parameters.of(parameters);
+        this.rounds = rounds;
+        this.all = new Part(training.toMatrix(), validation.toMatrix());
+        this.halves = List.of(half(training, validation, 0), half(training, validation, 1));
+    }
+
+    private static Part half(Table training, Table validation, int rank) throws XGBoostError {
+        return new Part(
+                training.shard(rank, 2).toMatrix(), validation.shard(rank, 2).toMatrix());
+    }
+
+    double allRows(int threads) throws XGBoostError {
+        return millis(all, threads);
+    }
+
+    /** Call it before {@link #unconnectedHalves}: a matrix keeps the bins of its first training. */
+    double halvesWithRabit() throws Exception {
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort());
+        try (var _ = RabitTracker.start(address, 2, Duration.ofSeconds(30))) {
+            return slowerHalf(rank -> {
+                try (var _ = RabitGroup.connect(address, rank, freePort())) {
+                    return millis(halves.get(rank), 1);
+                }
+            });
         }
     }
 
-    private static double laterRoundsSeconds(Table training, Table validation) {
-        try {
-            DMatrix rows = training.toMatrix();
-            DMatrix held = validation.toMatrix();
-            try (var booster = NativeBooster.create(rows, held)) {
-                booster.set(Parameters.withDefaults(Parameters.of(PARAMETERS), 1));
-                booster.boost(1, rows, held);
-                long startNanos = System.nanoTime();
-                for (int round = 2; round <= 40; round++) booster.boost(round, rows, held);
-                return (System.nanoTime() - startNanos) / 1e9;
-            } finally {
-                rows.dispose();
-                held.dispose();
-            }
-        } catch (XGBoostError e) {
-            throw new IllegalStateException(e);
+    double unconnectedHalves() throws Exception {
+        return slowerHalf(rank -> millis(halves.get(rank), 1));
+    }
+
+    private static int freePort() throws IOException {
+        try (var probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return probe.getLocalPort();
         }
     }
 
-    private static double bestLoss(Mobula mobula, int workers, int bins, int seed) {
-        Boosting boosting = Samples.classifier(Map.of("max_depth", 6, "max_bin", bins))
-                .rounds(500)
-                .earlyStopping(20);
-        Result<Model> result = Trainer.workers(workers)
-                .display(Trainer.Display.NONE)
-                .fit(
-                        mobula,
-                        "quality",
-                        worker -> boosting.train(
-                                worker,
-                                Samples.rows(50_000, 28, 2L * seed).shard(worker.rank(), workers),
-                                Samples.rows(50_000, 28, 2L * seed + 1).shard(worker.rank(), workers)));
-        return result.reports().stream()
-                .mapToDouble(report -> report.first(Round.class).validation())
-                .min()
-                .orElseThrow();
+    private static double slowerHalf(Half half) throws ExecutionException, InterruptedException {
+        try (var threads = Executors.newFixedThreadPool(2)) {
+            Future<Double> first = threads.submit(() -> half.millis(0));
+            Future<Double> second = threads.submit(() -> half.millis(1));
+            return Math.max(first.get(), second.get());
+        }
+    }
+
+    private double millis(Part part, int threads) throws XGBoostError {
+        try (var booster = NativeBooster.create(part.training, part.validation)) {
+            booster.set(Parameters.withDefaults(parameters, threads));
+            booster.boost(1, part.training, part.validation);
+            long startNanos = System.nanoTime();
+            for (int round = 2; round <= rounds; round++) booster.boost(round, part.training, part.validation);
+            return (System.nanoTime() - startNanos) / 1e6 / (rounds - 1);
+        }
     }
 }

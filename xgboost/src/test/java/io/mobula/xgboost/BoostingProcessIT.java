@@ -10,20 +10,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
+import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
 import io.mobula.train.Progress;
 import io.mobula.train.Result;
 import io.mobula.train.Trainer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three ranks on three nodes, which have neither XGBoost nor this module until the program sends them. */
 @EnabledIfSystemProperty(named = "tests.models", matches = "true")
+@TestMethodOrder(OrderAnnotation.class)
 class BoostingProcessIT {
     private static final Boosting BOOSTING =
             classifier(Map.of("subsample", 0.8)).rounds(40);
@@ -47,13 +55,9 @@ class BoostingProcessIT {
     @BeforeAll
     @Timeout(120)
     static void startCluster() throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("tests.product"),
-                "io.mobula.cli.Main"));
-        command.addAll(List.of("cluster", "up", "--foreground", "--until-stdin-ends", "--nodes", "3", "--cpus", "1"));
-        command.addAll(List.of("--dir", folder.resolve("cluster").toString(), "--set", "api.port=0"));
+        List<String> command =
+                command("cluster", "up", "--foreground", "--until-stdin-ends", "--nodes", "3", "--cpus", "1");
+        command.addAll(List.of("--set", "api.port=0"));
         command.addAll(List.of("--set", "node.flags=[\"-XX:TieredStopAtLevel=1\"]"));
         cluster = new ProcessBuilder(command).redirectErrorStream(true).start();
         String address = cluster.inputReader()
@@ -63,6 +67,17 @@ class BoostingProcessIT {
                 .orElseThrow(() -> new AssertionError("The cluster did not start"))
                 .replaceFirst(".*=", "");
         options = ConnectOptions.to(address).withDirectory(folder.resolve("cluster"));
+    }
+
+    private static List<String> command(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("tests.product"),
+                "io.mobula.cli.Main"));
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("--dir", folder.resolve("cluster").toString()));
+        return command;
     }
 
     @AfterAll
@@ -109,6 +124,61 @@ class BoostingProcessIT {
             assertEquals(undisturbed.reports(), result.reports());
             assertArrayEquals(
                     undisturbed.value().predict(VALIDATION), result.value().predict(VALIDATION));
+        }
+    }
+
+    @Test
+    @Timeout(240)
+    @Order(Integer.MAX_VALUE) // it leaves the cluster with two nodes
+    void anElasticGroupGrowsAndLeavesADrainedNodeWithoutRepeatingARound() {
+        String grownFile = folder.resolve("grown").toString();
+        List<Progress> events = new ArrayList<>();
+        Result<Model> result;
+        try (Mobula mobula = Mobula.connect(options)) {
+            PlacementGroup other = mobula.group().bundle(Resources.cpus(1)).reserve(Duration.ofMinutes(1));
+            result = Trainer.workers(1, 3)
+                    .display(Trainer.Display.NONE)
+                    .onProgress(event -> {
+                        events.add(event);
+                        if (event.equals(new Progress.Committed(10))) other.close();
+                        if (event instanceof Progress.Started started
+                                && started.nodes().size() == 3) drain("node-3");
+                    })
+                    .fit(mobula, "elastic", worker -> {
+                        if (worker.size() == 3) Files.writeString(Path.of(grownFile), "");
+                        boolean last = worker.size() == 2 && Files.exists(Path.of(grownFile));
+                        int rounds = last ? worker.iteration() + 15 : Integer.MAX_VALUE;
+                        return trainOnShards(classifier(Map.of("eta", 0.01)).rounds(rounds), worker);
+                    });
+        }
+
+        assertEquals(
+                List.of(2, 3, 2),
+                only(Progress.Started.class, events).stream()
+                        .map(started -> started.nodes().size())
+                        .toList());
+        assertEquals(0, result.restarts());
+        List<Round> rounds = only(Progress.Reported.class, events).stream()
+                .map(reported -> reported.report().first(Round.class))
+                .toList();
+        for (int i = 1; i < rounds.size(); i++) {
+            assertEquals(i + 1, rounds.get(i).round());
+            assertTrue(
+                    rounds.get(i).training() < rounds.get(i - 1).training(),
+                    "round " + (i + 1) + " improves the model");
+        }
+        assertEquals(rounds.getLast().validation(), Samples.loss(result.value().predict(VALIDATION)), 1e-5);
+    }
+
+    /** Does not wait, because the drain ends only when the run has left the node. */
+    private static void drain(String node) {
+        try {
+            new ProcessBuilder(command("drain", node))
+                    .redirectErrorStream(true)
+                    .redirectOutput(folder.resolve("drain.log").toFile())
+                    .start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

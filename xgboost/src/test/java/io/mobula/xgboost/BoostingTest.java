@@ -14,8 +14,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
+import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
 import io.mobula.train.Report;
+import io.mobula.train.RestartAdvice;
 import io.mobula.train.Result;
 import io.mobula.train.TrainException;
 import io.mobula.train.TrainLoop;
@@ -34,10 +36,12 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import ml.dmlc.xgboost4j.java.Booster;
 import ml.dmlc.xgboost4j.java.DMatrix;
@@ -79,7 +83,9 @@ class BoostingTest {
     }
 
     private void assertRefused(Code code, String text, Trainer trainer, TrainLoop<Model> loop) {
-        var failure = assertThrows(TrainException.class, () -> trainer.fit(mobula, "test", loop));
+        var failure = assertThrows(
+                TrainException.class, () -> trainer.retry(Retry.times(2)).fit(mobula, "test", loop));
+        assertEquals(0, failure.restarts(), failure.getMessage());
         assertTrue(failure.getMessage().contains(text), failure.getMessage());
         assertEquals(
                 code,
@@ -101,6 +107,63 @@ class BoostingTest {
         assertEquals(loss(expected), loss, 0.01);
         assertEquals(loss, rounds(three).getLast().validation(), 1e-5, "reports cover the rows of all ranks");
         for (Model model : three.values()) assertArrayEquals(three.value().bytes(), model.bytes());
+    }
+
+    /** With fewer distinct values than bins, the bins do not depend on the shards. Nothing else may. */
+    @Test
+    void withExactBinsTwoWorkersBuildTheModelOfOne() {
+        Table rounded = Table.of(
+                new Random(1).ints(4_000, 0, 27_000).boxed().toList(),
+                3,
+                number -> new float[] {number % 30, number / 30 % 30, Math.floorDiv(number, 900)},
+                number -> number % 7 == 0 || number % 30 > number / 900 ? 1 : 0);
+        TrainLoop<Model> loop = worker -> PLAIN.train(worker, rounded.shard(worker.rank(), worker.size()), rounded);
+        float[][] one = workers(1).fit(mobula, "one", loop).value().predict(rounded);
+        float[][] two = workers(2).fit(mobula, "two", loop).value().predict(rounded);
+        for (int row = 0; row < one.length; row++) assertArrayEquals(one[row], two[row], 1e-5f);
+    }
+
+    @Test
+    void refusesATrainingThatDoesNotFitIntoMemory() {
+        Trainer small = workers(2).resources(Resources.cpus(0.25).memory(Bytes.mebi(1)));
+        assertRefused(
+                Code.XGBOOST_TOO_LARGE,
+                "its copy of the rows needs 2 MiB, but the rank has reserved 1 MiB",
+                small,
+                worker -> PLAIN.train(worker, Samples.rows(worker.rank() == 0 ? 10 : 20_000, 8, 0), VALIDATION));
+        assertRefused(
+                Code.XGBOOST_TOO_LARGE,
+                "22000 rows with 8 features need at least 3 MiB",
+                small,
+                worker -> PLAIN.train(worker, () -> Samples.rows(20_000, 8, 0).toMatrix(), VALIDATION));
+        Boosting manyClasses = classifier(Map.of("objective", "multi:softprob", "num_class", 10_000_000));
+        assertRefused(
+                Code.XGBOOST_TOO_LARGE,
+                "10000000 classes or targets need at least",
+                workers(2),
+                worker -> manyClasses.train(worker, Samples.rows(100_000, 8, 0), VALIDATION));
+    }
+
+    @Test
+    void missingValuesNeedNoMemory() {
+        var values = new float[2_000 * 100];
+        Arrays.fill(values, 100, values.length, Float.NaN);
+        Table sparse = Table.of(values, 100, new float[2_000]);
+        Result<Model> result = workers(1)
+                .resources(Resources.cpus(0.25).memory(Bytes.mebi(1)))
+                .fit(mobula, "sparse", worker -> Boosting.of(Map.of()).rounds(2).train(worker, sparse, sparse));
+        assertEquals(2, result.reports().size());
+    }
+
+    @Test
+    void rowsThatCannotBeReadAreTriedAgain() {
+        String missing = folder.resolve("missing.txt") + "?format=libsvm";
+        var failure = assertThrows(
+                TrainException.class,
+                () -> workers(1)
+                        .retry(Retry.times(1))
+                        .fit(mobula, "missing", worker -> PLAIN.train(worker, () -> new DMatrix(missing), VALIDATION)));
+        assertEquals(1, failure.restarts(), failure.getMessage());
     }
 
     @Test
@@ -203,7 +266,7 @@ class BoostingTest {
         assertRefused(
                 Code.XGBOOST_FAILED,
                 "rank 1 (",
-                workers(3).retry(Retry.times(1)),
+                workers(3),
                 worker -> PLAIN.train(
                         worker,
                         worker.rank() == 1 ? Table.of(new float[8], 8, new float[] {7}) : TRAINING,
@@ -317,7 +380,7 @@ class BoostingTest {
     @Test
     void aMissingNativeLibraryIsExplainedEveryTime() throws Exception {
         List<URL> classPath = new ArrayList<>();
-        for (Class<?> type : List.of(Table.class, DMatrix.class, Log.class))
+        for (Class<?> type : List.of(Table.class, RestartAdvice.class, DMatrix.class, Log.class))
             classPath.add(type.getProtectionDomain().getCodeSource().getLocation());
         try (var loader = new URLClassLoader(classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader()) {
             @Override

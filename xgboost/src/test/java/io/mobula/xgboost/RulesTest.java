@@ -5,11 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.resource.Bytes;
+import io.mobula.api.resource.Resources;
+import io.mobula.train.MemoryBudget;
+import io.mobula.xgboost.BoostingException.Code;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +39,32 @@ class RulesTest {
                 Round.parse(
                         4,
                         "[3]\ttraining-error:0.25\ttraining-ndcg@5-:0.5\tvalidation-error:inf\tvalidation-ndcg@5-:-nan"));
+    }
+
+    private static Optional<String> memoryWarning(String depth, String cachedNodes) {
+        var configuration = Configuration.parse("""
+                {"model":{"num_feature":"2000"},"tree":{"max_bin":"256","max_depth":"%s","max_cached_hist_node":"%s"}}""".formatted(depth, cachedNodes));
+        var need = new MemoryNeed(new MatrixSize(10_000, 20_000_000), new MatrixSize(0, 0), configuration);
+        MemoryBudget budget = MemoryBudget.of(Resources.cpus(1).memory(Bytes.gibi(4)));
+        need.check(budget);
+        return need.warning(budget);
+    }
+
+    @Test
+    void histogramsThatMayOutgrowTheMemoryCauseOnlyAWarning() {
+        assertEquals(Optional.empty(), memoryWarning("6", "65536"));
+        assertEquals(Optional.empty(), memoryWarning("12", "64"));
+        String warning = memoryWarning("12", "65536").orElseThrow();
+        assertTrue(warning.contains("up to 32,192 MiB, but the rank has reserved 4,096 MiB"), warning);
+        assertTrue(memoryWarning("0", "65536").isPresent(), "depth 0 has no limit");
+    }
+
+    @Test
+    void aFailedAllocationIsALackOfMemory() {
+        BoostingException failure = NativeLibrary.failure(
+                Code.XGBOOST_FAILED, "XGBoost could not train", new XGBoostError("std::bad_alloc"));
+        assertEquals(Code.XGBOOST_TOO_LARGE, failure.code());
+        assertFalse(failure.restartMayHelp());
     }
 
     @Test
