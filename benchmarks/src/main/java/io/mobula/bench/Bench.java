@@ -191,6 +191,7 @@ public final class Bench {
             attempt("batching", ours, () -> mobula.batching(options.benchmarks(), options.timing(), ours));
         if (hasAny(TrainingRuns.ALL))
             attempt("training", ours, () -> TrainingRuns.measure(options.benchmarks(), options.timing(), ours));
+        if (hasAny(TriggerCosts.ALL)) attempt("triggers", ours, () -> TriggerCosts.measure(options.benchmarks(), ours));
         if (hasAny(Benchmark.durable(Benchmark.EMBEDDED)))
             attempt(
                     "embedded workflows",

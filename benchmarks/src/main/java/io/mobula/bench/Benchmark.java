@@ -75,7 +75,8 @@ record Benchmark(String name, Unit unit, String description) {
     static final List<Benchmark> DURABLE = Stream.concat(durable(EMBEDDED).stream(), durable(REPLICATED).stream())
             .toList();
 
-    static final List<Benchmark> ALL = Stream.of(BESIDE_RAY, BatchedRequests.ALL, TrainingRuns.ALL, DURABLE)
+    static final List<Benchmark> ALL = Stream.of(
+                    BESIDE_RAY, BatchedRequests.ALL, TrainingRuns.ALL, TriggerCosts.ALL, DURABLE)
             .flatMap(List::stream)
             .toList();
 

@@ -3,6 +3,7 @@ package io.mobula.bench;
 import io.mobula.api.ConnectOptions;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.SupervisorState;
+import io.mobula.config.ApiConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -81,6 +82,12 @@ public final class LocalCluster implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the token of the cluster in " + folder, e);
         }
+    }
+
+    /** The address of the first node's control API. */
+    String apiUrl() throws IOException {
+        return Files.readString(cluster().nodeData(nodes().getFirst().name()).resolve(ApiConfig.URL_FILE))
+                .strip();
     }
 
     /** Environment variables with which a driver finds this cluster. */

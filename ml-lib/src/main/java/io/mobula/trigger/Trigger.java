@@ -255,7 +255,7 @@ public final class Trigger {
     }
 
     private static Duration checkTime(String what, Duration time) {
-        if (time.toSeconds() < 1 || time.getNano() != 0 || time.compareTo(LONGEST_TIME) > 0)
+        if (time.toSeconds() < 1 || time.toNanosPart() != 0 || time.compareTo(LONGEST_TIME) > 0)
             throw new IllegalArgumentException(
                     "The " + what + " is " + time + ": it must be whole seconds, from 1 s to 10 years");
         return time;

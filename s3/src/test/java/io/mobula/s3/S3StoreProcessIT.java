@@ -1,5 +1,6 @@
 package io.mobula.s3;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,6 +9,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.trigger.Trigger;
+import io.mobula.trigger.Triggers;
 import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
@@ -76,6 +79,38 @@ public class S3StoreProcessIT extends ArtifactStoreContract {
     @AfterAll
     static void stop() throws InterruptedException {
         if (server.isPresent()) server.get().stop();
+    }
+
+    /** Triggers list objects without the SDK, so the server judges their signature here. */
+    @Test
+    void aTriggerSeesAllNewObjectsOverSeveralPages(@TempDir Path folder) throws InterruptedException {
+        String location = "s3://" + BUCKET + "/" + prefix + " ü+/";
+        Trigger trigger = Trigger.files("objects", location)
+                .endpoint(endpoint())
+                .credentials("id", "key")
+                .matching("*.csv")
+                .pollEvery(Duration.ofSeconds(1));
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder));
+                S3Client client = client()) {
+            mobula.secrets().set("id", SeaweedServer.ACCESS_KEY);
+            mobula.secrets().set("key", "wrong-secret-key");
+            Triggers triggers = Triggers.on(mobula);
+            triggers.set(
+                    trigger,
+                    Workflow.durable("names", Void.class, (w, _) -> w.cause().files()));
+            while (triggers.status("objects").problem().isEmpty()) Thread.sleep(100);
+            assertTrue(triggers.status("objects").problem().contains("403"), triggers.status("objects")::problem);
+
+            for (int i = 0; i <= 1_000; i++) {
+                String key = prefix + " ü+/" + (i < 1_000 ? i + ".txt" : "z/a b+ü&.csv");
+                client.putObject(put -> put.bucket(BUCKET).key(key), RequestBody.fromString("x"));
+            }
+            mobula.secrets().set("key", SeaweedServer.SECRET_KEY);
+            while (triggers.status("objects").history().isEmpty()) Thread.sleep(100);
+            assertEquals(
+                    List.of(location + "z/a b+ü&.csv"),
+                    Workflows.on(mobula).find("names-1").orElseThrow().result());
+        }
     }
 
     private static URI endpoint() {

@@ -32,6 +32,7 @@ class PagesTest {
         "serve.md, examples/src/main/java/io/mobula/examples/serving/Main.java",
         "workflows.md, examples/src/main/java/io/mobula/examples/workflow/Main.java"
                 + " examples/src/main/java/io/mobula/examples/workflow/Sales.java",
+        "triggers.md, examples/src/main/java/io/mobula/examples/workflow/Automation.java",
         "artifacts.md, examples/src/main/java/io/mobula/examples/workflow/Artifacts.java",
         "arrow.md, examples/src/test/java/io/mobula/examples/arrow/Prices.java",
         "kryo.md, runtime/kryo/src/test/java/io/mobula/kryo/ImageSerializer.java",

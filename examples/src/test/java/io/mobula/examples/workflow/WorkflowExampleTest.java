@@ -27,6 +27,16 @@ class WorkflowExampleTest {
     }
 
     @Test
+    void theBackfillOfASecondStartHasNothingToDo(@TempDir Path folder) throws InterruptedException {
+        for (int missing : new int[] {3, 0}) {
+            try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
+                assertEquals(
+                        missing, Automation.run(mobula, folder.resolve("inbox")).succeeded());
+            }
+        }
+    }
+
+    @Test
     void aSecondStartFindsTheFirstRun(@TempDir Path folder) {
         for (int start = 0; start < 2; start++) {
             try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {

@@ -65,7 +65,7 @@ public record ClusterFolder(Path dir) {
     }
 
     /** The data folder of a node. */
-    Path nodeData(String node) {
+    public Path nodeData(String node) {
         return nodes().resolve(node);
     }
 

@@ -1,0 +1,153 @@
+package io.mobula.controlapi.triggers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.controlapi.ApiFixture;
+import io.mobula.controlapi.ApiFixture.Answer;
+import io.mobula.controlapi.operation.Role;
+import io.mobula.trigger.Backfill;
+import io.mobula.trigger.Backfills;
+import io.mobula.trigger.Trigger;
+import io.mobula.trigger.Triggers;
+import io.mobula.trigger.files.Digests;
+import io.mobula.workflow.Workflow;
+import io.mobula.workflow.Workflows;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class TriggerOperationsTest {
+    private static final String HOOK = "/api/v1/webhooks/orders";
+    private static final String TRIGGER = "/api/v1/triggers/orders";
+    private static final String SECRET = "It's a Secret to Everybody";
+
+    record Order(int cents) {}
+
+    private static final Workflow<Order, Integer> BILL =
+            Workflow.durable("bill", Order.class, (_, order) -> order.cents());
+    private static final Workflow<Void, String> ECHO = Workflow.durable(
+            "echo", Void.class, (w, _) -> w.cause().event() + " " + w.cause().body());
+
+    private ApiFixture api;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        api = ApiFixture.embedded(folder);
+        api.session().secrets().set("key", SECRET);
+        Triggers.on(api.session()).set(Trigger.webhook("orders", "key"), BILL);
+    }
+
+    @AfterEach
+    void stop() {
+        api.close();
+    }
+
+    private Answer signed(byte[] body) {
+        String signature = "sha256=" + Digests.hex(Digests.hmac(SECRET.getBytes(UTF_8), body));
+        return api.anonymous().with("X-Hub-Signature-256", signature).post(HOOK, body);
+    }
+
+    private Answer standard(String id, long seconds) {
+        String body = "{\"cents\": 7}";
+        byte[] mac = Digests.hmac(SECRET.getBytes(UTF_8), (id + "." + seconds + "." + body).getBytes(UTF_8));
+        return api.anonymous()
+                .with("webhook-id", id)
+                .with("webhook-timestamp", Long.toString(seconds))
+                .with("webhook-signature", "v1,b2xk v1," + Base64.getEncoder().encodeToString(mac))
+                .post(HOOK, body);
+    }
+
+    private static String outcome(Answer answer) {
+        return answer.ok().get("outcome").asString() + " "
+                + answer.ok().get("run").asString();
+    }
+
+    @Test
+    void aSignedRequestStartsOneRunHoweverOftenItComes() {
+        byte[] body = "{\"cents\": 5}".getBytes(UTF_8);
+        assertEquals("STARTED bill-1", outcome(signed(body)));
+        assertEquals("REPEATED bill-1", outcome(signed(body)));
+        assertEquals(
+                5,
+                Workflows.on(api.session()).find(BILL, "bill-1").orElseThrow().result());
+        long now = Instant.now().getEpochSecond();
+        assertEquals("STARTED bill-2", outcome(standard("a", now)));
+        assertEquals("REPEATED bill-2", outcome(standard("a", now + 1)));
+        assertEquals("STARTED bill-3", outcome(standard("b", now)));
+    }
+
+    /** Source: the test values in GitHub's "Validating webhook deliveries". */
+    @Test
+    void theExampleOfGitHubIsAccepted() {
+        Triggers.on(api.session()).set(Trigger.webhook("orders", "key"), ECHO);
+        Answer answer = api.anonymous()
+                .with("X-Hub-Signature-256", "sha256=757107ea0eb2509fc211221cce984b8a37570b6d7586c22c46f4379c8b043e17")
+                .with("X-GitHub-Event", "push")
+                .post(HOOK, "Hello, World!");
+        assertEquals("STARTED echo-1", outcome(answer));
+        assertEquals(
+                "push Hello, World!",
+                Workflows.on(api.session()).find(ECHO, "echo-1").orElseThrow().result());
+    }
+
+    @Test
+    void badRequestsStartNothing() {
+        String refused = "403 WEBHOOK_SIGNATURE_INVALID";
+        assertEquals(refused, api.post(HOOK, "{}").problem());
+        assertEquals(
+                refused,
+                api.anonymous()
+                        .with("X-Hub-Signature-256", "sha256=00")
+                        .post(HOOK, "{}")
+                        .problem());
+        assertEquals(
+                refused,
+                api.anonymous()
+                        .with("webhook-signature", "v1,AA==")
+                        .post(HOOK, "{}")
+                        .problem());
+        assertEquals(
+                refused, standard("old", Instant.now().getEpochSecond() - 600).problem());
+        assertEquals("400 BAD_REQUEST", signed("no JSON".getBytes(UTF_8)).problem());
+        assertEquals("400 BAD_REQUEST", signed(new byte[] {-1}).problem());
+        assertEquals(
+                "404 TRIGGER_UNKNOWN",
+                api.anonymous().post("/api/v1/webhooks/other", "{}").problem());
+        assertTrue(api.post(TRIGGER + "/pause").ok().get("paused").asBoolean());
+        assertEquals("409 TRIGGER_PAUSED", signed("{}".getBytes(UTF_8)).problem());
+        api.session().secrets().remove("key");
+        assertEquals("409 CONFLICT", signed("{}".getBytes(UTF_8)).problem());
+        assertEquals(List.of(), Workflows.on(api.session()).list());
+    }
+
+    @Test
+    void runnersSteerTriggersAndViewersSeeThem() {
+        assertEquals(403, api.as(Role.VIEWER).post(TRIGGER + "/fire").status());
+        assertEquals(
+                "STARTED bill-1",
+                outcome(api.as(Role.RUNNER).post(TRIGGER + "/fire", Map.of("input", Map.of("cents", 1)))));
+        assertFalse(api.post(TRIGGER + "/resume").ok().get("paused").asBoolean());
+        assertEquals(
+                api.get(TRIGGER).ok(),
+                api.as(Role.VIEWER).get("/api/v1/triggers").ok().get("items").get(0));
+        assertEquals(204, api.delete(TRIGGER).status());
+        assertEquals("404 TRIGGER_UNKNOWN", api.delete(TRIGGER).problem());
+
+        String id = Backfills.on(api.session()).start(Backfill.ofPartitions("bill", List.of("a")));
+        assertEquals(
+                id,
+                api.post("/api/v1/backfills/" + id + "/cancel").ok().get("id").asString());
+        assertEquals(1, api.get("/api/v1/backfills").ok().get("total").asInt());
+    }
+}

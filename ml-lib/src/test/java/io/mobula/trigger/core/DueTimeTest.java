@@ -1,0 +1,34 @@
+package io.mobula.trigger.core;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mobula.trigger.Missed;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class DueTimeTest {
+    private static final long HOUR = 3_600_000;
+    private static final Schedule HOURLY = new Interval(HOUR);
+
+    @Test
+    void missedTimesFollowTheRule() {
+        long late = 5 * HOUR + HOUR / 2;
+        assertEquals(new DueTime.Wait(HOUR), DueTime.of(HOURLY, Missed.LAST, 0, HOUR - 1));
+        assertEquals(new DueTime.Fire(5 * HOUR, 4), DueTime.of(HOURLY, Missed.LAST, 0, late));
+        assertEquals(new DueTime.Fire(HOUR, 0), DueTime.of(HOURLY, Missed.ALL, 0, late));
+        assertEquals(new DueTime.Skip(5 * HOUR, 4), DueTime.of(HOURLY, Missed.NONE, 0, late));
+        assertEquals(new DueTime.Fire(5 * HOUR, 4), DueTime.of(HOURLY, Missed.NONE, 0, 5 * HOUR + 900));
+    }
+
+    @Test
+    void aClockThatJumpsACenturyStartsOneRun() {
+        long later = Duration.ofDays(36_500).toMillis();
+        assertEquals(new DueTime.Fire(later, 1_001), DueTime.of(new Interval(1_000), Missed.ALL, 0, later + 5));
+    }
+
+    @Test
+    void aClockThatIsSetBackIsAwaitedForAnHourAtMost() {
+        assertEquals(new DueTime.Wait(10 * HOUR), DueTime.of(HOURLY, Missed.LAST, 9 * HOUR, 8 * HOUR));
+        assertEquals(new DueTime.Rewind(), DueTime.of(HOURLY, Missed.LAST, 9 * HOUR, 8 * HOUR - 1));
+    }
+}
