@@ -45,6 +45,7 @@
     <version.japicmp>0.26.1</version.japicmp>
     <version.jetty>12.1.16</version.jetty>
     <version.jmh>1.37</version.jmh>
+    <version.snakeyaml>3.0.1</version.snakeyaml>
     <version.json-schema>3.0.9</version.json-schema>
     <version.jspecify>1.0.0</version.jspecify>
     <version.junit>6.1.3</version.junit>
@@ -193,6 +194,11 @@
         <groupId>tools.jackson.dataformat</groupId>
         <artifactId>jackson-dataformat-yaml</artifactId>
         <version>${version.jackson}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${version.snakeyaml}</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>

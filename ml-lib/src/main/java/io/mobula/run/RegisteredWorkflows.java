@@ -3,11 +3,14 @@ package io.mobula.run;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Streams;
+import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,14 +51,16 @@ public record RegisteredWorkflows(RunClient client) {
     }
 
     /** Replaces an earlier registration of that name. Runs keep the code with which they were started. */
-    public void register(Registration registration, RunCommand.Define code) {
+    public void register(Registration registration, RunCommand.Define code, Value fingerprint) {
         String stream = Streams.WORKFLOW.of(registration.workflow());
         // The records repeat the header, so that one read gives a registration with the code that belongs to it.
         var change = new Transaction()
                 .delete(stream)
                 .setHeader(stream, registration.toBytes())
                 .append(stream, registration.toBytes())
-                .append(stream, RunCodec.bytes(code));
+                .append(stream, new RecordWriter().value(fingerprint).toBytes())
+                .append(stream, RunCodec.bytes(code))
+                .keep(stream, fingerprint.saved().files());
         code.keptValues().forEach(value -> change.keep(stream, value.saved().files()));
         if (client.storage().isEmbedded()) client.requireDecider(registration.program(), code);
         client.store().commit(change);
@@ -72,6 +77,14 @@ public record RegisteredWorkflows(RunClient client) {
                 .journal()
                 .find(Streams.WORKFLOW.of(workflow))
                 .map(stream -> Registration.read(stream.header()));
+    }
+
+    /** The text of the fingerprint. A registration of an early release has only its first and its last record. */
+    public Optional<String> fingerprint(String workflow) {
+        List<byte[]> records = client.storage().journal().read(Streams.WORKFLOW.of(workflow), 0);
+        if (records.size() < 3) return Optional.empty();
+        var values = new Values(client.storage(), ClassLoader.getPlatformClassLoader());
+        return Optional.ofNullable((String) values.load(new RecordReader(records.get(1)).value()));
     }
 
     /** All registrations, sorted by name. */

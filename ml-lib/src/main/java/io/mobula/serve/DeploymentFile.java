@@ -2,20 +2,22 @@ package io.mobula.serve;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
+import io.mobula.yaml.ClassPath;
+import io.mobula.yaml.Mistake;
+import io.mobula.yaml.YamlNode;
+import io.mobula.yaml.YamlParser;
+import io.mobula.yaml.YamlText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A YAML file that describes deployments, for {@code mobula serve deploy}. The whole file is checked before anything is deployed. */
 final class DeploymentFile implements AutoCloseable {
-    private static final int MOST_BYTES = 1 << 20;
     private static final int MOST_PORT = 65_535;
 
     private record Address(String host, int port) {}
@@ -28,14 +30,14 @@ final class DeploymentFile implements AutoCloseable {
     private final Optional<Address> listen;
     private final List<Entry> entries = new ArrayList<>();
 
-    /** Throws {@link YamlNode.Mistake} if the file is wrong. */
+    /** Throws {@link Mistake} if the file is wrong. */
     DeploymentFile(Path file) throws IOException {
-        if (Files.size(file) > MOST_BYTES) throw new IOException("it is larger than 1 MiB");
         Path folder = file.toAbsolutePath().getParent();
-        YamlNode root = YamlNode.parse(file.toString(), Files.readString(file));
+        YamlNode root = YamlParser.parse(file.toString(), YamlText.read(file, YamlText.MOST_MIB));
         root.allow(List.of("class-path", "listen", "deployments"));
         listen = root.find("listen").map(DeploymentFile::address);
-        classes = new URLClassLoader(classPath(root.get("class-path"), folder), Serve.class.getClassLoader());
+        classes = new URLClassLoader(
+                ClassPath.of(root.get("class-path"), folder).toArray(URL[]::new), Serve.class.getClassLoader());
         try {
             for (YamlNode.Field field : root.get("deployments").fields()) entries.add(entry(field, folder));
         } catch (RuntimeException | Error e) {
@@ -49,24 +51,6 @@ final class DeploymentFile implements AutoCloseable {
         int port = node.get("port").whole();
         if (port < 0 || port > MOST_PORT) throw node.get("port").mistake("a port must be from 0 to " + MOST_PORT);
         return new Address(node.find("host").map(YamlNode::text).orElse("127.0.0.1"), port);
-    }
-
-    /** As for the command {@code java}, a last part {@code *} stands for all jars of a folder. */
-    private static URL[] classPath(YamlNode node, Path folder) throws IOException {
-        var urls = new ArrayList<URL>();
-        for (YamlNode item : node.items()) {
-            Path path = item.checked(() -> folder.resolve(item.text()));
-            boolean allJars = path.endsWith("*");
-            if (!(allJars ? Files.isDirectory(path.getParent()) : Files.exists(path)))
-                throw item.mistake(path + " does not exist. Build the program first");
-            try (Stream<Path> found = allJars
-                    ? Files.list(path.getParent()).filter(jar -> jar.toString().endsWith(".jar"))
-                    : Stream.of(path)) {
-                for (Path entry : found.sorted().toList())
-                    urls.add(entry.toUri().toURL());
-            }
-        }
-        return urls.toArray(URL[]::new);
     }
 
     private Entry entry(YamlNode.Field field, Path folder) {

@@ -1,10 +1,9 @@
 package io.mobula.serve;
 
 import io.mobula.api.Emitter;
-import io.mobula.api.resource.Bytes;
-import io.mobula.api.resource.Resources;
 import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
+import io.mobula.yaml.YamlNode;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.nio.file.Path;
@@ -14,13 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Converts one entry of a file of deployments to a {@link Deployment}. Its keys are the names of that class's options. */
 final class DeploymentReader {
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,9}) ?(MiB|GiB)");
-
     /** For each key, the change that its value makes to the deployment. */
     private final Map<String, BiFunction<Deployment<?>, YamlNode, Deployment<?>>> options = new LinkedHashMap<>();
 
@@ -48,7 +43,7 @@ final class DeploymentReader {
         options.put("canary", (d, value) -> d.canary(value.whole()));
         options.put("shadow", (d, value) -> d.shadow(value.whole()));
         options.put("rollback-on-errors", DeploymentReader::rollbackOnErrors);
-        options.put("resources", (d, value) -> d.resources(resources(value)));
+        options.put("resources", (d, value) -> d.resources(value.resources()));
         options.put("max-ongoing", (d, value) -> d.maxOngoing(value.whole()));
         options.put("max-queued", (d, value) -> d.maxQueued(value.whole()));
         options.put("retries", (d, value) -> d.retries(value.whole()));
@@ -162,24 +157,5 @@ final class DeploymentReader {
         node.allow(List.of("share", "watch"));
         return deployment.rollbackOnErrors(
                 node.get("share").number(), node.get("watch").duration());
-    }
-
-    private static Resources resources(YamlNode node) {
-        Resources resources = Resources.none();
-        for (YamlNode.Field field : node.fields()) {
-            Resources before = resources;
-            String name = field.key().text();
-            YamlNode amount = field.value();
-            resources = amount.checked(() ->
-                    name.equals(Resources.MEMORY) ? before.memory(size(amount)) : before.and(name, amount.number()));
-        }
-        return resources;
-    }
-
-    private static Bytes size(YamlNode node) {
-        Matcher parts = SIZE.matcher(node.text());
-        if (!parts.matches()) throw node.mistake("expected a size such as 512MiB or 2GiB, not \"" + node.text() + "\"");
-        long count = Long.parseLong(parts.group(1));
-        return parts.group(2).equals("MiB") ? Bytes.mebi(count) : Bytes.gibi(count);
     }
 }

@@ -4,6 +4,7 @@ import io.mobula.api.Cluster;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.RolloutDetails;
+import io.mobula.yaml.Mistake;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -72,10 +73,10 @@ public final class ServeCommand implements CommandProvider {
             else terminal.out().println(path + " is valid. Deployments: " + String.join(", ", names) + ".");
             terminal.out().flush();
             return 0;
-        } catch (YamlNode.Mistake mistake) {
+        } catch (Mistake mistake) {
             terminal.err().println(mistake.getMessage());
         } catch (IOException unreadable) {
-            terminal.err().println(path + " cannot be read: " + unreadable);
+            terminal.err().println(path + " cannot be read: " + unreadable.getMessage());
         }
         terminal.err().flush();
         return 2;

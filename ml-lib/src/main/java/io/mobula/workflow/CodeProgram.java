@@ -9,6 +9,11 @@ import org.jspecify.annotations.Nullable;
 /** Executes a durable function. */
 record CodeProgram(Serializable function) implements WorkflowProgram {
     @Override
+    public Fingerprint fingerprint() {
+        return new Fingerprint(List.of()).with("code", true, function);
+    }
+
+    @Override
     @SuppressWarnings("unchecked") // the input was saved with the function's type
     public Value run(Scope scope, Value input) {
         var code = (Workflow.Durable<@Nullable Object, ?>) function;

@@ -34,6 +34,7 @@ final class GraphBuilder {
 
     private final List<Graph.Node> drawing = new ArrayList<>();
     private final List<Body> bodies = new ArrayList<>();
+    private final GraphFacts facts = new GraphFacts();
 
     private GraphBuilder(String workflow) {
         this.workflow = workflow;
@@ -48,7 +49,7 @@ final class GraphBuilder {
                     + "' has options, but nothing to do. End it with a verb such as run(…)");
         graph.bodies.forEach(UserBody::checkCaptures);
         graph.assets.infer(root);
-        return new GraphProgram(root, new Graph(graph.drawing), graph.assets);
+        return new GraphProgram(root, new Graph(graph.drawing), graph.assets, graph.facts);
     }
 
     static GraphBuilder current() {
@@ -61,6 +62,16 @@ final class GraphBuilder {
         if (CURRENT.isBound()) current().bodies.add(body);
     }
 
+    /** Notes a setting of the step that is being wired, for the {@link Fingerprint}. */
+    static void noteSetting(NodeOptions step, String name, Object value) {
+        current().facts.setting(current().id(step.name()), name, value);
+    }
+
+    /** Notes code of the step that is being wired, or the values that it reads. */
+    static void noteCode(NodeOptions step, String name, Object value) {
+        current().facts.code(current().id(step.name()), name, value);
+    }
+
     void announce(String name) {
         unfinished.add(name);
     }
@@ -69,7 +80,9 @@ final class GraphBuilder {
     Subgraph subgraph(String name, Supplier<? extends Out<?>> steps) {
         var level = new Level(levels.isEmpty() ? name : id(name), new ArrayList<>(), new ArrayList<>());
         levels.push(level);
-        String result = idOf(steps.get());
+        Out<?> last = steps.get();
+        String result = idOf(last);
+        facts.result(level.path(), last, visible.get(result));
         levels.pop();
         level.parameters().forEach(visible::remove);
         level.nodes().forEach(node -> visible.remove(node.id()));
@@ -84,9 +97,14 @@ final class GraphBuilder {
         return new WiredOut<>(workflow, id);
     }
 
-    /** Adds a value that the decider computes from others. */
-    <T extends @Nullable Object> Out<T> derive(List<Out<?>> reads, Function<NodeCall, Value> action) {
+    /**
+     * Adds a value that the decider computes from others.
+     *
+     * @param recipe stands for the action in the {@link Fingerprint}
+     */
+    <T extends @Nullable Object> Out<T> derive(Object recipe, List<Out<?>> reads, Function<NodeCall, Value> action) {
         var options = NodeOptions.plain("#part" + levels.getFirst().nodes().size());
+        facts.derived(id(options.name()), recipe, reads);
         return add(
                 options,
                 Optional.empty(),
@@ -132,7 +150,10 @@ final class GraphBuilder {
         }
         levels.getFirst().nodes().add(new GraphNode(id, options, kind, steps, constants, action));
         visible.put(id, kind.isPresent() ? Set.of(id) : sources);
-        kind.ifPresent(shape -> drawing.add(new Graph.Node(id, shape, List.copyOf(sources))));
+        kind.ifPresent(shape -> {
+            drawing.add(new Graph.Node(id, shape, List.copyOf(sources)));
+            facts.step(drawing.getLast(), options);
+        });
         return new WiredOut<>(workflow, id);
     }
 

@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Fn;
 import io.mobula.run.exec.Loops;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,6 +42,8 @@ public final class GraphLoop<T extends @Nullable Object> extends GraphPolicies<G
     @CanIgnoreReturnValue
     public Out<T> repeat(Function<Out<T>, Out<? extends T>> steps) {
         GraphBuilder graph = GraphBuilder.current();
+        GraphBuilder.noteSetting(options, "rounds", atMost);
+        GraphBuilder.noteCode(options, "first value and end", Arrays.asList(first, until));
         Subgraph round = graph.subgraph(options.name(), () -> steps.apply(graph.parameter("value")));
         return graph.add(
                 options,

@@ -57,6 +57,7 @@ public final class GraphMap<T extends @Nullable Object> extends GraphPolicies<Gr
     @CanIgnoreReturnValue
     public <U extends @Nullable Object, R extends @Nullable Object> Out<List<R>> zip(
             Out<? extends List<U>> others, BiFunction<Out<T>, Out<U>, Out<R>> steps) {
+        GraphBuilder.noteSetting(options, "pairs", "zip");
         return addPairs(others, steps, call -> {
             List<Value> left = call.items(items);
             List<Value> right = call.items(others);
@@ -71,6 +72,7 @@ public final class GraphMap<T extends @Nullable Object> extends GraphPolicies<Gr
     @CanIgnoreReturnValue
     public <U extends @Nullable Object, R extends @Nullable Object> Out<List<R>> product(
             Out<? extends List<U>> others, BiFunction<Out<T>, Out<U>, Out<R>> steps) {
+        GraphBuilder.noteSetting(options, "pairs", "product");
         return addPairs(others, steps, call -> {
             List<Value> left = call.items(items);
             List<Value> right = call.items(others);
@@ -91,6 +93,8 @@ public final class GraphMap<T extends @Nullable Object> extends GraphPolicies<Gr
     private <R extends @Nullable Object> Out<List<R>> add(
             List<Out<?>> reads, Supplier<Out<R>> steps, Function<NodeCall, Rows> rowsOf) {
         GraphBuilder graph = GraphBuilder.current();
+        GraphBuilder.noteSetting(options, "map", fanOut);
+        GraphBuilder.noteCode(options, "items", reads);
         Subgraph each = graph.subgraph(options.name(), steps);
         return graph.add(options, Graph.Kind.MAP, reads, List.of(each), call -> {
             Rows rows = rowsOf.apply(call);

@@ -87,7 +87,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
 
     /** Waits for this time, without using a CPU. A restart does not make the wait longer. */
     public Out<Void> sleep(Duration time) {
-        checkTime("A sleep", time);
+        GraphBuilder.noteSetting(options, "sleep", checkTime("A sleep", time));
         return add(Graph.Kind.SLEEP, List.of(), call -> {
             LocalSteps.sleep(call.scope(), call.scope().path(), time);
             return Value.NOTHING;
@@ -97,6 +97,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
     /** Waits for a signal, without using a CPU. With a {@link #timeout} the step fails if none comes. */
     public <P> Out<P> signal(Signal<P> signal) {
         var wait = new SignalWait<>(signal, Optional.empty());
+        GraphBuilder.noteSetting(options, "signal", wait);
         return add(
                 Graph.Kind.SIGNAL,
                 List.of(),
@@ -106,6 +107,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
     /** Waits for a signal. The result is empty if none comes within this time. */
     public <P> Out<Optional<P>> signal(Signal<P> signal, Duration atMost) {
         var wait = new SignalWait<>(signal, Optional.of(checkTime("The wait for a signal", atMost)));
+        GraphBuilder.noteSetting(options, "signal", wait);
         return add(Graph.Kind.SIGNAL, List.of(), call -> {
             Scope scope = call.scope();
             return scope.save(
@@ -118,6 +120,9 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
             Workflow<I, O> inner, Out<? extends I> input) {
         GraphBuilder graph = GraphBuilder.current();
         graph.assets.addWorkflow(graph.id(options.name()), inner);
+        GraphBuilder.noteSetting(options, "graph of the workflow", inner);
+        GraphBuilder.noteCode(options, "workflow", inner);
+        GraphBuilder.noteCode(options, "input", Optional.ofNullable(input));
         return add(Graph.Kind.WORKFLOW, List.of(input), call -> inner.program().run(call.scope(), call.value(input)));
     }
 
@@ -127,6 +132,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
         GraphBuilder graph = GraphBuilder.current();
         assets.refuseFor(options.name(), "a branch");
         Body test = UserBody.check(condition);
+        GraphBuilder.noteCode(options, "body", test);
         Subgraph ifTrue = graph.subgraph(options.name() + "/then", then);
         Subgraph ifFalse = graph.subgraph(options.name() + "/else", otherwise);
         return graph.add(options, Graph.Kind.BRANCH, UserBody.outs(test), List.of(ifTrue, ifFalse), call -> {
@@ -139,11 +145,17 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
 
     private <R extends @Nullable Object> Out<R> task(Body body, Optional<Body> undo) {
         var reads = new ArrayList<>(UserBody.outs(body));
-        undo.ifPresent(code -> reads.addAll(UserBody.outs(code)));
+        GraphBuilder.noteCode(options, "body", body);
+        undo.ifPresent(code -> {
+            reads.addAll(UserBody.outs(code));
+            GraphBuilder.noteSetting(options, "undo", true);
+            GraphBuilder.noteCode(options, "code of the undo", code);
+        });
         GraphBuilder graph = GraphBuilder.current();
         AssetFlow flow = graph.assets;
         String id = graph.id(options.name());
         flow.addTask(id, assets, body);
+        if (!assets.equals(DeclaredAssets.NONE)) GraphBuilder.noteSetting(options, "assets", assets);
         return add(Graph.Kind.TASK, reads, call -> {
             String path = StepPaths.child(call.scope().path(), options.name());
             return TaskStep.run(

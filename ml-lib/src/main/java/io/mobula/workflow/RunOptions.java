@@ -65,6 +65,12 @@ record RunOptions(
         }
 
         @Override
+        public Fingerprint fingerprint() {
+            Fingerprint all = steps.fingerprint().with("policies of the run", false, policy);
+            return poolKey.map(key -> all.with("pool key of the run", true, key)).orElse(all);
+        }
+
+        @Override
         public Graph graph() {
             return steps.graph();
         }

@@ -23,6 +23,7 @@ record WiredOut<T extends @Nullable Object>(String workflow, String node) implem
     public <R extends @Nullable Object> Out<R> map(Fn<? super T, ? extends R> part) {
         return GraphBuilder.current()
                 .derive(
+                        part,
                         List.of(this),
                         call -> call.scope().save(call.apply(part, call.value(this)), "a part of " + node));
     }

@@ -6,6 +6,7 @@ import io.mobula.api.CheckReturnValue;
 import io.mobula.api.Task;
 import io.mobula.run.exec.FanOut;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -89,6 +90,7 @@ public final class Wiring {
         List<Out<?>> outs = List.copyOf(results);
         return GraphBuilder.current()
                 .derive(
+                        "all",
                         outs,
                         call -> call.scope()
                                 .gather(outs.stream().map(call::value).toList()));
@@ -97,20 +99,34 @@ public final class Wiring {
     /** A constant, for places that take an {@link Out}. A body captures constants directly. */
     public <T extends @Nullable Object> Out<T> value(T constant) {
         return GraphBuilder.current()
-                .derive(List.of(), call -> call.scope().save(constant, "a constant of the workflow"));
+                .derive(
+                        Collections.singletonList(constant),
+                        List.of(),
+                        call -> call.scope().save(constant, "a constant of the workflow"));
+    }
+
+    /** The id of the run, for example {@code nightly-17}. A cached task that captures it is not shared between runs. */
+    public Out<String> runId() {
+        return GraphBuilder.current()
+                .derive(
+                        "runId",
+                        List.of(),
+                        call -> call.scope().save(call.scope().runId(), "the id of the run"));
     }
 
     /** The time that the run stands for: see {@link Workflows#scheduledFor}. */
     public Out<Instant> scheduledFor() {
         return GraphBuilder.current()
-                .derive(List.of(), call -> call.scope().save(call.scope().scheduledFor(), "the scheduled time"));
+                .derive(
+                        "scheduledFor",
+                        List.of(),
+                        call -> call.scope().save(call.scope().scheduledFor(), "the scheduled time"));
     }
 
     /** The reason why the run was started, such as the new files or the body of a webhook. */
     public Out<Cause> cause() {
         return GraphBuilder.current()
-                .derive(
-                        List.of(),
+                .derive("cause", List.of(),
                         call -> call.scope().save(Cause.of(call.scope().cause()), "the cause of the run"));
     }
 }

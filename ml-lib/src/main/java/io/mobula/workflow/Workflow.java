@@ -4,11 +4,13 @@ import io.mobula.api.CheckReturnValue;
 import io.mobula.api.Fn;
 import io.mobula.api.Priority;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.exec.LoadedDefinition;
 import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -143,6 +145,11 @@ public final class Workflow<I extends @Nullable Object, O extends @Nullable Obje
         return program().graph();
     }
 
+    /** Identifies this version of the workflow. For plain code it covers the function and what that captures. */
+    public Fingerprint fingerprint() {
+        return program().fingerprint();
+    }
+
     synchronized WorkflowProgram program() {
         if (program == null) {
             WorkflowProgram steps = function() instanceof Definition<?, ?> definition
@@ -179,7 +186,7 @@ public final class Workflow<I extends @Nullable Object, O extends @Nullable Obje
 
     /** The class of the user's program that contains the definition. */
     Class<?> owner() {
-        return function().getClass().getNestHost();
+        return function() instanceof LoadedDefinition loaded ? loaded.owner() : function().getClass().getNestHost();
     }
 
     @Override

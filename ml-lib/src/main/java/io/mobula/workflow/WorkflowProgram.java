@@ -7,6 +7,8 @@ import java.util.Map;
 sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphProgram, RunOptions.Program {
     Graph graph();
 
+    Fingerprint fingerprint();
+
     /** The version of the code of each step that produces an asset, by {@code Producer.codeKey}. Empty for plain code. */
     default Map<String, String> assetCode() {
         return Map.of();

@@ -11,12 +11,14 @@ import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.UnsavedRuns;
 import io.mobula.run.exec.JsonInput;
+import io.mobula.run.exec.LoadedDefinition;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.Retention;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunCopy;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.view.PoolView;
 import java.io.IOException;
@@ -132,14 +134,17 @@ public final class Workflows {
      */
     public void register(Workflow<?, ?> workflow) {
         JsonInput input = JsonInput.of(workflow.inputType());
-        var registration = new Registration(
-                workflow.name(),
-                client.storage().program(),
-                client.now(),
-                input.typeName(),
-                input.example(),
-                workflow.program().assetCode());
-        new RegisteredWorkflows(client).register(registration, define(workflow));
+        String example =
+                workflow.function() instanceof LoadedDefinition loaded ? loaded.exampleInput() : input.example();
+        var registration =
+                new Registration(workflow.name(), client.storage().program(), client.now(), input.typeName(), example, workflow.program().assetCode());
+        Value fingerprint = values(workflow).save(workflow.fingerprint().toText(), "the fingerprint of " + workflow);
+        new RegisteredWorkflows(client).register(registration, define(workflow), fingerprint);
+    }
+
+    /** The version that is registered under this name. Empty if none is, or if an early release has registered it. */
+    public Optional<Fingerprint> registered(String name) {
+        return new RegisteredWorkflows(client).fingerprint(name).map(Fingerprint::parse);
     }
 
     /** Finds a run of this workflow. A {@linkplain Run#retry retry} through the result uses this program's code. */

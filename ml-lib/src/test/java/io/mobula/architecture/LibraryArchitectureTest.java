@@ -76,6 +76,7 @@ class LibraryArchitectureTest {
                         "io.mobula.run..",
                         "io.mobula.workflow..",
                         "io.mobula.trigger..",
+                        "io.mobula.yaml..",
                         "java..",
                         "javax.xml.stream..",
                         "javax.crypto..",

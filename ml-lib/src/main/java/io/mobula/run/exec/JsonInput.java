@@ -71,7 +71,7 @@ public final class JsonInput {
             if (isAbsent) return null;
             throw new IllegalArgumentException("The workflow takes no input. Start a new run without one");
         }
-        if (isAbsent) throw misfit("it is missing");
+        if (isAbsent && !type.isJavaLangObject()) throw misfit("it is missing");
         try {
             return MAPPER.readValue(json, type);
         } catch (UnrecognizedPropertyException unknown) {

@@ -87,6 +87,10 @@ public final class Scope {
         return StoredCause.load(run.start.cause(), values());
     }
 
+    public String runId() {
+        return run.id;
+    }
+
     public Instant clock() {
         return Instant.ofEpochMilli(run.now());
     }

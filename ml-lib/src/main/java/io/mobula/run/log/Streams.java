@@ -32,7 +32,7 @@ public enum Streams {
     ASSET_CHECK("asset-check/"),
     /** For each cache key: the times as the header, and the value as the only record. */
     CACHE("cache/"),
-    /** For each registered workflow: its {@link Registration} as the header and first record, and then its code. */
+    /** For each registered workflow: its {@link Registration} as the header and first record, its fingerprint, and last its code. */
     WORKFLOW("workflow/"),
     /** For each kind and name of a trigger, live backfill or notification. Control nodes know this prefix. */
     DUTY("duty/"),

@@ -1,0 +1,10 @@
+package io.mobula.run.exec;
+
+/** The definition of a workflow that was loaded from data. Its own class says nothing about its program or its input. */
+public interface LoadedDefinition {
+    /** A class whose loader finds all classes that the steps use. */
+    Class<?> owner();
+
+    /** JSON text that shows the form of the input. */
+    String exampleInput();
+}

@@ -1,0 +1,107 @@
+package io.mobula.workflow;
+
+import io.mobula.api.spi.PrintableText;
+import io.mobula.run.exec.TaskOptions;
+import io.mobula.workflow.Fingerprint.Fact;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the properties of a graph while it is wired. They are turned into text only for a {@link Fingerprint}. */
+final class GraphFacts {
+    private record Noted(String step, String name, boolean isCode, Object value) {}
+
+    private final List<Noted> noted = new ArrayList<>();
+
+    /** For each derived value, in the order of the wiring: its function and the nodes that it reads. */
+    private final Map<String, List<?>> derived = new LinkedHashMap<>();
+
+    /** The values that steps wait for without reading them. Each can fail the run. */
+    private final List<Out<?>> awaited = new ArrayList<>();
+
+    private @Nullable Fingerprint fingerprint;
+
+    void step(Graph.Node node, NodeOptions options) {
+        String path = node.path();
+        setting(path, Fingerprint.KIND, node.kind());
+        if (!node.after().isEmpty()) setting(path, "after", new TreeSet<>(node.after()));
+        setting(path, "join", options.join());
+        policies(path, options.policy());
+        options.when().ifPresent(condition -> {
+            setting(path, "condition", true);
+            code(path, "code of the condition", condition);
+        });
+        options.poolKey().ifPresent(key -> code(path, "pool key", key));
+        awaited.addAll(options.after());
+    }
+
+    private void policies(String path, Record policies) {
+        ValueText.parts(policies).forEach((name, value) -> {
+            if (value instanceof TaskOptions inherited) policies(path, inherited);
+            else setting(path, name.equals("amounts") ? "resources" : name, value);
+        });
+    }
+
+    void result(String path, Out<?> result, Collection<String> steps) {
+        setting(path, "steps of the result", new TreeSet<>(steps));
+        if (derived.containsKey(id(result)) || steps.isEmpty()) code(path, "result", result);
+    }
+
+    void derived(String id, Object function, List<Out<?>> reads) {
+        var parts = new ArrayList<Object>(reads);
+        parts.add(function);
+        derived.put(id, parts);
+    }
+
+    /** A property that belongs to the graph. */
+    void setting(String path, String name, Object value) {
+        noted.add(new Noted(path, name, false, value));
+    }
+
+    /** Code, or the values that a step reads. */
+    void code(String path, String name, Object value) {
+        noted.add(new Noted(path, name, true, value));
+    }
+
+    synchronized Fingerprint fingerprint() {
+        if (fingerprint == null) fingerprint = new Fingerprint(facts());
+        return fingerprint;
+    }
+
+    private List<Fact> facts() {
+        // The id of a derived value depends on the order of the wiring, so its contents stand for it.
+        var contents = new HashMap<String, String>();
+        derived.forEach((id, parts) -> contents.put(id, texts(contents).of(parts)));
+        var facts = new ArrayList<Fact>();
+        for (Noted one : noted) {
+            ValueText texts = texts(contents);
+            String text = one.value instanceof Workflow<?, ?> inner
+                    ? "#"
+                            + (one.isCode
+                                    ? inner.fingerprint().hash()
+                                    : inner.fingerprint().graphHash())
+                    : texts.of(one.value);
+            facts.add(new Fact(one.step, one.name, one.isCode, one.isCode ? ValueText.hash(text) : text));
+            texts.files()
+                    .forEach((name, hash) ->
+                            facts.add(new Fact(one.step, "file " + PrintableText.of(name), true, hash)));
+        }
+        var checks = new TreeSet<String>();
+        for (Out<?> out : awaited) if (contents.containsKey(id(out))) checks.add(contents.get(id(out)));
+        if (!checks.isEmpty()) facts.add(new Fact("", "check of the input", true, ValueText.hash(checks.toString())));
+        return facts;
+    }
+
+    private static String id(Out<?> out) {
+        return ((WiredOut<?>) out).node();
+    }
+
+    private static ValueText texts(Map<String, String> derivedContents) {
+        return new ValueText(out -> "<" + derivedContents.getOrDefault(out.node(), out.node()) + ">");
+    }
+}

@@ -1,0 +1,93 @@
+package io.mobula.workflow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FingerprintTest {
+    private static Workflow<Void, Command.Result> job(String second, String script, int minutes) {
+        return Workflow.define("job", Void.class, (w, _) -> {
+            w.task(second, Command.of("true"));
+            return w.task("load")
+                    .timeout(Duration.ofMinutes(minutes))
+                    .run(Command.of("sh", "load.sh").file("load.sh", script));
+        });
+    }
+
+    private static Fingerprint capturing(Object value) {
+        return Workflow.define("job", Void.class, (w, _) -> w.task("a", () -> value != null))
+                .fingerprint();
+    }
+
+    @Test
+    void changesAreNamedByStep() {
+        assertEquals(
+                List.of(
+                        "- a",
+                        "+ b",
+                        "~ load: body has changed",
+                        "~ load: file load.sh has changed",
+                        "~ load: timeout 5m -> 10m"),
+                job("b", "new", 10).fingerprint().changesFrom(job("a", "old", 5).fingerprint()));
+    }
+
+    @Test
+    void codeCountsForTheHashButNotForThatOfTheGraph() {
+        Fingerprint old = job("a", "old", 5).fingerprint();
+        assertEquals(old.hash(), job("a", "old", 5).fingerprint().hash());
+        assertNotEquals(old.hash(), job("a", "new", 5).fingerprint().hash());
+        assertEquals(old.graphHash(), job("a", "new", 5).fingerprint().graphHash());
+        assertNotEquals(old.graphHash(), job("a", "old", 6).fingerprint().graphHash());
+    }
+
+    private static Fingerprint wiredInOrder(String... names) {
+        return Workflow.define("job", String.class, (w, in) -> {
+                    for (String name : names) {
+                        Out<Boolean> part = in.map(text -> text.contains(name));
+                        w.task(name, () -> part.get());
+                    }
+                    return in;
+                })
+                .fingerprint();
+    }
+
+    @Test
+    void theOrderOfTheWiringDoesNotCount() {
+        assertEquals(wiredInOrder("a", "b").hash(), wiredInOrder("b", "a").hash());
+    }
+
+    @Test
+    void capturedValuesCountAndAreNotStored() {
+        assertNotEquals(
+                capturing(List.of("a", "b")).hash(),
+                capturing(List.of("a\", \"b")).hash());
+        assertNotEquals(
+                capturing(new int[] {1}).hash(), capturing(new int[] {2}).hash());
+        assertFalse(capturing("hunter2").toText().contains("hunter2"));
+        var cycle = new ArrayList<Object>();
+        cycle.add(cycle);
+        assertEquals(capturing(cycle).hash(), capturing(cycle).hash());
+    }
+
+    @Test
+    void aRegistrationKeepsItsFingerprint(@TempDir Path folder) {
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
+            Workflows workflows = Workflows.on(mobula);
+            assertEquals(Optional.empty(), workflows.registered("job"));
+            workflows.register(job("a", "old", 5));
+            assertEquals(
+                    job("a", "old", 5).fingerprint().hash(),
+                    workflows.registered("job").orElseThrow().hash());
+        }
+    }
+}
