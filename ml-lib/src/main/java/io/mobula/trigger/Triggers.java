@@ -97,19 +97,24 @@ public final class Triggers {
 
     /** Stores a trigger for a workflow that is registered. The input is not checked before the first run. */
     public void setJson(Trigger trigger, String workflow, Optional<String> inputJson) {
-        inputJson.ifPresent(Triggers::checkInput);
+        check(trigger, inputJson);
         var _ = registered.requireStartable(workflow);
         if (trigger.source() instanceof Source.RunEnds ends && ends.workflow().equals(workflow))
             throw new IllegalArgumentException(
                     "Trigger %s would start workflow %s after each of its own runs, without end. Use a loop in the workflow, or a schedule"
                             .formatted(trigger.name(), workflow));
-        for (String secret : secrets(trigger.source())) {
-            var _ = client.storage().secrets().read(secret);
-        }
         store.set(
                 new TriggerDefinition(trigger.name(), trigger.source(), trigger.overlap(), workflow, inputJson),
                 client.now());
         Duties.startIfEmbedded(client, TriggerWorker.DUTY);
+    }
+
+    /** Throws like {@link #setJson} if the input is too large or a secret of the trigger is missing. Changes nothing. */
+    public void check(Trigger trigger, Optional<String> inputJson) {
+        inputJson.ifPresent(Triggers::checkInput);
+        for (String secret : secrets(trigger.source())) {
+            var _ = client.storage().secrets().read(secret);
+        }
     }
 
     /** Embedded, this program also continues the runs of the trigger that have stopped with an earlier program. */

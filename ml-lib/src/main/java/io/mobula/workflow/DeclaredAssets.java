@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.run.exec.LoadedBody;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.run.asset.AssetTexts;
@@ -77,6 +78,7 @@ record DeclaredAssets(List<Asset> produces, List<String> reads, Optional<TaskAss
         var code = new RecordWriter().number(CodeHash.of(body));
         for (Object captured : body.captured()) {
             Object call = captured instanceof Command.WithSecrets secret ? secret.command() : captured;
+            if (call instanceof LoadedBody loaded) code.text(new ValueText(WiredOut::node).of(loaded.recipe()));
             if (call instanceof Command command)
                 code.list(command.words(), RecordWriter::text)
                         .map(

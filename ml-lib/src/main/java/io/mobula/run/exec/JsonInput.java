@@ -1,5 +1,6 @@
 package io.mobula.run.exec;
 
+import java.util.function.Function;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -72,16 +73,25 @@ public final class JsonInput {
             throw new IllegalArgumentException("The workflow takes no input. Start a new run without one");
         }
         if (isAbsent && !type.isJavaLangObject()) throw misfit("it is missing");
+        return read(json, this::misfit);
+    }
+
+    /** Converts the value of a field of this type, which may be null. */
+    public @Nullable Object convertField(String json, String name) {
+        return read(json, problem -> new IllegalArgumentException(name + " is not of type " + type.getRawClass().getSimpleName() + ": " + shortened(problem)));
+    }
+
+    private @Nullable Object read(String json, Function<String, IllegalArgumentException> misfit) {
         try {
             return MAPPER.readValue(json, type);
         } catch (UnrecognizedPropertyException unknown) {
-            throw misfit("it has the unknown field " + place(unknown));
+            throw misfit.apply("it has the unknown field " + place(unknown));
         } catch (JacksonException refused) {
             // Jackson's advice about its own settings is of no use to the sender.
             String problem = refused.getOriginalMessage()
                     .replaceFirst("(?s)(; `|: Failed to | \\((set|but|index|token|although) |\n).*", "");
             problem = problem.replace("Missing creator property", "Missing field");
-            throw misfit((refused.getPath().isEmpty() ? "" : "at " + place(refused) + ": ") + problem);
+            throw misfit.apply((refused.getPath().isEmpty() ? "" : "at " + place(refused) + ": ") + problem);
         }
     }
 
@@ -97,8 +107,12 @@ public final class JsonInput {
         return new IllegalArgumentException("The input is not of type %s: %s. Start a new run with an input like %s"
                 .formatted(
                         type.getRawClass().getSimpleName(),
-                        problem.substring(0, Math.min(problem.length(), MOST_PROBLEM_CHARS)),
+                        shortened(problem),
                         example()));
+    }
+
+    private static String shortened(String problem) {
+        return problem.substring(0, Math.min(problem.length(), MOST_PROBLEM_CHARS));
     }
 
     /** JSON text with the fields of the type. */

@@ -1,0 +1,54 @@
+package io.mobula.workflow.file;
+
+import io.mobula.api.Task;
+import io.mobula.workflow.Asset;
+import io.mobula.workflow.CheckLevel;
+import io.mobula.workflow.GraphTask;
+import io.mobula.workflow.Out;
+import io.mobula.yaml.YamlNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** The assets that a task produces, reads or checks. */
+record AssetOptions(List<String> produces, List<String> reads, Optional<Check> check) {
+    static final List<String> KEYS = List.of("produces", "reads", "checks");
+    static final AssetOptions NONE = new AssetOptions(List.of(), List.of(), Optional.empty());
+
+    record Check(String asset, CheckLevel level) {}
+
+    static AssetOptions read(YamlNode step, ValueReader values) {
+        Problems problems = values.problems();
+        problems.check(() -> step.exclude("checks", "produces"));
+        problems.check(() -> step.exclude("checks", "reads"));
+        return new AssetOptions(
+                names(step, "produces", values),
+                names(step, "reads", values),
+                problems.read(step, "checks", node -> {
+                    if (!node.isMapping()) return new Check(name(node, values), CheckLevel.BLOCK);
+                    problems.allow(node, List.of("asset", "level"));
+                    return new Check(name(node.get("asset"), values), node.get("level").constant(CheckLevel.class));
+                }));
+    }
+
+    private static List<String> names(YamlNode step, String key, ValueReader values) {
+        var names = new TreeSet<String>();
+        values.problems().eachItem(step, key, node -> names.add(name(node, values)));
+        return List.copyOf(names);
+    }
+
+    private static String name(YamlNode node, ValueReader values) {
+        return node.checked(() -> Asset.named(values.fixed(node)).name());
+    }
+
+    GraphTask declare(GraphTask task) {
+        return task.produces(produces.stream().map(Asset::named).toArray(Asset[]::new))
+                .reads(reads.toArray(String[]::new));
+    }
+
+    Out<?> run(GraphTask task, Task<?> body) {
+        return check.isPresent()
+                ? task.check(check.get().asset(), check.get().level(), body)
+                : declare(task).run(body);
+    }
+}

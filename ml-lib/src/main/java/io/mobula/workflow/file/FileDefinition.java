@@ -1,0 +1,23 @@
+package io.mobula.workflow.file;
+
+import io.mobula.run.exec.LoadedDefinition;
+import io.mobula.workflow.Out;
+import io.mobula.workflow.Wiring;
+import io.mobula.workflow.Workflow;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * The definition of a workflow from a file. Runs and registrations store this record, so its name and components stay.
+ * It holds the text of the files, and each decider reads them again.
+ *
+ * @param main the name of the workflow's own file among {@code files}
+ */
+record FileDefinition(String main, Map<String, byte[]> files, Class<?> owner, String exampleInput)
+        implements Workflow.Definition<Object, Object>, LoadedDefinition {
+    @Override
+    public Out<Object> wire(Wiring w, Out<Object> input) {
+        var reader = new WorkflowReader(FileSet.stored(files), new ProgramLoader(owner.getClassLoader()));
+        return reader.readMain(Path.of(main)).wire(w, input);
+    }
+}

@@ -1,0 +1,78 @@
+package io.mobula.workflow.file;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.run.RunClient;
+import io.mobula.run.cli.Arguments;
+import io.mobula.workflow.Run;
+import io.mobula.workflow.WorkflowException;
+import io.mobula.workflow.Workflows;
+import io.mobula.workflow.file.expression.Data;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The action {@code run}: starts a file, shows its progress on standard error, and prints its result. */
+record FileRun(
+        CommandProvider.Terminal terminal,
+        @Nullable Object input,
+        Optional<String> key,
+        Optional<String> scheduledFor,
+        boolean isLocal) {
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    static FileRun parse(Arguments words, CommandProvider.Terminal terminal) {
+        var run = new FileRun(
+                terminal,
+                Data.parse(words.next().orElse("null"), "The input"),
+                words.option("--key"),
+                words.option("--scheduled-for"),
+                words.flag("--local") || !terminal.hasCluster());
+        words.checkAllUsed();
+        return run;
+    }
+
+    int execute(LoadedFile file) {
+        var _ = file.model().input().apply(input);
+        var time = scheduledFor.map(text -> Data.time(text, file.model().zone()));
+        Mobula mobula = isLocal ? terminal.embedded() : terminal.mobula();
+        Workflows workflows = time.map(Workflows.on(mobula)::scheduledFor).orElseGet(() -> Workflows.on(mobula));
+        Run<Object> run = key.isPresent()
+                ? workflows.startOnce(key.get(), file.workflow(), input)
+                : workflows.start(file.workflow(), input);
+        terminal.recordChange("startRun", run.id());
+        tell("Run " + run.id() + (isLocal ? " runs in this process." : " runs on the cluster, also if you end this command."));
+        var progress = new RunProgress(RunClient.of(mobula).store(), run.id(), isLocal, this::tell);
+        while (true) {
+            try {
+                Object result = run.result(POLL);
+                progress.show();
+                tell("Run " + run.id() + " has succeeded.");
+                print(Data.plain(result));
+                return 0;
+            } catch (WorkflowException noResult) {
+                progress.show();
+                if (noResult.code() == WorkflowException.Code.RUN_NOT_ENDED) continue;
+                tell(failure(run, noResult));
+                return 1;
+            }
+        }
+    }
+
+    private String failure(Run<?> run, WorkflowException noResult) {
+        if (noResult.code() == WorkflowException.Code.RUN_CANCELLED) return "Run " + run.id() + " was cancelled.";
+        return "Run %1$s has failed: %2$s. `mobula runs logs %1$s%3$s` has the details."
+                .formatted(run.id(), run.status().note(), isLocal ? " --local" : "");
+    }
+
+    /** A text is printed as it is, and any other value as JSON. */
+    private void print(@Nullable Object result) {
+        if (result != null) Data.text(result).lines().forEach(line -> terminal.out().println(line));
+    }
+
+    private void tell(String line) {
+        terminal.err().println(PrintableText.of(line));
+        terminal.err().flush();
+    }
+}

@@ -1,0 +1,116 @@
+package io.mobula.workflow.file;
+
+import static io.mobula.workflow.file.VisibleNames.STEPS;
+
+import io.mobula.workflow.GraphBlock;
+import io.mobula.workflow.GraphMap;
+import io.mobula.workflow.Out;
+import io.mobula.workflow.file.expression.Checked;
+import io.mobula.workflow.file.expression.Expression;
+import io.mobula.workflow.file.expression.Names;
+import io.mobula.workflow.file.expression.Shape;
+import io.mobula.run.exec.FanOut;
+import io.mobula.yaml.Mistake;
+import io.mobula.yaml.YamlNode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reads groups of steps: those of a file, of a block with its handlers, and of a map. */
+record GroupReader(FileContext file) {
+    static final List<String> BLOCK_KEYS = List.of("result", "on-failure", "finally");
+    static final List<String> MAP_KEYS = List.of("steps", "result", "as", "concurrency", "min-success");
+
+    private static final Shape FAILURE = Shape.object(Map.of("path", Shape.TEXT, "message", Shape.TEXT));
+
+    /** The keys {@code steps} and {@code result} of a mapping. */
+    Step body(YamlNode owner, VisibleNames names) {
+        return group(owner.get("steps"), owner.find("result"), names);
+    }
+
+    /** Without a result, the group has that of its last step if there is only one, and else null. */
+    private Step group(YamlNode node, Optional<YamlNode> resultNode, VisibleNames names) {
+        if (!node.isMapping() || node.fields().isEmpty())
+            throw node.mistake("expected the name of each step as a key, such as \"load:\", with the step below it");
+        var fields = new TreeMap<String, YamlNode.Field>();
+        for (YamlNode.Field field : node.fields()) {
+            String name = field.key().text();
+            file.problems().check(() -> checkName(field.key(), names));
+            fields.put(name, field);
+            names.declare(STEPS + name, Shape.ANY);
+        }
+        var order = new StepOrder(fields, file.problems());
+        var steps = new LinkedHashMap<String, Step>();
+        for (String name : order.sorted()) {
+            YamlNode stepNode = fields.get(name).value();
+            Step step = file.problems()
+                    .attempt(() -> new StepReader(file, names).read(fields.get(name)))
+                    .orElse(Step.BROKEN);
+            steps.put(STEPS + name, step);
+            names.declare(STEPS + name, step.shape());
+            if (stepNode.isMapping() && stepNode.has("when")) names.markConditional(STEPS + name);
+        }
+        List<String> last = order.last();
+        Checked result = resultNode
+                .map(new ValueReader(file.problems(), names, false)::data)
+                .orElseGet(() -> last.size() == 1 ? names.resolve(STEPS + last.getFirst()) : Checked.literal(null));
+        return new Step(result.shape(), outs -> {
+            steps.forEach((name, step) -> outs.own().put(name, step.wiring().wire(outs)));
+            return outs.value(result.expression());
+        });
+    }
+
+    private static void checkName(YamlNode key, VisibleNames names) {
+        if (names.find(STEPS + ValueReader.name(key)).isPresent())
+            throw key.mistake(Mistake.quote(key.text()) + " is also the name of a step further out. Rename one");
+    }
+
+    Step block(YamlNode node, StepOptions options, VisibleNames names) {
+        Problems problems = file.problems();
+        Optional<Step> onFailure =
+                problems.read(node, "on-failure", steps -> group(steps, Optional.empty(), names.inner("failure", FAILURE)));
+        Optional<Step> last = problems.read(node, "finally", steps -> group(steps, Optional.empty(), names.inner()));
+        Step body = body(node, names.inner());
+        return new Step(body.shape(), outs -> {
+            GraphBlock block = options.apply(outs.w().block(options.name()), outs);
+            if (onFailure.isPresent())
+                block = block.onFailure(failure -> onFailure.get().wiring().wire(outs.inner("failure", failure)));
+            if (last.isPresent()) block = block.andFinally(() -> last.get().wiring().wire(outs.inner()));
+            return block.run(() -> untyped(body.wiring().wire(outs.inner())));
+        });
+    }
+
+    Step map(YamlNode node, StepOptions options, ValueReader values) {
+        Problems problems = file.problems();
+        Checked items = values.withoutJoin().data(node.get("for-each"), Shape.Kind.LIST);
+        boolean isList = items.shape().kind() == Shape.Kind.LIST;
+        String item = problems.read(node, "as", GroupReader::itemName).orElse("item");
+        int concurrency = problems.read(node, "concurrency", count -> new FanOut(count.whole(), 1).concurrency())
+                .orElse(FanOut.DEFAULT.concurrency());
+        double share = problems.read(node, "min-success", value -> new FanOut(1, value.number()).minSuccess())
+                .orElse(FanOut.DEFAULT.minSuccess());
+        if (!node.has("steps")) throw node.mistake("\"for-each\" needs \"steps\" with the steps for each item");
+        Step body = body(node, values.names().inner(item, isList ? items.shape().others().orElseThrow() : Shape.ANY));
+        return new Step(Shape.listOf(body.shape()), outs -> {
+            Expression list = items.expression();
+            Out<List<Object>> all = untyped(isList ? outs.value(list) : outs.derive(list, true));
+            GraphMap<Object> map = outs.w().map(options.name(), all);
+            return options.apply(map.concurrency(concurrency).minSuccess(share), outs)
+                    .each(one -> untyped(body.wiring().wire(outs.inner(item, one))));
+        });
+    }
+
+    private static String itemName(YamlNode node) {
+        String name = ValueReader.name(node);
+        if (Names.GROUPS.contains(name) || name.matches("true|false|null|and|or|not|failure|cause"))
+            throw node.mistake(Mistake.quote(name) + " has a meaning in expressions. Choose another name");
+        return name;
+    }
+
+    @SuppressWarnings("unchecked") // the shapes of a file take the place of Java's types
+    static <T> Out<T> untyped(Out<?> out) {
+        return (Out<T>) out;
+    }
+}

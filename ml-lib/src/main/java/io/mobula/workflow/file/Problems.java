@@ -1,0 +1,82 @@
+package io.mobula.workflow.file;
+
+import io.mobula.yaml.Mistake;
+import io.mobula.yaml.YamlNode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Collects the mistakes of a file, so that reading continues after each. */
+final class Problems {
+    private static final int MOST_SHOWN = 100;
+
+    private final List<Mistake> mistakes = new ArrayList<>();
+
+    void add(Mistake mistake) {
+        mistakes.add(mistake);
+    }
+
+    /** The result of the work; empty if it has found a mistake. */
+    <T> Optional<T> attempt(Supplier<T> work) {
+        try {
+            return Optional.of(work.get());
+        } catch (Mistake mistake) {
+            add(mistake);
+            return Optional.empty();
+        }
+    }
+
+    void check(Runnable work) {
+        try {
+            work.run();
+        } catch (Mistake mistake) {
+            add(mistake);
+        }
+    }
+
+    /** The value of a key; empty if the mapping lacks the key or the value is wrong. */
+    <T> Optional<T> read(YamlNode mapping, String key, Function<YamlNode, T> reader) {
+        return mapping.find(key).flatMap(value -> attempt(() -> value.checked(() -> reader.apply(value))));
+    }
+
+    /** Reads each field of the mapping under a key, in the order of their keys. */
+    void eachField(YamlNode mapping, String key, Consumer<YamlNode.Field> reader) {
+        read(mapping, key, YamlNode::fields).orElse(List.of()).stream()
+                .sorted(Comparator.comparing(field -> field.key().text()))
+                .forEach(field -> check(() -> reader.accept(field)));
+    }
+
+    /** Reads each item of the list under a key. */
+    void eachItem(YamlNode mapping, String key, Consumer<YamlNode> reader) {
+        for (YamlNode item : read(mapping, key, YamlNode::items).orElse(List.of())) check(() -> reader.accept(item));
+    }
+
+    void allow(YamlNode mapping, Collection<String> keys) {
+        mistakes.addAll(mapping.otherKeys(keys));
+    }
+
+    int count() {
+        return mistakes.size();
+    }
+
+    /** Throws {@link WorkflowFileException} if there are mistakes. */
+    void throwAll() {
+        if (mistakes.isEmpty()) return;
+        List<String> all = mistakes.stream()
+                .sorted(Comparator.comparing(
+                                (Mistake mistake) -> mistake.place().file())
+                        .thenComparingInt(mistake -> mistake.place().line())
+                        .thenComparingInt(mistake -> mistake.place().column()))
+                .map(Mistake::getMessage)
+                .distinct()
+                .toList();
+        var shown = new ArrayList<>(all.subList(0, Math.min(all.size(), MOST_SHOWN)));
+        if (all.size() > MOST_SHOWN) shown.add("… and " + (all.size() - MOST_SHOWN) + " more mistakes");
+        throw new WorkflowFileException(shown);
+    }
+}

@@ -1,0 +1,59 @@
+package io.mobula.workflow.file;
+
+import io.mobula.yaml.ClassPath;
+import io.mobula.yaml.Mistake;
+import io.mobula.yaml.YamlNode;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Finds the classes that a file names. */
+final class ProgramLoader {
+    /** The jars that the key {@code class-path} names, on top of the classes of the command. */
+    static final class Jars extends URLClassLoader {
+        Jars() {
+            super(new URL[0], ProgramLoader.class.getClassLoader());
+        }
+
+        private void add(List<URL> jars) {
+            jars.forEach(this::addURL);
+        }
+    }
+
+    private final ClassLoader loader;
+    private Class<?> owner = ProgramLoader.class;
+
+    /** Only {@link Jars} follow the key {@code class-path}. Any other loader is that of a program, and must have the classes. */
+    ProgramLoader(ClassLoader loader) {
+        this.loader = loader;
+    }
+
+    void addClassPath(YamlNode node, Path folder) {
+        if (loader instanceof Jars jars) jars.add(ClassPath.of(node, folder));
+    }
+
+    /** Finds a class by its binary name, or by a name with a dot before a nested class. */
+    Class<?> find(YamlNode name) {
+        for (String binary = name.text(); ; ) {
+            try {
+                Class<?> found = Class.forName(binary, false, loader);
+                if (loader.equals(found.getClassLoader())) owner = found;
+                return found;
+            } catch (ClassNotFoundException missing) {
+                int dot = binary.lastIndexOf('.');
+                if (dot < 0 || binary.length() > 1_000)
+                    throw name.mistake("there is no class " + Mistake.quote(name.text()) + ". Check its package, and "
+                            + (loader instanceof Jars ? "name its jar in \"class-path\"" : "the program's class path"));
+                binary = binary.substring(0, dot) + "$" + binary.substring(dot + 1);
+            } catch (LinkageError broken) {
+                throw name.mistake("the class cannot be loaded: " + broken);
+            }
+        }
+    }
+
+    /** A class whose loader finds all classes that were asked for. */
+    Class<?> owner() {
+        return owner;
+    }
+}

@@ -1,0 +1,100 @@
+package io.mobula.workflow.file;
+
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.stream.Stream;
+import io.mobula.trigger.Triggers;
+import io.mobula.trigger.TriggerStatus;
+import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.run.RegisteredWorkflows;
+import io.mobula.run.RunClient;
+import io.mobula.run.log.Registration;
+import io.mobula.workflow.Fingerprint;
+import io.mobula.workflow.Graph;
+import io.mobula.workflow.Workflow;
+import io.mobula.workflow.Workflows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The actions {@code plan} and {@code apply}: compares files with what is registered, and registers them. */
+record Registrar(CommandProvider.Terminal terminal) {
+    private static final int SHOWN_HASH_CHARS = 12;
+
+    /** The differences between a file and its registration. */
+    private record Plan(boolean isNew, List<String> steps, TriggerChanges triggers) {
+        List<String> changes() {
+            return Stream.concat(steps.stream(), triggers.lines().stream()).toList();
+        }
+    }
+
+    static String brief(Fingerprint fingerprint) {
+        return fingerprint.hash().substring(0, SHOWN_HASH_CHARS);
+    }
+
+    int plan(List<LoadedFile> files) {
+        if (!hasCluster()) return 1;
+        compare(files).forEach((file, plan) -> print(file, plan, "would be registered", "would change"));
+        return 0;
+    }
+
+    int apply(List<LoadedFile> files) {
+        if (!hasCluster()) return 1;
+        compare(files).forEach((file, plan) -> {
+            if (!plan.steps.isEmpty()) {
+                Workflows.on(terminal.mobula()).register(file.workflow());
+                terminal.recordChange("registerWorkflow", file.model().name());
+            }
+            plan.triggers.apply(terminal);
+            print(file, plan, "is registered", "has changed");
+        });
+        return 0;
+    }
+
+    private boolean hasCluster() {
+        if (terminal.hasCluster()) return true;
+        terminal.err()
+                .println("No cluster is running, and a registered workflow needs one. Start it with `mobula cluster up`,"
+                        + " or run the file once with `mobula workflow run FILE`.");
+        return false;
+    }
+
+    /** Throws if a trigger cannot be set, so that nothing is applied in part. */
+    private Map<LoadedFile, Plan> compare(List<LoadedFile> files) {
+        Triggers triggers = Triggers.on(terminal.mobula());
+        List<TriggerStatus> existing = triggers.list();
+        RunClient client = RunClient.of(terminal.mobula());
+        var plans = new LinkedHashMap<LoadedFile, Plan>();
+        for (LoadedFile file : files) {
+            TriggerChanges changes = TriggerChanges.of(file.model(), existing);
+            changes.toSet().forEach(one -> triggers.check(one.trigger(), one.inputJson()));
+            Optional<Registration> known = new RegisteredWorkflows(client).find(file.model().name());
+            List<String> steps = known.isPresent() ? changes(file.workflow(), known.get(), client) : added(file.workflow());
+            plans.put(file, new Plan(known.isEmpty(), steps, changes));
+        }
+        return plans;
+    }
+
+    private static List<String> added(Workflow<?, ?> workflow) {
+        return workflow.graph().nodes().stream().map(node -> "+ " + node.path()).sorted().toList();
+    }
+
+    private List<String> changes(Workflow<?, ?> workflow, Registration known, RunClient client) {
+        var changes = new ArrayList<>(Workflows.on(terminal.mobula())
+                .registered(workflow.name())
+                .map(workflow.fingerprint()::changesFrom)
+                .orElse(List.of("~ all steps: an earlier release has registered them, so they cannot be compared")));
+        if (!known.program().equals(client.storage().program()))
+            changes.add("~ the program: other jars, or another release of Mobula");
+        return changes;
+    }
+
+    private void print(LoadedFile file, Plan plan, String ifNew, String ifChanged) {
+        String state = plan.isNew ? ifNew : plan.changes().isEmpty() ? "is up to date" : ifChanged;
+        terminal.out().println("Workflow %s %s (hash %s)%s"
+                .formatted(file.model().name(), state, brief(file.workflow().fingerprint()), plan.changes().isEmpty() ? "." : ":"));
+        plan.changes().forEach(change -> terminal.out().println("  " + PrintableText.of(change)));
+        terminal.out().flush();
+    }
+}

@@ -1,0 +1,80 @@
+package io.mobula.workflow.file;
+
+import io.mobula.run.log.RunEvent;
+import io.mobula.run.log.RunStore;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Turns the new events of a run into lines for a person who waits for it. */
+final class RunProgress {
+    private final RunStore store;
+    private final String run;
+    private final boolean isLocal;
+    private final Consumer<String> lines;
+
+    /** When each step that is under way has begun. Conditions and the engine's own entries are left out. */
+    private final Map<String, Long> beganMillis = new HashMap<>();
+
+    private long next;
+
+    RunProgress(RunStore store, String run, boolean isLocal, Consumer<String> lines) {
+        this.store = store;
+        this.run = run;
+        this.isLocal = isLocal;
+        this.lines = lines;
+    }
+
+    void show() {
+        next = store.events(run, next, this::show);
+    }
+
+    private void show(RunEvent event) {
+        switch (event) {
+            case RunEvent.Began began -> began(began);
+            case RunEvent.Printed printed -> printed.text().lines().forEach(line -> say(event, "| " + line));
+            case RunEvent.Succeeded done
+            when beganMillis.containsKey(done.path()) -> {
+                long millis = done.atMillis() - beganMillis.remove(done.path());
+                say(event, done.cached() ? "cached" : "succeeded after " + seconds(millis));
+}
+            case RunEvent.Failed failed -> {
+                beganMillis.remove(failed.path());
+                String again = failed.retryAtMillis().isPresent()
+                        ? " (next attempt in " + seconds(failed.retryAtMillis().getAsLong() - failed.atMillis()) + ")"
+                        : "";
+                say(event, "failed: " + failed.failure().message().lines().findFirst().orElse("") + again);
+            }
+            default -> {}
+        }
+    }
+
+    private void began(RunEvent.Began began) {
+        if (began.path().endsWith("!when") || began.path().endsWith("!pause")) return;
+        String detail = began.step().detail();
+        switch (began.step().kind()) {
+            case TASK, UNDO -> begin(began, began.attempt() == 1 ? "started" : "attempt " + began.attempt());
+            case SLEEP -> begin(began, "sleeps until " + Instant.ofEpochMilli(Long.parseLong(detail)));
+            case SIGNAL ->
+                begin(began, "waits for `mobula runs signal " + run + " " + detail + " JSON" + (isLocal ? " --local`" : "`"));
+            case POOL -> say(began, "asks for a slot of pool " + detail);
+            case SKIPPED -> say(began, "skipped: " + detail);
+            case VALUE, LIMIT -> {}
+        }
+    }
+
+    private void begin(RunEvent.Began began, String text) {
+        beganMillis.put(began.path(), began.atMillis());
+        say(began, text);
+    }
+
+    private void say(RunEvent event, String text) {
+        lines.accept("  " + event.path() + " " + text);
+    }
+
+    private static String seconds(long millis) {
+        return String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
+    }
+}

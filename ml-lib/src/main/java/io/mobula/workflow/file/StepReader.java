@@ -1,0 +1,194 @@
+package io.mobula.workflow.file;
+
+import static io.mobula.yaml.Mistake.quote;
+
+import io.mobula.api.Retry;
+import io.mobula.workflow.Join;
+import io.mobula.workflow.Policies;
+import io.mobula.workflow.Signal;
+import io.mobula.workflow.file.body.AssertRecipe;
+import io.mobula.workflow.file.body.Recipe;
+import io.mobula.workflow.file.body.RecipeTask;
+import io.mobula.workflow.file.body.ValueRecipe;
+import io.mobula.workflow.file.body.ValueType;
+import io.mobula.workflow.file.expression.Checked;
+import io.mobula.workflow.file.expression.Expression;
+import io.mobula.workflow.file.expression.Shape;
+import io.mobula.workflow.file.expression.Sources;
+import io.mobula.yaml.YamlNode;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Reads one step. */
+record StepReader(FileContext file, VisibleNames names) {
+    /** The key that says what a step does, with the further keys that belong to it. */
+    enum Verb {
+        COMMAND(CommandReader.KEYS, AssetOptions.KEYS),
+        SHELL(CommandReader.KEYS, AssetOptions.KEYS),
+        SCRIPT(CommandReader.KEYS, AssetOptions.KEYS),
+        HTTP(List.of(), AssetOptions.KEYS),
+        JAVA(List.of("with"), AssetOptions.KEYS),
+        SIGNAL(List.of()),
+        SLEEP(List.of()),
+        WORKFLOW(List.of("input")),
+        VALUE(List.of()),
+        ASSERT(List.of("message", "checks")),
+        FOR_EACH(GroupReader.MAP_KEYS),
+        STEPS(GroupReader.BLOCK_KEYS);
+
+        @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
+        private final List<String> keys;
+
+        Verb(List<String> keys) {
+            this.keys = keys;
+        }
+
+        Verb(List<String> keys, List<String> moreKeys) {
+            this(Stream.concat(keys.stream(), moreKeys.stream()).toList());
+        }
+
+        String key() {
+            return YamlNode.word(this);
+        }
+    }
+
+    /** The keys that some step can have. */
+    static final List<String> KEYS = Stream.of(
+                    Arrays.stream(Verb.values()).map(Verb::key),
+                    Stream.of("after", "join", "when"),
+                    PolicyReader.KEYS.stream(),
+                    Arrays.stream(Verb.values()).flatMap(verb -> verb.keys.stream()))
+            .flatMap(keys -> keys)
+            .distinct()
+            .toList();
+
+    /** An expression gives the same value in every attempt. */
+    private static final Map<String, PolicyReader.Change> NO_RETRY =
+            Map.of("retry", PolicyReader.set(Retry.none(), Policies::retry));
+
+    Step read(YamlNode.Field field) {
+        YamlNode node = field.value();
+        if (!node.isMapping()) throw field.key().mistake("a step needs keys with values, such as \"command: [ls, -l]\"");
+        var values = new ValueReader(file.problems(), names, node.has("join"));
+        StepOptions options = options(field.key().text(), node, values);
+        Optional<Verb> found = verb(field);
+        if (found.isEmpty()) return Step.BROKEN;
+        Verb verb = found.get();
+        YamlNode main = node.get(verb.key());
+        StepOptions ofTask = options.orElse(file.defaults());
+        return switch (verb) {
+            case COMMAND, SHELL, SCRIPT -> new CommandReader(file, values).read(verb, node, ofTask);
+            case HTTP -> task(ofTask, main, new HttpReader(values, file.inputs()).read(main), Shape.ANSWER);
+            case JAVA -> new JavaReader(values, file.reader().classes()).read(node, ofTask);
+            case SIGNAL -> signal(main, options, values);
+            case SLEEP -> {
+                Duration time = main.duration();
+                yield new Step(Shape.ANY, outs -> options.task(outs).sleep(time));
+            }
+            case WORKFLOW -> new InnerWorkflowReader(file, values.withoutJoin()).read(node, options);
+            case VALUE -> {
+                Checked value = values.data(main);
+                yield task(options.orElse(NO_RETRY), main, new ValueRecipe(value.expression()), value.shape());
+            }
+            case ASSERT -> assertion(node, options.orElse(NO_RETRY), values);
+            case FOR_EACH -> new GroupReader(file).map(node, options, values);
+            case STEPS -> new GroupReader(file).block(node, options, names);
+        };
+    }
+
+    private Optional<Verb> verb(YamlNode.Field step) {
+        YamlNode node = step.value();
+        Problems problems = file.problems();
+        int before = problems.count();
+        problems.allow(node, KEYS);
+        var verbs = new ArrayList<>(Arrays.stream(Verb.values()).filter(verb -> node.has(verb.key())).toList());
+        if (verbs.contains(Verb.FOR_EACH)) verbs.remove(Verb.STEPS);
+        if (verbs.isEmpty() && problems.count() > before) return Optional.empty(); // probably a misspelt verb
+        if (verbs.isEmpty())
+            throw step.key().mistake("the step does nothing. Give it one of the keys "
+                    + String.join(", ", KEYS.subList(0, Verb.values().length)));
+        if (verbs.size() > 1)
+            throw step.key().mistake("the step has both " + quote(verbs.get(0).key()) + " and " + quote(verbs.get(1).key())
+                    + (verbs.contains(Verb.FOR_EACH) ? ". Put the work for each item under \"steps\"" : ". Make two steps"));
+        for (YamlNode.Field field : node.fields()) checkBelongs(field.key(), verbs.getFirst());
+        return Optional.of(verbs.getFirst());
+    }
+
+    private void checkBelongs(YamlNode key, Verb verb) {
+        if (verb.keys.contains(key.text()) || verb.key().equals(key.text())) return;
+        List<String> owners = Arrays.stream(Verb.values())
+                .filter(other -> other.keys.contains(key.text()))
+                .map(other -> other == Verb.STEPS ? "a block of \"steps\"" : quote(other.key()))
+                .toList();
+        if (!owners.isEmpty())
+            file.problems().add(key.mistake(quote(key.text()) + " belongs to " + String.join(" or ", owners) + ", not to "
+                    + quote(verb.key()) + (verb == Verb.HTTP && key.text().equals("secrets") ? ". Indent it below \"http\"" : "")));
+    }
+
+    private StepOptions options(String name, YamlNode node, ValueReader values) {
+        Problems problems = file.problems();
+        var after = new TreeSet<String>();
+        problems.eachItem(node, "after", step -> after.add(step.checked(
+                () -> names.resolve(VisibleNames.STEPS + step.text()).expression().title())));
+        var start = new StepOptions.Start(
+                List.copyOf(after),
+                problems.read(node, "join", rule -> rule.constant(Join.class)).orElse(Join.ALL_SUCCEEDED),
+                node.find("when").map(condition -> values.data(condition, Shape.Kind.BOOLEAN).expression()));
+        return new StepOptions(name, start, new PolicyReader(values, file.reader().classes()).read(node), AssetOptions.read(node, values));
+    }
+
+    /** @param place where a mistake in a constant body is reported */
+    static Step task(StepOptions options, YamlNode place, Recipe recipe, Shape ofBody) {
+        Shape shape = options.assets().check().isPresent() ? Shape.BOOLEAN : ofBody;
+        if (!recipe.isConstant())
+            return new Step(
+                    shape, outs -> options.run(outs, new RecipeTask(recipe, outs.capture(recipe.expressions()))));
+        var body = place.checked(() -> recipe.body(Sources.NONE));
+        return new Step(shape, outs -> options.run(outs, body));
+    }
+
+    private static Step assertion(YamlNode node, StepOptions options, ValueReader values) {
+        YamlNode condition = node.get("assert");
+        Expression message = node.find("message")
+                .map(text -> values.template(text).expression())
+                .orElse(new Expression.Literal("The assertion does not hold"));
+        var recipe = new AssertRecipe(values.data(condition, Shape.Kind.BOOLEAN).expression(), message);
+        return task(options, condition, recipe, Shape.BOOLEAN);
+    }
+
+    private Step signal(YamlNode node, StepOptions options, ValueReader values) {
+        if (!node.isMapping()) return signal(options, node.checked(() -> Signal.of(values.fixed(node), Object.class)), Shape.ANY);
+        Problems problems = file.problems();
+        problems.allow(node, List.of("name", "type", "at-most"));
+        ValueType type = problems.read(node, "type", word -> word.constant(ValueType.class)).orElse(ValueType.ANY);
+        Class<?> payload = switch (type) {
+            case TEXT -> String.class;
+            case INTEGER -> Long.class;
+            case NUMBER -> BigDecimal.class;
+            case BOOLEAN -> Boolean.class;
+            case LIST -> List.class;
+            case OBJECT -> Map.class;
+            case ANY -> Object.class;
+            case DATE, TIME, URL -> throw node.get("type").mistake("a signal cannot have this type. Use text");
+        };
+        String name = problems.read(node, "name", values::fixed).orElse(options.name());
+        Signal<?> signal = node.checked(() -> Signal.of(name, payload));
+        Optional<Duration> atMost = problems.read(node, "at-most", YamlNode::duration);
+        if (atMost.isEmpty()) return signal(options, signal, type.shape());
+        // The result is an Optional, which a map cannot take for its list.
+        return new Step(
+                type == ValueType.LIST ? Shape.ANY : type.shape(),
+                outs -> options.task(outs).signal(signal, atMost.get()));
+    }
+
+    private static Step signal(StepOptions options, Signal<?> signal, Shape shape) {
+        return new Step(shape, outs -> options.task(outs).signal(signal));
+    }
+}

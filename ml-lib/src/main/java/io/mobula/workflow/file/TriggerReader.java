@@ -1,0 +1,124 @@
+package io.mobula.workflow.file;
+
+import io.mobula.trigger.Missed;
+import io.mobula.trigger.Overlap;
+import io.mobula.trigger.Trigger;
+import io.mobula.workflow.RunStatus;
+import io.mobula.workflow.file.body.InputCheck;
+import io.mobula.workflow.file.body.InputField;
+import io.mobula.workflow.file.body.ValueType;
+import io.mobula.workflow.file.expression.Data;
+import io.mobula.workflow.file.expression.Sources;
+import io.mobula.workflow.file.expression.Times;
+import io.mobula.yaml.Mistake;
+import io.mobula.yaml.Spelling;
+import io.mobula.yaml.YamlNode;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads the section {@code triggers}. Each trigger gets the name of the workflow and a dot before its own. */
+record TriggerReader(ValueReader values, String workflow, InputCheck input) {
+    private static final List<String> KINDS = List.of("cron", "every", "webhook", "files", "after");
+    private static final List<String> OPTIONS =
+            List.of("overlap", "missed", "unless", "matching", "poll-every", "region", "endpoint", "credentials");
+    static final List<String> KEYS = Stream.of(KINDS, OPTIONS, List.of("zone", "ends", "input"))
+            .flatMap(List::stream)
+            .toList();
+
+    /** @param inputJson empty if the trigger has no input of its own */
+    record Declared(Trigger trigger, Optional<String> inputJson) {}
+
+    /** The beginning of the names of all triggers that belong to the workflow's file. */
+    static String prefix(String workflow) {
+        return workflow + ".";
+    }
+
+    List<Declared> read(YamlNode root) {
+        var all = new ArrayList<Declared>();
+        values.problems().eachField(root, "triggers", field -> all.add(read(field, root.get("triggers"))));
+        return all;
+    }
+
+    private Declared read(YamlNode.Field field, YamlNode section) {
+        YamlNode node = field.value();
+        values.problems().allow(node, KEYS);
+        List<String> kinds = KINDS.stream().filter(node::has).toList();
+        if (kinds.size() != 1) throw field.key().mistake("a trigger needs exactly one of the keys " + String.join(", ", KINDS));
+        String kind = kinds.getFirst();
+        if (node.has("zone") && !kind.equals("cron")) throw node.get("zone").mistake("\"zone\" belongs to \"cron\"");
+        if (node.has("ends") && !kind.equals("after")) throw node.get("ends").mistake("\"ends\" belongs to \"after\"");
+        Optional<String> json = input(field, kind.equals("webhook"));
+        String name = prefix(workflow) + ValueReader.name(field.key());
+        Trigger trigger = node.get(kind).checked(() -> create(name, kind, node));
+        for (String option : OPTIONS) {
+            Trigger before = trigger;
+            trigger = values.problems()
+                    .read(node, option, value -> change(before, option, value, section))
+                    .orElse(before);
+        }
+        return new Declared(trigger, json);
+    }
+
+    private Trigger create(String name, String kind, YamlNode node) {
+        YamlNode main = node.get(kind);
+        return switch (kind) {
+            case "cron" ->
+                Trigger.cron(
+                        name,
+                        values.fixed(main),
+                        values.problems().read(node, "zone", zone -> Times.zone(zone.text())).orElse(values.names().zone()));
+            case "every" -> Trigger.every(name, main.duration());
+            case "webhook" -> Trigger.webhook(name, values.fixed(main));
+            case "files" -> Trigger.files(name, values.fixed(main));
+            default -> {
+                if (values.fixed(main).equals(workflow))
+                    throw main.mistake("each run would start the next one, without end. Use a schedule");
+                var ends = new ArrayList<RunStatus.State>();
+                values.problems().eachItem(node, "ends", end -> ends.add(end.constant(RunStatus.State.class)));
+                yield Trigger.after(name, values.fixed(main), ends.toArray(RunStatus.State[]::new));
+            }
+        };
+    }
+
+    private Trigger change(Trigger trigger, String option, YamlNode value, YamlNode section) {
+        return switch (option) {
+            case "overlap" -> trigger.overlap(value.constant(Overlap.class));
+            case "missed" -> trigger.missed(value.constant(Missed.class));
+            case "unless" -> unless(trigger, value, section);
+            case "matching" -> trigger.matching(values.fixed(value));
+            case "poll-every" -> trigger.pollEvery(value.duration());
+            case "region" -> trigger.region(values.fixed(value));
+            case "endpoint" -> trigger.endpoint(URI.create(values.fixed(value)));
+            default -> {
+                value.allow(List.of("key-id", "key"));
+                yield trigger.credentials(values.fixed(value.get("key-id")), values.fixed(value.get("key")));
+            }
+        };
+    }
+
+    private Trigger unless(Trigger trigger, YamlNode node, YamlNode section) {
+        node.allow(List.of("fired", "succeeded", "within"));
+        node.exclude("fired", "succeeded");
+        Duration within = node.get("within").duration();
+        if (node.has("succeeded")) return trigger.unlessSucceeded(values.fixed(node.get("succeeded")), within);
+        String other = values.fixed(node.get("fired"));
+        return trigger.unlessFired(section.has(other) ? prefix(workflow) + other : other, within);
+    }
+
+    /** A webhook without an input passes its body. Any other trigger must give all required inputs. */
+    private Optional<String> input(YamlNode.Field trigger, boolean isWebhook) {
+        Optional<YamlNode> node = trigger.value().find("input");
+        if (node.isEmpty() && isWebhook) return Optional.empty();
+        int before = values.problems().count();
+        var given = new InputArguments(values, input.fields()).read(node, trigger.key()).expression();
+        if (values.problems().count() > before || input.fields().isEmpty()) return Optional.empty();
+        if (!ValueReader.isConstant(given))
+            throw node.orElseThrow().mistake("the input of a trigger must be constant. Steps can read run.scheduled and cause");
+        Object value = given.evaluate(Sources.NONE);
+        return Optional.of(value == null ? "{}" : Data.json(value));
+    }
+}

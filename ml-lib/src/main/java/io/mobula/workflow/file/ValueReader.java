@@ -1,0 +1,129 @@
+package io.mobula.workflow.file;
+
+import io.mobula.workflow.file.expression.Builtin;
+import io.mobula.workflow.file.expression.Checked;
+import io.mobula.workflow.file.expression.Expression;
+import io.mobula.workflow.file.expression.ExpressionParser;
+import io.mobula.workflow.file.expression.Operator;
+import io.mobula.workflow.file.expression.Shape;
+import io.mobula.workflow.file.expression.Sources;
+import io.mobula.workflow.file.expression.Template;
+import io.mobula.yaml.Mistake;
+import io.mobula.yaml.YamlNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Reads values that may contain expressions. A wrong one is reported and replaced by {@link #UNKNOWN}.
+ *
+ * @param hasJoin whether the values are read even if a step that they name has no result
+ */
+record ValueReader(Problems problems, VisibleNames names, boolean hasJoin) {
+    /** Fits every use and is no constant, so it causes no further messages. */
+    static final Checked UNKNOWN = Checked.read("?", Shape.ANY);
+
+    /** For values that are computed between steps, which happens only if all their steps have succeeded. */
+    ValueReader withoutJoin() {
+        return new ValueReader(problems, names, false);
+    }
+
+    /** A single value that is text unless it is exactly one expression. */
+    Checked template(YamlNode node) {
+        return problems.attempt(() -> parse(node)).orElse(UNKNOWN);
+    }
+
+    private Checked parse(YamlNode node) {
+        Checked value = Template.parse(node, names);
+        Expression expression = value.expression();
+        if (isConstant(expression)) {
+            var _ = node.checked(() -> expression.evaluate(Sources.NONE));
+        }
+        Optional<String> open = hasJoin ? Optional.empty() : expectedWithoutResult(expression);
+        if (open.isPresent())
+            throw node.mistake("this value is computed only if " + open.get() + " has succeeded. Read it in a step"
+                    + " with a \"join\" such as none-failed or all-done, for example in a step \"value\"");
+        return value;
+    }
+
+    /** A step for which the expression provides that it fails or is skipped. */
+    private Optional<String> expectedWithoutResult(Expression expression) {
+        Optional<String> own = switch (expression) {
+            case Expression.Call(Builtin function, List<Expression> arguments)
+            when List.of(Builtin.SUCCEEDED, Builtin.FAILED, Builtin.SKIPPED).contains(function) ->
+                Optional.of(arguments.getFirst().title());
+            case Expression.Operation(Operator operator, List<Expression> operands)
+            when operator == Operator.FALLBACK && operands.getFirst() instanceof Expression.Read(String step)
+                    && names.isConditional(step) -> Optional.of(step);
+            default -> Optional.empty();
+        };
+        return own.or(() -> expression.parts().stream()
+                .flatMap(part -> expectedWithoutResult(part).stream())
+                .findFirst());
+    }
+
+    static boolean isConstant(Expression expression) {
+        return Expression.reads(List.of(expression)).isEmpty();
+    }
+
+    /** A text that must be known before the run. Throws {@link Mistake}. */
+    String fixed(YamlNode node) {
+        Expression text = parse(node).expression();
+        if (isConstant(text)) return node.checked(() -> text.text(Sources.NONE));
+        throw node.mistake("this value must be known before the run. It can use only \"vars\" that are constant");
+    }
+
+    /** Any value of YAML, with expressions in its texts. */
+    Checked data(YamlNode node) {
+        if (node.isSingle()) return node.typed() instanceof String ? template(node) : Checked.literal(node.typed());
+        if (node.isMapping()) {
+            var fields = new TreeMap<String, Checked>();
+            for (YamlNode.Field field : node.fields()) {
+                if (field.key().text().contains("${{")) problems.add(field.key().mistake("a key cannot have expressions"));
+                fields.put(field.key().text(), data(field.value()));
+            }
+            return object(fields);
+        }
+        List<Checked> items = node.items().stream().map(this::data).toList();
+        return new Checked(
+                new Expression.ListOf(items.stream().map(Checked::expression).toList()),
+                Shape.listOf(items.stream().map(Checked::shape).reduce(Shape::or).orElse(Shape.ANY)));
+    }
+
+    /** Like {@link #data(YamlNode)}, for a value that must be of this kind. */
+    Checked data(YamlNode node, Shape.Kind kind) {
+        Checked value = data(node);
+        problems.check(() -> node.checked(() -> {
+            value.shape().require(kind, value.expression() instanceof Expression.Literal ? "this" : value.expression().title());
+            return kind;
+        }));
+        return value;
+    }
+
+    /** @param fields sorted by their keys */
+    static Checked object(Map<String, Checked> fields) {
+        var shapes = new TreeMap<String, Shape>();
+        fields.forEach((key, value) -> shapes.put(key, value.shape()));
+        return new Checked(
+                new Expression.ObjectOf(
+                        List.copyOf(fields.keySet()),
+                        fields.values().stream().map(Checked::expression).toList()),
+                Shape.object(shapes));
+    }
+
+    /** The name of a step, an input or a variable. Throws {@link Mistake}. */
+    static String name(YamlNode node) {
+        if (ExpressionParser.NAME.matcher(node.text()).matches()) return node.text();
+        throw node.mistake(Mistake.quote(node.text())
+                + " cannot be a name. Use up to 100 letters, digits, '-' and '_', and begin with a letter");
+    }
+
+    /** The name of the secret for each key under {@code secrets}. */
+    Map<String, String> secrets(YamlNode owner, Function<YamlNode, String> key) {
+        var secrets = new TreeMap<String, String>();
+        problems.eachField(owner, "secrets", field -> secrets.put(key.apply(field.key()), fixed(field.value())));
+        return secrets;
+    }
+}

@@ -1,0 +1,134 @@
+package io.mobula.workflow.file;
+
+import static io.mobula.yaml.Mistake.quote;
+
+import java.util.HashMap;
+import io.mobula.workflow.file.expression.Checked;
+import io.mobula.workflow.file.expression.Names;
+import io.mobula.workflow.file.expression.Shape;
+import io.mobula.yaml.Spelling;
+import java.time.ZoneId;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The names that the expressions of one group of steps may use: its own, and those of the groups around it. */
+final class VisibleNames implements Names {
+    static final String STEPS = "steps.";
+
+    private static final int MOST_VARIABLE_CHARS = 8 << 20;
+
+    /** The state that all groups of a file share. */
+    private static final class WholeFile {
+        final ZoneId zone;
+
+        /** The steps of all groups, also those that are not visible in one. */
+        final Set<String> steps;
+
+        final Set<String> used = new HashSet<>();
+
+        /** The size of each variable, and of all its uses together. */
+        final Map<String, Integer> variableChars = new HashMap<>();
+
+        long usedChars;
+
+        WholeFile(ZoneId zone, Set<String> steps) {
+            this.zone = zone;
+            this.steps = steps;
+        }
+    }
+
+    private final Optional<VisibleNames> outer;
+    private final WholeFile file;
+    private final Map<String, Checked> own = new TreeMap<>();
+
+    /** The steps here that have a condition. */
+    private final Set<String> conditional = new HashSet<>();
+
+    private VisibleNames(Optional<VisibleNames> outer, WholeFile file) {
+        this.outer = outer;
+        this.file = file;
+    }
+
+    static VisibleNames root(ZoneId zone, Set<String> allSteps) {
+        return new VisibleNames(Optional.empty(), new WholeFile(zone, allSteps));
+    }
+
+    VisibleNames inner() {
+        return new VisibleNames(Optional.of(this), file);
+    }
+
+    VisibleNames inner(String parameter, Shape shape) {
+        VisibleNames inner = inner();
+        inner.declare(parameter, shape);
+        return inner;
+    }
+
+    void declare(String name, Shape shape) {
+        own.put(name, Checked.read(name, shape));
+    }
+
+    /** Lets a name stand for an expression. */
+    void define(String name, Checked value) {
+        own.put(name, value);
+        file.variableChars.put(name, value.expression().toString().length());
+    }
+
+    /** The names that the expressions of the file have read so far. */
+    Set<String> used() {
+        return file.used;
+    }
+
+    void markConditional(String step) {
+        conditional.add(step);
+    }
+
+    boolean isConditional(String step) {
+        return conditional.contains(step) || outer.filter(names -> names.isConditional(step)).isPresent();
+    }
+
+    Optional<Checked> find(String name) {
+        return Optional.ofNullable(own.get(name)).or(() -> outer.flatMap(names -> names.find(name)));
+    }
+
+    @Override
+    public Checked resolve(String name) {
+        file.used.add(name);
+        file.usedChars += file.variableChars.getOrDefault(name, 0);
+        if (file.usedChars > MOST_VARIABLE_CHARS && file.variableChars.containsKey(name))
+            throw new IllegalArgumentException(
+                    "with its variables written out, the file has more than 8 MiB. Keep data in other files");
+        return find(name).orElseThrow(() -> new IllegalArgumentException(unknown(name)));
+    }
+
+    @Override
+    public ZoneId zone() {
+        return file.zone;
+    }
+
+    private String unknown(String name) {
+        String group = name.substring(0, name.indexOf('.') + 1);
+        String word = name.substring(group.length());
+        if (group.equals(STEPS) && file.steps.contains(word))
+            return "step " + quote(word) + " is not visible here. A step sees those of its own \"steps\" and of the"
+                    + " groups around it; read the result of a block or a map through its \"result\"";
+        if (name.equals("item")) return "\"item\" exists only within the steps of \"for-each\", unless \"as\" renames it";
+        if (name.equals("failure")) return "\"failure\" exists only within \"on-failure\"";
+        var known = new TreeSet<String>(group.isEmpty() ? GROUPS : Set.of());
+        for (VisibleNames names = this; names != null; names = names.outer.orElse(null))
+            for (String other : names.own.keySet())
+                if (group.isEmpty() ? !other.contains(".") : other.startsWith(group))
+                    known.add(other.substring(group.length()));
+        String noun = switch (group) {
+            case STEPS -> "step";
+            case "input." -> "input";
+            case "vars." -> "variable";
+            default -> "name";
+        };
+        return "there is no " + noun + " " + quote(noun.equals("name") ? name : word) + " here. "
+                + Spelling.advice(word, known, noun + "s");
+    }
+}

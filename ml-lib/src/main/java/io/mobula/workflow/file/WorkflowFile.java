@@ -1,0 +1,34 @@
+package io.mobula.workflow.file;
+
+import io.mobula.workflow.Workflow;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads a workflow from a YAML file.
+ *
+ * {@snippet :
+ * Workflow<Map<String, Object>, Object> report = WorkflowFile.load(Path.of("report.yaml"));
+ * Object result = Workflows.on(mobula).start(report, Map.of("day", "2026-03-01")).result();
+ * }
+ */
+public final class WorkflowFile {
+    private WorkflowFile() {}
+
+    /**
+     * Reads the file, its scripts and its inner workflows. Later changes of them do not reach the result. Classes come
+     * from the thread's context class loader; the keys {@code class-path} and {@code triggers} are only for the command
+     * {@code mobula workflow}.
+     *
+     * <p>Failure: {@link WorkflowFileException} with all mistakes, also if a file cannot be read.
+     */
+    @SuppressWarnings("unchecked") // the workflow checks its input itself
+    public static Workflow<Map<String, Object>, @Nullable Object> load(Path file) {
+        ClassLoader loader = Objects.requireNonNullElse(
+                Thread.currentThread().getContextClassLoader(), WorkflowFile.class.getClassLoader());
+        Workflow<?, ?> workflow = LoadedFile.read(file, loader).workflow();
+        return (Workflow<Map<String, Object>, @Nullable Object>) workflow;
+    }
+}

@@ -1,0 +1,165 @@
+package io.mobula.workflow.file;
+
+import io.mobula.workflow.file.body.CauseFields;
+import io.mobula.workflow.Join;
+import io.mobula.workflow.Workflow;
+import io.mobula.workflow.file.body.InputCheck;
+import io.mobula.workflow.file.body.InputField;
+import io.mobula.workflow.file.expression.Checked;
+import io.mobula.workflow.file.expression.Shape;
+import io.mobula.workflow.file.expression.Times;
+import io.mobula.yaml.Mistake;
+import io.mobula.yaml.Place;
+import io.mobula.yaml.YamlNode;
+import io.mobula.yaml.YamlParser;
+import io.mobula.yaml.YamlText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads a workflow file and the files that it names. */
+final class WorkflowReader {
+    static final List<String> KEYS = Stream.of(
+                    List.of("name", "inputs", "vars", "zone", "class-path", "defaults", "triggers", "steps"),
+                    GroupReader.BLOCK_KEYS,
+                    PolicyReader.KEYS)
+            .flatMap(List::stream)
+            .toList();
+
+    /** The name of the block around all steps, if the file itself has policies or handlers. */
+    private static final String MAIN = "main";
+
+    private static final int MOST_NESTED_FILES = 10;
+
+    /** A file that another one runs as a step. */
+    record Inner(FileModel model, Workflow<Object, Object> workflow) {}
+
+    private final Problems problems = new Problems();
+    private final FileSet files;
+    private final ProgramLoader classes;
+
+    /** The files that are being read, from the outermost. */
+    private final Set<Path> open = new LinkedHashSet<>();
+
+    private final Map<Path, Optional<Inner>> inners = new HashMap<>();
+
+    WorkflowReader(FileSet files, ProgramLoader classes) {
+        this.files = files;
+        this.classes = classes;
+    }
+
+    Problems problems() {
+        return problems;
+    }
+
+    FileSet files() {
+        return files;
+    }
+
+    ProgramLoader classes() {
+        return classes;
+    }
+
+    /** Throws {@link WorkflowFileException} with all mistakes. */
+    FileModel readMain(Path path) {
+        Optional<FileModel> model = problems.attempt(() -> {
+            try {
+                return read(path, files.read(path, YamlText.MOST_MIB));
+            } catch (IOException unreadable) {
+                throw new Mistake(
+                        Place.startOf(files.onDisk(path).toString()), "the file cannot be read: " + unreadable.getMessage());
+            }
+        });
+        problems.throwAll();
+        return model.orElseThrow();
+    }
+
+    /** Empty if the file has mistakes. A file that several steps name is read and wired once. */
+    Optional<Inner> inner(YamlNode named, Path path, byte[] bytes) {
+        if (open.contains(path))
+            throw named.mistake("a workflow cannot contain itself: "
+                    + String.join(" -> ", open.stream().map(Path::toString).toList()) + " -> " + path);
+        if (open.size() > MOST_NESTED_FILES)
+            throw named.mistake("workflows are nested more than " + MOST_NESTED_FILES + " deep");
+        if (!inners.containsKey(path)) {
+            int before = problems.count();
+            Optional<FileModel> model = problems.attempt(() -> read(path, bytes));
+            inners.put(
+                    path,
+                    model.filter(_ -> problems.count() == before)
+                            .map(good -> new Inner(good, Workflow.define(good.name(), Object.class, good::wire))));
+        }
+        return inners.get(path);
+    }
+
+    private FileModel read(Path path, byte[] bytes) {
+        open.add(path);
+        try {
+            YamlNode root = YamlParser.parse(files.onDisk(path).toString(), bytes, problems::add);
+            if (!root.isMapping()) throw root.mistake("a workflow file needs the keys \"name\" and \"steps\"");
+            problems.allow(root, KEYS);
+            return read(path, root);
+        } finally {
+            open.remove(path);
+        }
+    }
+
+    private FileModel read(Path path, YamlNode root) {
+        String name = problems.attempt(() -> name(root.get("name"))).orElse("unnamed");
+        Path folder = files.onDisk(path).toAbsolutePath().getParent();
+        root.find("class-path").ifPresent(node -> problems.check(() -> classes.addClassPath(node, folder)));
+        ZoneId zone = problems.read(root, "zone", node -> Times.zone(node.text())).orElse(ZoneId.of("UTC"));
+        VisibleNames names = VisibleNames.root(zone, StepOrder.namesInside(root));
+        names.declare("run.id", Shape.TEXT);
+        names.declare("run.scheduled", Shape.TIME);
+        names.declare("cause", CauseFields.SHAPE);
+        Map<String, InputField> inputs = inputs(root, names);
+        variables(root, names);
+        var values = new ValueReader(problems, names, false);
+        var input = new InputCheck(List.copyOf(inputs.values()));
+        var triggers = new TriggerReader(values, name, input).read(root);
+        var policies = new PolicyReader(values, classes);
+        Map<String, PolicyReader.Change> defaults = problems.read(root, "defaults", node -> {
+                    problems.allow(node, PolicyReader.KEYS);
+                    return policies.read(node);
+                })
+                .orElse(Map.of());
+        var groups = new GroupReader(new FileContext(this, path, inputs, defaults));
+        var whole = new StepOptions(MAIN, StepOptions.Start.AT_ONCE, policies.read(root), AssetOptions.NONE);
+        boolean isBlock = !whole.policies().isEmpty() || root.has("on-failure") || root.has("finally");
+        Step steps = isBlock ? groups.block(root, whole, names) : groups.body(root, names.inner());
+        return new FileModel(name, zone, input, steps, names.used(), triggers);
+    }
+
+    private static String name(YamlNode node) {
+        return node.checked(() -> Workflow.define(node.text(), Void.class, (_, nothing) -> nothing).name());
+    }
+
+    private Map<String, InputField> inputs(YamlNode root, VisibleNames names) {
+        var inputs = new TreeMap<String, InputField>();
+        problems.eachField(root, "inputs", field -> {
+            String source = "input." + field.key().text();
+            names.declare(source, Shape.ANY); // stays if the declaration is wrong
+            InputField input = new InputReader(problems).read(ValueReader.name(field.key()), field.value());
+            names.declare(source, InputReader.shape(input));
+            inputs.put(source, input);
+        });
+        return inputs;
+    }
+
+    /** A variable stands for its expression. It cannot use other variables, so expressions cannot multiply. */
+    private void variables(YamlNode root, VisibleNames names) {
+        var values = new ValueReader(problems, names, false);
+        var variables = new HashMap<String, Checked>();
+        problems.eachField(root, "vars", field -> variables.put("vars." + ValueReader.name(field.key()), values.data(field.value())));
+        variables.forEach(names::define);
+    }
+}

@@ -1,0 +1,56 @@
+package io.mobula.workflow.file.body;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mobula.api.Task;
+import io.mobula.workflow.Command;
+import io.mobula.workflow.file.expression.Expression;
+import io.mobula.workflow.file.expression.Sources;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Makes a {@link Command}. Each word stays one argument, whatever its value contains.
+ *
+ * @param written the files of the command's folder whose contents are values
+ * @param files those that were kept beside the workflow
+ */
+public record CommandRecipe(
+        List<Expression> words,
+        Map<String, Expression> environment,
+        Map<String, Expression> written,
+        Map<String, byte[]> files,
+        List<String> outputs,
+        Map<String, String> secrets)
+        implements Recipe {
+    @Override
+    public List<Expression> expressions() {
+        return Stream.of(words, environment.values(), written.values())
+                .flatMap(some -> some.stream())
+                .toList();
+    }
+
+    @Override
+    public Task<?> body(Sources sources) {
+        var variables = new TreeMap<String, String>();
+        environment.forEach((name, value) -> variables.put(name, argument(value, sources)));
+        var contents = new TreeMap<>(files);
+        written.forEach((name, value) -> contents.put(
+                name,
+                value.evaluate(sources) instanceof byte[] bytes
+                        ? bytes
+                        : value.text(sources).getBytes(UTF_8)));
+        List<String> texts = words.stream().map(word -> argument(word, sources)).toList();
+        var command = new Command(texts, variables, contents, outputs, Map.of(), Map.of());
+        return secrets.isEmpty() ? command : command.withSecrets(secrets);
+    }
+
+    private static String argument(Expression value, Sources sources) {
+        String text = value.text(sources);
+        if (text.indexOf(0) < 0) return text;
+        throw new IllegalArgumentException(
+                value.title() + " has a zero byte, which no argument or variable can hold. Pass it with \"write\"");
+    }
+}

@@ -1,0 +1,50 @@
+package io.mobula.workflow.file.body;
+
+import io.mobula.api.Fn;
+import io.mobula.workflow.file.expression.Data;
+import io.mobula.workflow.file.expression.Operator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One input of a file. As a function, it takes its checked value from the input of a run.
+ *
+ * @param items the type of the items, if this is a list
+ * @param choices the allowed values; empty if all are allowed
+ * @param fallback the default, unless the input is required
+ */
+public record InputField(
+        String name, ValueType type, ValueType items, List<Object> choices, boolean isRequired, @Nullable Object fallback)
+        implements Fn<@Nullable Object, @Nullable Object> {
+    @Override
+    public @Nullable Object apply(@Nullable Object input) {
+        Object given = input instanceof Map<?, ?> fields ? fields.get(name) : null;
+        if (given == null && isRequired) throw new IllegalArgumentException("the input \"" + name + "\" is missing");
+        if (given == null) given = fallback;
+        return given == null ? null : convert(given);
+    }
+
+    /** Throws {@link IllegalArgumentException} if the value does not fit. */
+    public Object convert(Object given) {
+        String title = "the input \"" + name + "\"";
+        Object value = type.convert(given, title);
+        if (type != ValueType.LIST) return chosen(value, title);
+        String item = "each item of " + title;
+        return ((List<?>) value)
+                .stream().map(one -> chosen(items.convert(one, item), item)).toList();
+    }
+
+    private Object chosen(Object value, String title) {
+        if (choices.isEmpty() || choices.stream().anyMatch(choice -> Operator.areEqual(choice, value))) return value;
+        throw new IllegalArgumentException(
+                title + " must be one of " + Data.json(choices) + ", but it is " + Data.describe(value));
+    }
+
+    /** A value that shows the form of this input. */
+    public @Nullable Object example() {
+        if (!isRequired) return fallback;
+        Object one = choices.isEmpty() ? (type == ValueType.LIST ? items : type).example() : choices.getFirst();
+        return type == ValueType.LIST ? List.of(one) : one;
+    }
+}

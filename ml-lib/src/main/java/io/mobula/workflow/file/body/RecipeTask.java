@@ -1,0 +1,13 @@
+package io.mobula.workflow.file.body;
+
+import io.mobula.run.exec.LoadedBody;
+import io.mobula.api.Task;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a body on the host, when the results that it reads are there, and runs it. */
+public record RecipeTask(Recipe recipe, Captured captured) implements Task<@Nullable Object>, LoadedBody {
+    @Override
+    public @Nullable Object call() throws Exception {
+        return recipe.body(captured.sources()).call();
+    }
+}

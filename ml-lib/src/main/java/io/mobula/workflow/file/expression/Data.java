@@ -1,0 +1,133 @@
+package io.mobula.workflow.file.expression;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mobula.workflow.Command;
+import io.mobula.workflow.HttpCall;
+import io.mobula.yaml.Mistake;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeParseException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The rules by which a file sees the results of steps as JSON values and as text. */
+public final class Data {
+    private static final int MOST_PLAIN_ZEROS = 100;
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.USE_LONG_FOR_INTS)
+            .build();
+
+    private Data() {}
+
+    /** The value as null, a boolean, a number, a text, a list or a map. A command and an HTTP call count as their text. */
+    public static @Nullable Object plain(@Nullable Object value) {
+        return switch (value) {
+            case null -> null;
+            case String _, Number _, Boolean _ -> value;
+            case Optional<?> optional -> plain(optional.orElse(null));
+            case Command.Result result -> result.text().stripTrailing();
+            case HttpCall.Answer answer -> answer.text();
+            case byte[] bytes -> new String(bytes, UTF_8);
+            case Collection<?> items -> items.stream().map(Data::plain).toList();
+            case Map<?, ?> fields -> {
+                var all = new LinkedHashMap<String, @Nullable Object>();
+                fields.forEach((key, field) -> all.put(String.valueOf(key), plain(field)));
+                yield all;
+            }
+            default -> JSON.convertValue(value, Object.class);
+        };
+    }
+
+    public static String json(@Nullable Object value) {
+        return JSON.writeValueAsString(plain(value));
+    }
+
+    public static String text(Object value) {
+        return switch (plain(value)) {
+            case String text -> text;
+            case Number number
+            when Double.isFinite(number.doubleValue()) && Math.abs(decimal(number).scale()) < MOST_PLAIN_ZEROS ->
+                decimal(number).toPlainString();
+            case null, default -> json(value);
+        };
+    }
+
+    public static BigDecimal decimal(Number number) {
+        return number instanceof BigDecimal exact ? exact : new BigDecimal(number.toString());
+    }
+
+    /** The beginning of a value with its type, for messages. */
+    public static String describe(@Nullable Object value) {
+        return switch (plain(value)) {
+            case null -> "null";
+            case String text -> "the text " + Mistake.quote(text);
+            case Number number -> "the number " + number;
+            case List<?> _ -> "a list";
+            case Map<?, ?> _ -> "an object";
+            case Object other -> other.toString();
+        };
+    }
+
+    /** A time, a date, or either as text. A date stands for its beginning in the zone. */
+    public static Instant time(@Nullable Object value, ZoneId zone) {
+        if (value instanceof Instant time) return time;
+        String text = value == null ? "" : text(value);
+        try {
+            return text.contains("T")
+                    ? OffsetDateTime.parse(text).toInstant()
+                    : LocalDate.parse(text).atStartOfDay(zone).toInstant();
+        } catch (DateTimeParseException malformed) {
+            throw new IllegalArgumentException(
+                    describe(value) + " is not a time such as 2026-01-31 or 2026-01-31T12:00:00Z", malformed);
+        }
+    }
+
+    /** @param title names the value in messages */
+    public static @Nullable Object parse(String json, String title) {
+        try {
+            return JSON.readValue(json, Object.class);
+        } catch (JacksonException malformed) {
+            throw new IllegalArgumentException(title + " is not JSON: it is " + describe(json));
+        }
+    }
+
+    /** A field or an item of a value. */
+    static @Nullable Object part(@Nullable Object value, Object key, String title) {
+        return switch (value) {
+            case Command.Result result when key.equals("files") -> result.files();
+            case HttpCall.Answer answer when key.equals("status") -> answer.status();
+            case HttpCall.Answer answer when key.equals("headers") -> headers(answer);
+            case Map<?, ?> fields when key instanceof String && fields.containsKey(key) -> fields.get(key);
+            case List<?> items
+            when key instanceof Long index && index < items.size() && index >= -items.size() ->
+                items.get(Math.floorMod(index, items.size()));
+            case String text when key.equals("text") -> text;
+            case String text when key.equals("json") -> parse(text, title);
+            case String text
+            when key.equals("lines") -> text.lines().filter(line -> !line.isBlank()).toList();
+            case null -> throw new MissingValueException(title + " is null");
+            case Map<?, ?> _, List<?> _, String _, Number _, Boolean _ ->
+                throw new MissingValueException(title + " is " + describe(value) + " and has no "
+                        + (key instanceof Long ? "item " : "field ") + key);
+            default -> part(plain(value), key, title);
+        };
+    }
+
+    private static Map<String, String> headers(HttpCall.Answer answer) {
+        var headers = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+        answer.headers().forEach((name, values) -> headers.put(name, String.join(", ", values)));
+        return headers;
+    }
+}

@@ -1,0 +1,234 @@
+# The JSON schema of workflow files, which `mobula workflow schema` prints as JSON. The readers in
+# io.mobula.workflow.file decide what is valid; WorkflowSchemaTest checks that this agrees with them.
+$schema: http://json-schema.org/draft-07/schema#
+title: Mobula workflow
+type: object
+required: [name, steps]
+additionalProperties: false
+properties:
+  name: {$ref: "#/definitions/text", description: The name under which the workflow is registered and started.}
+  inputs:
+    description: The inputs of a run. Expressions read them as input.NAME.
+    type: object
+    propertyNames: &name {$ref: "#/definitions/name"}
+    additionalProperties:
+      oneOf:
+        - &type {$ref: "#/definitions/type"}
+        - type: object
+          required: [type]
+          additionalProperties: false
+          properties:
+            type: *type
+            items: *type
+            choices: {description: The allowed values.}
+            default: {description: "The value if none is given; null makes the input optional."}
+  vars: {type: object, propertyNames: *name, description: Named values. Expressions read them as vars.NAME.}
+  zone: {type: string, description: "The time zone of dates and cron expressions. Default: UTC."}
+  class-path: {$ref: "#/definitions/texts", description: The jars with the records of the steps "java".}
+  defaults:
+    description: "The policies of each command, HTTP call and record that does not set them."
+    type: object
+    additionalProperties: false
+    properties:
+      retry: &retry
+        description: "The number of retries, or a rule. Default: 3 for a task."
+        oneOf:
+          - &count {type: integer, minimum: 0}
+          - type: object
+            required: [times]
+            additionalProperties: false
+            properties:
+              times: *count
+              delay: &time {$ref: "#/definitions/time"}
+              factor: {type: number, minimum: 1}
+              jitter: &share {type: number, minimum: 0, maximum: 1}
+              at-most: *time
+              "on": &texts {$ref: "#/definitions/texts"}
+      timeout: &timeout {$ref: "#/definitions/time", description: The limit for each attempt.}
+      deadline: &deadline {$ref: "#/definitions/time", description: The limit for all attempts and waits.}
+      pool: &pool
+        description: "The name of a mutex, or a pool with slots or with a rate."
+        oneOf:
+          - &text {$ref: "#/definitions/text"}
+          - type: object
+            required: [name]
+            oneOf: [{required: [slots]}, {required: [starts, per]}]
+            additionalProperties: false
+            properties:
+              name: *text
+              slots: &positive {type: integer, minimum: 1}
+              starts: *positive
+              per: *time
+              slots-per-key: *positive
+      pool-key: &key {$ref: "#/definitions/text", description: Steps of different keys take turns in a pool.}
+      cpus: &amount {type: number, minimum: 0}
+      gpus: *amount
+      memory: &size {type: string, pattern: "^\\d{1,9} ?(MiB|GiB)$"}
+      resources: &resources {type: object, properties: {memory: *size}, additionalProperties: *amount}
+      priority: &priority {enum: [low, normal, high]}
+      cache: &cache
+        description: Reuses a result of any run with the same code and values for this time.
+        oneOf:
+          - *time
+          - {type: object, required: [for], additionalProperties: false, properties: {for: *time, keys: *texts}}
+      at-most-once: &once {type: boolean, description: Never repeats a task after a crash.}
+  triggers:
+    description: The events that start runs. Each is stored as WORKFLOW.NAME.
+    type: object
+    propertyNames: *name
+    additionalProperties:
+      type: object
+      additionalProperties: false
+      oneOf: [{required: [cron]}, {required: [every]}, {required: [webhook]}, {required: [files]}, {required: [after]}]
+      dependencies: {zone: [cron], ends: [after], matching: [files], poll-every: [files]}
+      properties:
+        cron: {type: string, description: "Five fields: minute, hour, day, month, weekday."}
+        zone: {type: string}
+        every: *time
+        webhook: {type: string, description: The name of the secret with which requests are signed.}
+        files: {type: string, description: "The absolute path of a folder, or s3://bucket/prefix."}
+        matching: {type: string}
+        poll-every: *time
+        region: {type: string}
+        endpoint: {type: string}
+        credentials: {type: object, required: [key-id, key], additionalProperties: false, properties: {key-id: *text, key: *text}}
+        after: {type: string, description: The name of another workflow.}
+        ends: {oneOf: [&end {enum: [succeeded, failed, cancelled]}, {type: array, items: *end}]}
+        unless:
+          description: Starts a run only if a trigger has not fired, or a workflow has not succeeded, within a time.
+          type: object
+          required: [within]
+          oneOf: [{required: [fired]}, {required: [succeeded]}]
+          additionalProperties: false
+          properties: {fired: *text, succeeded: *text, within: *time}
+        missed: {enum: [last, all, none]}
+        overlap: {enum: [queue, skip, replace, allow]}
+        input: {type: object}
+  steps: &steps {$ref: "#/definitions/steps"}
+  result: &result {description: "The result. Default: that of the last step, if there is only one."}
+  on-failure: &failure {$ref: "#/definitions/steps", description: Steps that run after a failure. The failure stays.}
+  finally: &finally {$ref: "#/definitions/steps", description: "Steps that run at the end, also after a failure or a cancel."}
+  retry: *retry
+  timeout: *timeout
+  deadline: *deadline
+  pool: *pool
+  pool-key: *key
+  cpus: *amount
+  gpus: *amount
+  memory: *size
+  resources: *resources
+  priority: *priority
+  cache: *cache
+  at-most-once: *once
+definitions:
+  name: {type: string, pattern: "^[^\\x00-@\\[-^`{-~][^\\x00-,./:-@\\[-^`{-~]{0,99}$"}
+  text: {type: [string, number, boolean]}
+  texts: {type: [string, number, boolean, array], items: *text}
+  textMap: {type: object, additionalProperties: *text}
+  time: {type: string, pattern: "^(\\d{1,9} ?(ms|s|m|h|d) ?){1,5}$"}
+  type: {enum: [text, integer, number, boolean, date, time, url, list, object, any]}
+  condition: {type: [boolean, string], pattern: "^\\$\\{\\{[\\s\\S]*\\}\\}$"}
+  steps: {type: object, minProperties: 1, propertyNames: *name, additionalProperties: {$ref: "#/definitions/step"}}
+  step:
+    type: object
+    additionalProperties: false
+    oneOf:
+      - &command {required: [command]}
+      - &shell {required: [shell]}
+      - &script {required: [script]}
+      - required: [http]
+      - required: [java]
+      - required: [signal]
+      - required: [sleep]
+      - required: [workflow]
+      - required: [value]
+      - required: [assert]
+      - required: [steps]
+    dependencies:
+      env: &program {anyOf: [*command, *shell, *script]}
+      secrets: *program
+      files: *program
+      write: *program
+      outputs: *program
+      with: [java]
+      input: [workflow]
+      message: [assert]
+      for-each: [steps]
+      as: [for-each]
+      concurrency: [for-each]
+      min-success: [for-each]
+      result: [steps]
+      on-failure: &block {required: [steps], not: {required: [for-each]}}
+      finally: *block
+    properties:
+      command: {$ref: "#/definitions/texts", description: A program and its arguments. No shell reads them.}
+      shell: {$ref: "#/definitions/text", description: Code for sh -e. It gets values through "env".}
+      script: {$ref: "#/definitions/texts", description: "A script beside this file, and its arguments."}
+      env: &textMap {$ref: "#/definitions/textMap"}
+      secrets: &secrets {$ref: "#/definitions/textMap", description: The name of a stored secret for each key.}
+      files: {$ref: "#/definitions/texts", description: Files beside this one that the program finds in its folder.}
+      write: {type: object, description: The contents of further files in the program's folder.}
+      outputs: {$ref: "#/definitions/texts", description: Files that the program writes and later steps read.}
+      http:
+        description: "A request, or the URL of a GET."
+        type: [string, object]
+        required: [url]
+        additionalProperties: false
+        properties:
+          url: {type: string}
+          method: {enum: [GET, POST, PUT, PATCH, DELETE, HEAD, OPTIONS]}
+          headers: *textMap
+          secrets: *secrets
+          json: {description: "The body, which is sent as JSON."}
+          form: *textMap
+          body: *text
+      java: {type: string, description: The class of a record that is a Task or an Action.}
+      with: {type: object, description: The components of the record.}
+      signal:
+        description: Waits for a signal.
+        type: [string, object]
+        additionalProperties: false
+        properties:
+          name: *text
+          type: {enum: [text, integer, number, boolean, list, object, any]}
+          at-most: *time
+      sleep: *time
+      workflow: {type: string, description: "Another workflow file, which runs as a part of this run."}
+      input: {type: object}
+      value: {description: A step whose result is this value.}
+      assert: {$ref: "#/definitions/condition", description: Fails unless the condition holds.}
+      message: *text
+      for-each: {type: [array, string], description: Runs the steps for each item of this list.}
+      as: *name
+      concurrency: *positive
+      min-success: *share
+      steps: *steps
+      result: *result
+      on-failure: *failure
+      finally: *finally
+      produces: {$ref: "#/definitions/texts", description: The assets of which each success makes a version.}
+      reads: {$ref: "#/definitions/texts", description: "The assets that the step reads, besides those of earlier steps."}
+      checks:
+        description: Makes the step a check of this asset. A failure blocks the asset unless the level is warn.
+        type: [string, object]
+        required: [asset, level]
+        additionalProperties: false
+        properties: {asset: *text, level: {enum: [warn, block]}}
+      after: {$ref: "#/definitions/texts", description: "Steps that this one waits for, besides those that it reads."}
+      join:
+        description: Which ends of its dependencies let the step run.
+        enum: [all-succeeded, all-failed, all-skipped, all-done, all-done-one-succeeded, one-succeeded, one-failed,
+               one-done, none-failed, none-failed-one-succeeded, none-skipped, always]
+      when: {$ref: "#/definitions/condition", description: Skips the step unless the condition holds.}
+      retry: *retry
+      timeout: *timeout
+      deadline: *deadline
+      pool: *pool
+      pool-key: *key
+      cpus: *amount
+      gpus: *amount
+      memory: *size
+      resources: *resources
+      priority: *priority
+      cache: *cache
+      at-most-once: *once

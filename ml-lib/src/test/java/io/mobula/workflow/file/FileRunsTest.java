@@ -1,0 +1,334 @@
+package io.mobula.workflow.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.sun.net.httpserver.HttpServer;
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.run.RegisteredWorkflows;
+import io.mobula.run.RunClient;
+import io.mobula.workflow.Run;
+import io.mobula.workflow.Signal;
+import io.mobula.workflow.StepStatus;
+import io.mobula.workflow.WorkflowException;
+import io.mobula.workflow.Workflows;
+import io.mobula.workflow.file.expression.Data;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class FileRunsTest extends FileTests {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final String NASTY = "a b'\"; $(echo x) `echo y` ${{ run.id }} &=/?#\\ é";
+
+    private Optional<Mobula> session = Optional.empty();
+
+    private Mobula mobula() {
+        if (session.isEmpty())
+            session = Optional.of(Mobula.connect(ConnectOptions.embedded().withDirectory(folder.resolve("mobula"))));
+        return session.get();
+    }
+
+    @AfterEach
+    void close() {
+        session.ifPresent(Mobula::close);
+    }
+
+    private Run<Object> start(String file, Map<String, Object> input) {
+        return Workflows.on(mobula())
+                .scheduledFor(Instant.parse("2026-03-29T22:30:00Z"))
+                .start(load(file), input);
+    }
+
+    private String json(String file, Map<String, Object> input) {
+        return Data.json(start(file, input).result(LIMIT));
+    }
+
+    private String failure(Run<?> run) {
+        return assertThrows(WorkflowException.class, () -> run.result(LIMIT)).getMessage();
+    }
+
+    @Test
+    void resultsFlowThroughMapsFilesAndInnerWorkflows() {
+        write("twice.yaml", """
+                name: twice
+                inputs: {word: text, mark: {type: text, default: "!"}}
+                steps:
+                  say: {command: [echo, "${{ input.word }}${{ input.word }}${{ input.mark }}"]}
+                """);
+        assertEquals("{\"all\":[[\"a1a1!\",\"a2a2!\"],[\"b1b1!\",\"b2b2!\"]],\"copy\":\"x\",\"rows\":7}", json("""
+                name: job
+                steps:
+                  list:
+                    shell: |
+                      printf 'a\\nb\\n'
+                      echo '{"rows": [7]}' > out.json; printf x > x.bin
+                    outputs: [out.json, x.bin]
+                  each:
+                    for-each: ${{ steps.list.lines }}
+                    as: letter
+                    steps:
+                      digits:
+                        for-each: [1, 2]
+                        steps:
+                          one: {workflow: twice.yaml, input: {word: "${{ letter }}${{ item }}"}}
+                  copy:
+                    command: [cat, in.bin]
+                    write: {in.bin: "${{ steps.list.files['x.bin'] }}"}
+                result:
+                  all: ${{ steps.each }}
+                  rows: ${{ steps.list.files['out.json'].json.rows[-1] }}
+                  copy: ${{ steps.copy }}
+                """, Map.of()));
+    }
+
+    @Test
+    void expressionsGiveTheirValues() {
+        assertEquals(
+                "[\"2026-03-30 00:30\",\"2026-03-29 00:30\",\"22:30\",\"job-1\",\"${{ x }}\",\"no\",true,true,5,\"n=0.001\"]",
+                json("""
+                name: job
+                zone: Europe/Berlin
+                inputs: {limit: {type: integer, default: null}, rate: {type: number, default: 1e-3}}
+                vars: {before: "${{ shift(run.scheduled, '-1d') }}"}
+                steps:
+                  all:
+                    value:
+                      - ${{ date(run.scheduled, 'yyyy-MM-dd HH:mm') }}
+                      - ${{ date(vars.before, 'yyyy-MM-dd HH:mm') }}
+                      - ${{ date(run.scheduled, 'HH:mm', 'UTC') }}
+                      - ${{ run.id }}
+                      - $${{ x }}
+                      - no
+                      - ${{ number('2') == 2.0 and not contains('abc', 'x') }}
+                      - ${{ vars.before < run.scheduled or false }}
+                      - ${{ input.limit ?? 5 }}
+                      - n=${{ input.rate }}
+                """, Map.of()));
+    }
+
+    @Test
+    void valuesStayTextInCommands() {
+        assertEquals(Data.json(List.of(NASTY, NASTY)), json("""
+                name: job
+                inputs: {text: text}
+                steps:
+                  word: {command: [printf, "%s", "${{ input.text }}"]}
+                  variable: {shell: 'printf %s "$TEXT"', env: {TEXT: "${{ steps.word }}"}}
+                result: ["${{ steps.word }}", "${{ steps.variable }}"]
+                """, Map.of("text", NASTY)));
+    }
+
+    @Test
+    void valuesStayTextInRequests() throws IOException {
+        var seen = new CopyOnWriteArrayList<String>();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            byte[] body = exchange.getRequestBody().readAllBytes();
+            seen.add(exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("X-Name"));
+            exchange.sendResponseHeaders(201, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        server.start();
+        try {
+            String file = """
+                    name: job
+                    inputs: {api: url, id: text, name: text, text: text}
+                    steps:
+                      post:
+                        retry: 0
+                        http:
+                          url: ${{ input.api }}/items/${{ input.id }}?q=${{ input.id }}
+                          headers: {X-Name: "${{ input.name }}"}
+                          json: {said: "<${{ input.text }}>"}
+                    result: ["${{ steps.post.status }}", "${{ steps.post.json.said }}"]
+                    """;
+            String api = "http://localhost:" + server.getAddress().getPort() + "/";
+            assertEquals(
+                    Data.json(List.of(201, "<" + NASTY + "\n>")),
+                    json(file, Map.of("api", api, "id", "../a b&c=#", "name", "Al", "text", NASTY + "\n")));
+            assertContains(
+                    "must be one line of ASCII",
+                    failure(start(file, Map.of("api", api, "id", "1", "name", "Al\r\nX-Admin: 1", "text", ""))));
+            assertContains(
+                    "would change the path",
+                    failure(start(file, Map.of("api", api, "id", "..", "name", "Al", "text", ""))));
+            assertEquals(List.of("/items/..%2Fa%20b%26c%3D%23?q=..%2Fa%20b%26c%3D%23 Al"), seen);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void conditionsJoinsAndSignalsChooseTheSteps() {
+        Run<Object> run = start("""
+                name: job
+                steps:
+                  approve: {signal: {type: boolean}}
+                  late: {signal: {type: boolean, at-most: 1ms}}
+                  yes: {when: "${{ steps.approve }}", value: approved}
+                  no: {when: "${{ steps.late ?? false }}", value: late}
+                  broken: {command: "false", retry: 0}
+                  end:
+                    join: all-done
+                    value: ["${{ steps.no ?? steps.yes }}", "${{ skipped(steps.no) }}", "${{ failed(steps.broken) }}"]
+                """, Map.of());
+        run.send(Signal.of("approve", Boolean.class), true);
+        assertEquals(List.of("approved", true, true), run.result(LIMIT));
+    }
+
+    @Test
+    void handlersRunAndTheFailureStays() throws IOException {
+        Path log = folder.resolve("log");
+        assertContains("only 2 rows", failure(start("""
+                name: job
+                inputs: {log: text}
+                steps:
+                  count: {command: [echo, 2]}
+                  check: {assert: "${{ number(steps.count) > 5 }}", message: "only ${{ steps.count }} rows"}
+                on-failure:
+                  alert: {shell: 'echo "$STEP" >> "$LOG"', env: {STEP: "${{ failure.path }}", LOG: &log "${{ input.log }}"}}
+                finally:
+                  clean: {shell: 'echo clean >> "$LOG"', env: {LOG: *log}}
+                """, Map.of("log", log.toString()))));
+        assertEquals("main/check\nclean\n", Files.readString(log, UTF_8));
+    }
+
+    @Test
+    void aWrongInputFailsTheRunBeforeItsFirstStep() {
+        Run<Object> run = start("""
+                name: job
+                inputs: {day: date, size: {type: text, choices: [s, m], default: s}}
+                steps: {a: {command: "true", join: always}}
+                """, Map.of("dai", "2026-01-01", "size", "xl"));
+        String message = failure(run);
+        assertContains("\"dai\" is unknown (Did you mean \"day\"?); the input \"day\" is missing;", message);
+        assertContains("must be one of [\"s\",\"m\"]", message);
+        assertEquals(List.of(), run.steps());
+    }
+
+    private StepStatus.State stateOfStep(String file, Map<String, Object> input) {
+        Run<Object> run = start(file, input);
+        run.result(LIMIT);
+        return run.steps().getFirst().state();
+    }
+
+    @Test
+    void theCacheIgnoresLayoutAndUnreadInputsButNotScripts() {
+        write("a.sh", "echo 1");
+        String file = """
+                name: job
+                inputs: {a: text, b: text}
+                steps:
+                  s: {script: [a.sh, "${{ input.a }}"], env: {X: x, Y: x}, cache: 1d}
+                """;
+        String other = """
+                steps: # a comment
+                  s:
+                    cache: 24h
+                    env: {Y: &x x, X: *x}
+                    script: ['a.sh', '${{input.a}}']
+                inputs: {b: text, a: text}
+                name: job
+                """;
+        assertEquals(StepStatus.State.SUCCEEDED, stateOfStep(file, Map.of("a", "1", "b", "1")));
+        assertEquals(StepStatus.State.CACHED, stateOfStep(other, Map.of("a", "1", "b", "2")));
+        assertEquals(StepStatus.State.SUCCEEDED, stateOfStep(file, Map.of("a", "2", "b", "1")));
+        write("a.sh", "echo 2");
+        assertEquals(StepStatus.State.SUCCEEDED, stateOfStep(file, Map.of("a", "1", "b", "1")));
+    }
+
+    private Printed runWithRecords(int factor) {
+        Path source = write("Shop.java", """
+                package shop;
+                import io.mobula.api.Task;
+                public class Shop {
+                    record Rows(int count) {}
+                    record Load(int count) implements Task<Rows> { public Rows call() { return new Rows(count * %d); } }
+                    record Tell(Rows rows, String unit) implements Task<String> { public String call() { return rows.count() + unit; } }
+                }
+                """.formatted(factor));
+        String[] options = {"-proc:none", "-cp", System.getProperty("java.class.path"), "-d", folder + "/classes", source.toString()};
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, options));
+        Path file = write("w.yaml", """
+                name: job
+                class-path: classes
+                inputs: {n: integer}
+                steps:
+                  load: {java: shop.Shop.Load, with: {count: "${{ input.n }}"}, cache: 1d}
+                  tell: {java: shop.Shop$Tell, with: {rows: "${{ steps.load }}", unit: " of ${{ steps.load.count }}"}}
+                """);
+        Printed printed = command(this::mobula, "run", file, "{\"n\": 3}");
+        close();
+        session = Optional.empty();
+        return printed;
+    }
+
+    @Test
+    void recordsOfAJarAreStepsAndTheirCodeIsInTheCacheKey() {
+        Printed first = runWithRecords(2);
+        assertEquals("6 of 6\n", first.out(), first.err());
+        assertContains("load cached", runWithRecords(2).err());
+        assertEquals("9 of 9\n", runWithRecords(3).out());
+    }
+
+    @Test
+    void applyRegistersOnceAndPlanChangesNothing() {
+        String text = """
+                name: job
+                inputs: {who: {type: text, default: world}}
+                steps: {a: {value: "hello ${{ input.who }}"}}
+                """;
+        Path file = write("w.yaml", text);
+        assertContains("job would be registered", command(this::mobula, "plan", file).out());
+        var registered = new RegisteredWorkflows(RunClient.of(mobula()));
+        assertEquals(List.of(), registered.list());
+        assertContains("job is registered", command(this::mobula, "apply", file).out());
+        var first = registered.find("job").orElseThrow();
+        assertEquals("{\"who\":\"world\"}", first.exampleInput());
+        write("w.yaml", "# a comment\n" + text);
+        assertContains("job is up to date", command(this::mobula, "apply", file).out());
+        write("w.yaml", text.replace("{value: \"hello", "{timeout: 5m, value: \"bye"));
+        assertContains(
+                "  ~ a: body has changed\n  ~ a: timeout is added: 5m\n",
+                command(this::mobula, "plan", file).out());
+        assertEquals(first, registered.find("job").orElseThrow());
+        String id = registered.start("job", "null", Optional.empty()).id();
+        assertEquals("hello world", Workflows.on(mobula()).find(id).orElseThrow().result(LIMIT));
+    }
+
+    @Test
+    void runShowsProgressAndFailures() {
+        Path file = write("w.yaml", "name: job\nsteps: {a: {shell: 'echo out; exit 3', retry: 1}}");
+        Printed printed = command(this::mobula, "run", file);
+        assertEquals(1, printed.exitCode());
+        for (String line : List.of("a started", "a | out", "a attempt 2", "Run job-1 has failed", "exit code 3"))
+            assertContains(line, printed.err());
+    }
+
+    @Test
+    void aFileWithMistakesOpensNoSession() {
+        Path good = write("good.yaml", "name: job\nsteps: {a: {sleep: 1s}}");
+        Path bad = write("bad.yaml", "name: other");
+        assertEquals(2, command(this::mobula, "apply", good, bad).exitCode());
+        Printed lint = command(this::mobula, "lint", bad, good);
+        assertEquals(2, lint.exitCode());
+        assertContains("good.yaml is valid", lint.out());
+        assertContains("bad.yaml:1:1: \"steps\" is missing", lint.err());
+        assertEquals(Optional.empty(), session);
+    }
+}

@@ -1,0 +1,70 @@
+package io.mobula.workflow.file;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.CommandProvider;
+import io.mobula.workflow.Workflow;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A folder for workflow files, and the command that reads them. */
+abstract class FileTests {
+    record Printed(int exitCode, String out, String err) {}
+
+    private record TextTerminal(PrintWriter out, PrintWriter err, Supplier<Mobula> session)
+            implements CommandProvider.Terminal {
+        @Override
+        public void table(List<String> titles, List<List<String>> rows) {}
+
+        @Override
+        public Mobula mobula() {
+            return session.get();
+        }
+    }
+
+    @TempDir
+    Path folder;
+
+    Path write(String name, String text) {
+        try {
+            return Files.writeString(folder.resolve(name), text);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    Workflow<Map<String, Object>, Object> load(String text) {
+        return WorkflowFile.load(write("w.yaml", text));
+    }
+
+    /** The messages, without the folder. */
+    String mistakes(Path file) {
+        return assertThrows(WorkflowFileException.class, () -> WorkflowFile.load(file))
+                .getMessage()
+                .replace(folder + "/", "");
+    }
+
+    static Printed command(Supplier<Mobula> session, Object... arguments) {
+        var out = new StringWriter();
+        var err = new StringWriter();
+        int exitCode = new WorkflowCommand()
+                .run(
+                        List.of(arguments).stream().map(String::valueOf).toList(),
+                        new TextTerminal(new PrintWriter(out), new PrintWriter(err), session));
+        return new Printed(exitCode, out.toString(), err.toString());
+    }
+
+    static void assertContains(String part, String text) {
+        assertTrue(text.contains(part), () -> "expected: " + part + "\nin: " + text);
+    }
+}
