@@ -1,10 +1,10 @@
 package io.mobula.workflow;
 
-import io.mobula.run.exec.LoadedBody;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.exec.LoadedBody;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.exec.TaskAssets;
 import io.mobula.run.log.RecordWriter;

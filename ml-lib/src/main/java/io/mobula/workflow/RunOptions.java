@@ -67,7 +67,8 @@ record RunOptions(
         @Override
         public Fingerprint fingerprint() {
             Fingerprint all = steps.fingerprint().with("policies of the run", false, policy);
-            return poolKey.map(key -> all.with("pool key of the run", true, key)).orElse(all);
+            return poolKey.map(key -> all.with("pool key of the run", true, key))
+                    .orElse(all);
         }
 
         @Override

@@ -2,7 +2,6 @@ package io.mobula.workflow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.OptionalInt;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.PrintableText;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -44,7 +44,7 @@ final class ValueText {
     private static final int MOST_DEPTH = 300;
 
     private final Function<WiredOut<?>, String> outs;
-    private final Map<Object, String> known = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, String> known = new IdentityHashMap<>();
     private final Map<String, String> files = new TreeMap<>();
     private int depth;
 
@@ -111,7 +111,8 @@ final class ValueText {
     /** The components of a record, without those that are empty or false. So a new, unused policy changes no hash. */
     static Map<String, Object> parts(Record record) {
         var parts = new LinkedHashMap<String, Object>();
-        var unset = new ArrayList<@Nullable Object>(List.of(Optional.empty(), OptionalInt.empty(), List.of(), Map.of(), false, ""));
+        var unset = new ArrayList<@Nullable Object>(
+                List.of(Optional.empty(), OptionalInt.empty(), List.of(), Map.of(), false, ""));
         unset.add(null);
         for (RecordComponent component : record.getClass().getRecordComponents()) {
             try {

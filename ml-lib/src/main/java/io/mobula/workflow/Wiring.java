@@ -126,7 +126,9 @@ public final class Wiring {
     /** The reason why the run was started, such as the new files or the body of a webhook. */
     public Out<Cause> cause() {
         return GraphBuilder.current()
-                .derive("cause", List.of(),
+                .derive(
+                        "cause",
+                        List.of(),
                         call -> call.scope().save(Cause.of(call.scope().cause()), "the cause of the run"));
     }
 }

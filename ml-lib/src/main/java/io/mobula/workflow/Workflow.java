@@ -10,7 +10,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -186,7 +185,9 @@ public final class Workflow<I extends @Nullable Object, O extends @Nullable Obje
 
     /** The class of the user's program that contains the definition. */
     Class<?> owner() {
-        return function() instanceof LoadedDefinition loaded ? loaded.owner() : function().getClass().getNestHost();
+        return function() instanceof LoadedDefinition loaded
+                ? loaded.owner()
+                : function().getClass().getNestHost();
     }
 
     @Override

@@ -136,8 +136,13 @@ public final class Workflows {
         JsonInput input = JsonInput.of(workflow.inputType());
         String example =
                 workflow.function() instanceof LoadedDefinition loaded ? loaded.exampleInput() : input.example();
-        var registration =
-                new Registration(workflow.name(), client.storage().program(), client.now(), input.typeName(), example, workflow.program().assetCode());
+        var registration = new Registration(
+                workflow.name(),
+                client.storage().program(),
+                client.now(),
+                input.typeName(),
+                example,
+                workflow.program().assetCode());
         Value fingerprint = values(workflow).save(workflow.fingerprint().toText(), "the fingerprint of " + workflow);
         new RegisteredWorkflows(client).register(registration, define(workflow), fingerprint);
     }

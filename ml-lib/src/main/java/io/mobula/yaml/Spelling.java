@@ -44,7 +44,7 @@ public final class Spelling {
         String one = first.toLowerCase(Locale.ROOT).replace('_', '-');
         String other = second.toLowerCase(Locale.ROOT).replace('_', '-');
         int[] row = IntStream.rangeClosed(0, other.length()).toArray();
-        for (char letter : one.toCharArray()) {
+        for (int letter : one.chars().toArray()) {
             int diagonal = row[0]++;
             for (int i = 1; i < row.length; i++) {
                 int replaced = diagonal + (letter == other.charAt(i - 1) ? 0 : 1);

@@ -178,9 +178,9 @@ public final class YamlParser {
             } else if (key.isPlain() && key.text().equals("<<")) {
                 mistakes.accept(
                         key.mistake("YAML 1.2 has no merge key. Repeat the keys, with an alias for each value"));
-            } else if (fields.putIfAbsent(key.text(), field) instanceof Field first) {
+            } else if (fields.putIfAbsent(key.text(), field) != null) {
                 mistakes.accept(key.mistake(quote(key.text()) + " is given twice, first in line "
-                        + first.key().place().line() + ". Delete or rename one"));
+                        + fields.get(key.text()).key().place().line() + ". Delete or rename one"));
             }
         }
         return fields;

@@ -1,6 +1,5 @@
 package io.mobula.run.exec;
 
-import java.util.function.Function;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.time.LocalDate;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -78,7 +78,10 @@ public final class JsonInput {
 
     /** Converts the value of a field of this type, which may be null. */
     public @Nullable Object convertField(String json, String name) {
-        return read(json, problem -> new IllegalArgumentException(name + " is not of type " + type.getRawClass().getSimpleName() + ": " + shortened(problem)));
+        return read(
+                json,
+                problem -> new IllegalArgumentException(
+                        name + " is not of type " + type.getRawClass().getSimpleName() + ": " + shortened(problem)));
     }
 
     private @Nullable Object read(String json, Function<String, IllegalArgumentException> misfit) {
@@ -105,10 +108,7 @@ public final class JsonInput {
 
     private IllegalArgumentException misfit(String problem) {
         return new IllegalArgumentException("The input is not of type %s: %s. Start a new run with an input like %s"
-                .formatted(
-                        type.getRawClass().getSimpleName(),
-                        shortened(problem),
-                        example()));
+                .formatted(type.getRawClass().getSimpleName(), shortened(problem), example()));
     }
 
     private static String shortened(String problem) {

@@ -22,12 +22,11 @@ record AssetOptions(List<String> produces, List<String> reads, Optional<Check> c
         problems.check(() -> step.exclude("checks", "produces"));
         problems.check(() -> step.exclude("checks", "reads"));
         return new AssetOptions(
-                names(step, "produces", values),
-                names(step, "reads", values),
-                problems.read(step, "checks", node -> {
+                names(step, "produces", values), names(step, "reads", values), problems.read(step, "checks", node -> {
                     if (!node.isMapping()) return new Check(name(node, values), CheckLevel.BLOCK);
                     problems.allow(node, List.of("asset", "level"));
-                    return new Check(name(node.get("asset"), values), node.get("level").constant(CheckLevel.class));
+                    return new Check(
+                            name(node.get("asset"), values), node.get("level").constant(CheckLevel.class));
                 }));
     }
 

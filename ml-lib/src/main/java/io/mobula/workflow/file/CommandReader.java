@@ -121,7 +121,9 @@ final class CommandReader {
             String text = word instanceof Literal(String fixed) ? fixed : "";
             if (isFromRun(word) && words.isEmpty())
                 throw item.mistake("a value cannot choose the program. Write its name, or use steps with \"when\"");
-            if (isFromRun(word) && afterInterpreter && CODE_OPTION.matcher(previous).matches())
+            if (isFromRun(word)
+                    && afterInterpreter
+                    && CODE_OPTION.matcher(previous).matches())
                 throw item.mistake("a value cannot be part of the code after " + previous + ". " + PASS_AS_DATA);
             if (RUNS_CODE.matcher(previous).matches()) checkScript(item, text, words.size() == 1);
             // Options that follow the name of a script belong to the script.

@@ -13,7 +13,8 @@ import java.util.Map;
  * @param inputs by names such as {@code input.day}
  * @param defaults the policies of tasks that do not set them
  */
-record FileContext(WorkflowReader reader, Path path, Map<String, InputField> inputs, Map<String, PolicyReader.Change> defaults) {
+record FileContext(
+        WorkflowReader reader, Path path, Map<String, InputField> inputs, Map<String, PolicyReader.Change> defaults) {
     Problems problems() {
         return reader.problems();
     }

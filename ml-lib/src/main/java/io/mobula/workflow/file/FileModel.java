@@ -1,20 +1,26 @@
 package io.mobula.workflow.file;
 
-import io.mobula.workflow.file.body.CauseFields;
-import java.util.Set;
 import io.mobula.workflow.Out;
 import io.mobula.workflow.Wiring;
+import io.mobula.workflow.file.body.CauseFields;
 import io.mobula.workflow.file.body.InputCheck;
 import io.mobula.workflow.file.body.InputField;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A file that has been read and checked.
  *
  * @param used the names that its expressions read
  */
-record FileModel(String name, ZoneId zone, InputCheck input, Step steps, Set<String> used, List<TriggerReader.Declared> triggers) {
+record FileModel(
+        String name,
+        ZoneId zone,
+        InputCheck input,
+        Step steps,
+        Set<String> used,
+        List<TriggerReader.Declared> triggers) {
     /** Each step waits for the check of the input, so a wrong input fails the run before its first step. */
     Out<Object> wire(Wiring w, Out<Object> given) {
         Outs outs = Outs.root(w, input.fields().isEmpty() ? List.of() : List.of(given.map(input)));

@@ -42,7 +42,8 @@ record FileRun(
                 ? workflows.startOnce(key.get(), file.workflow(), input)
                 : workflows.start(file.workflow(), input);
         terminal.recordChange("startRun", run.id());
-        tell("Run " + run.id() + (isLocal ? " runs in this process." : " runs on the cluster, also if you end this command."));
+        tell("Run " + run.id()
+                + (isLocal ? " runs in this process." : " runs on the cluster, also if you end this command."));
         var progress = new RunProgress(RunClient.of(mobula).store(), run.id(), isLocal, this::tell);
         while (true) {
             try {
@@ -68,7 +69,8 @@ record FileRun(
 
     /** A text is printed as it is, and any other value as JSON. */
     private void print(@Nullable Object result) {
-        if (result != null) Data.text(result).lines().forEach(line -> terminal.out().println(line));
+        if (result != null)
+            Data.text(result).lines().forEach(line -> terminal.out().println(line));
     }
 
     private void tell(String line) {

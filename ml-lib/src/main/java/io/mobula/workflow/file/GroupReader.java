@@ -2,6 +2,7 @@ package io.mobula.workflow.file;
 
 import static io.mobula.workflow.file.VisibleNames.STEPS;
 
+import io.mobula.run.exec.FanOut;
 import io.mobula.workflow.GraphBlock;
 import io.mobula.workflow.GraphMap;
 import io.mobula.workflow.Out;
@@ -9,7 +10,6 @@ import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Names;
 import io.mobula.workflow.file.expression.Shape;
-import io.mobula.run.exec.FanOut;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
 import java.util.LinkedHashMap;
@@ -69,15 +69,16 @@ record GroupReader(FileContext file) {
 
     Step block(YamlNode node, StepOptions options, VisibleNames names) {
         Problems problems = file.problems();
-        Optional<Step> onFailure =
-                problems.read(node, "on-failure", steps -> group(steps, Optional.empty(), names.inner("failure", FAILURE)));
+        Optional<Step> onFailure = problems.read(
+                node, "on-failure", steps -> group(steps, Optional.empty(), names.inner("failure", FAILURE)));
         Optional<Step> last = problems.read(node, "finally", steps -> group(steps, Optional.empty(), names.inner()));
         Step body = body(node, names.inner());
         return new Step(body.shape(), outs -> {
             GraphBlock block = options.apply(outs.w().block(options.name()), outs);
             if (onFailure.isPresent())
                 block = block.onFailure(failure -> onFailure.get().wiring().wire(outs.inner("failure", failure)));
-            if (last.isPresent()) block = block.andFinally(() -> last.get().wiring().wire(outs.inner()));
+            if (last.isPresent())
+                block = block.andFinally(() -> last.get().wiring().wire(outs.inner()));
             return block.run(() -> untyped(body.wiring().wire(outs.inner())));
         });
     }
@@ -92,7 +93,8 @@ record GroupReader(FileContext file) {
         double share = problems.read(node, "min-success", value -> new FanOut(1, value.number()).minSuccess())
                 .orElse(FanOut.DEFAULT.minSuccess());
         if (!node.has("steps")) throw node.mistake("\"for-each\" needs \"steps\" with the steps for each item");
-        Step body = body(node, values.names().inner(item, isList ? items.shape().others().orElseThrow() : Shape.ANY));
+        Step body = body(
+                node, values.names().inner(item, isList ? items.shape().others().orElseThrow() : Shape.ANY));
         return new Step(Shape.listOf(body.shape()), outs -> {
             Expression list = items.expression();
             Out<List<Object>> all = untyped(isList ? outs.value(list) : outs.derive(list, true));

@@ -2,14 +2,13 @@ package io.mobula.workflow.file;
 
 import static io.mobula.yaml.Mistake.quote;
 
-import io.mobula.workflow.file.body.InputField;
-import io.mobula.workflow.file.body.ValueType;
 import io.mobula.workflow.file.body.HttpRecipe;
 import io.mobula.workflow.file.body.HttpRecipe.Encoding;
+import io.mobula.workflow.file.body.InputField;
+import io.mobula.workflow.file.body.ValueType;
 import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Expression.Literal;
-import io.mobula.workflow.file.expression.Shape;
 import io.mobula.workflow.file.expression.Template;
 import io.mobula.yaml.YamlNode;
 import java.util.List;
@@ -46,7 +45,8 @@ record HttpReader(ValueReader values, Map<String, InputField> inputs) {
         Expression content = switch (encoding) {
             case JSON -> values.data(node.get("json")).expression();
             case FORM -> form(node);
-            case TEXT -> problems.read(node, "body", body -> body(body, headers)).orElse(EMPTY);
+            case TEXT ->
+                problems.read(node, "body", body -> body(body, headers)).orElse(EMPTY);
         };
         String method = problems.read(node, "method", HttpReader::method)
                 .orElse(encoding != Encoding.TEXT || node.has("body") ? "POST" : "GET");
@@ -91,14 +91,16 @@ record HttpReader(ValueReader values, Map<String, InputField> inputs) {
         Expression value = values.template(field.value()).expression();
         for (Expression part : Template.parts(value))
             if (part instanceof Literal(String text)) {
-                var _ = field.value().checked(() -> HttpRecipe.header(field.key().text(), text));
+                var _ = field.value()
+                        .checked(() -> HttpRecipe.header(field.key().text(), text));
             }
         return value;
     }
 
     private Expression form(YamlNode request) {
         var fields = new TreeMap<String, Checked>();
-        values.problems().eachField(request, "form", field -> fields.put(field.key().text(), values.template(field.value())));
+        values.problems()
+                .eachField(request, "form", field -> fields.put(field.key().text(), values.template(field.value())));
         return ValueReader.object(fields).expression();
     }
 
@@ -106,7 +108,8 @@ record HttpReader(ValueReader values, Map<String, InputField> inputs) {
     private Expression body(YamlNode node, Map<String, Expression> headers) {
         Expression body = values.template(node).expression();
         boolean isStructured = node.text().matches("(?s)\\s*[{\\[<].*")
-                || (headers.get(CONTENT_TYPE) instanceof Literal(String type) && type.matches("(?i).*(json|xml|form).*"));
+                || (headers.get(CONTENT_TYPE) instanceof Literal(String type)
+                        && type.matches("(?i).*(json|xml|form).*"));
         if (isStructured && body instanceof Expression.Text && !ValueReader.isConstant(body))
             throw node.mistake("a value could break the form of this body. Use \"json\" or \"form\", which encode"
                     + " values, or make the whole body in an earlier step");

@@ -1,15 +1,10 @@
 package io.mobula.workflow.file;
 
 import io.mobula.workflow.Workflow;
-import io.mobula.workflow.file.body.InputField;
 import io.mobula.workflow.file.expression.Checked;
-import io.mobula.workflow.file.expression.Shape;
-import io.mobula.workflow.file.expression.Sources;
 import io.mobula.yaml.YamlNode;
 import io.mobula.yaml.YamlText;
-import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Reads a step {@code workflow}, and checks its input against that of the other file. */
 record InnerWorkflowReader(FileContext file, ValueReader values) {
@@ -25,5 +20,4 @@ record InnerWorkflowReader(FileContext file, ValueReader values) {
                 found.get().model().steps().shape(),
                 outs -> options.task(outs).workflow(inner, GroupReader.untyped(outs.value(input.expression()))));
     }
-
 }

@@ -1,13 +1,11 @@
 package io.mobula.workflow.file;
 
-import java.util.Collections;
-import io.mobula.workflow.Workflow;
 import io.mobula.workflow.file.body.InputField;
 import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.Shape;
 import io.mobula.workflow.file.expression.Sources;
 import io.mobula.yaml.YamlNode;
-import io.mobula.yaml.YamlText;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,7 +15,8 @@ record InputArguments(ValueReader values, List<InputField> fields) {
     /** @param owner where a missing input is reported if none is given */
     Checked read(Optional<YamlNode> given, YamlNode owner) {
         Problems problems = values.problems();
-        given.ifPresent(node -> problems.allow(node, fields.stream().map(InputField::name).toList()));
+        given.ifPresent(node ->
+                problems.allow(node, fields.stream().map(InputField::name).toList()));
         var arguments = new TreeMap<String, Checked>();
         for (InputField field : fields) {
             Optional<YamlNode> node = given.flatMap(all -> all.find(field.name()));
@@ -35,7 +34,7 @@ record InputArguments(ValueReader values, List<InputField> fields) {
         Checked value = isText ? values.template(node) : values.data(node, kind);
         if ((isText || value.shape().mayBe(kind)) && ValueReader.isConstant(value.expression())) {
             Object constant = node.checked(() -> value.expression().evaluate(Sources.NONE));
-            var _ = node.checked(() -> field.apply(Collections.singletonMap(field.name(), constant)));
+            var _ = node.checked(() -> field.valueIn(Collections.singletonMap(field.name(), constant)));
         }
         return value;
     }

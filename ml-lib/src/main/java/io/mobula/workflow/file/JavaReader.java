@@ -1,13 +1,12 @@
 package io.mobula.workflow.file;
 
-import java.lang.reflect.Method;
-import io.mobula.workflow.Command;
-import io.mobula.workflow.HttpCall;
 import io.mobula.api.Action;
 import io.mobula.api.Task;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CodeHash;
+import io.mobula.workflow.Command;
+import io.mobula.workflow.HttpCall;
 import io.mobula.workflow.file.body.RecordRecipe;
 import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.Expression;
@@ -15,6 +14,7 @@ import io.mobula.workflow.file.expression.Shape;
 import io.mobula.workflow.file.expression.Sources;
 import io.mobula.yaml.YamlNode;
 import java.lang.invoke.MethodHandleInfo;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,15 +29,19 @@ record JavaReader(ValueReader values, ProgramLoader classes) {
         Class<?> type = classes.find(name);
         boolean isTask = Task.class.isAssignableFrom(type);
         if (!type.isRecord() || isTask == Action.class.isAssignableFrom(type))
-            throw name.mistake(type.getName() + " must be a record that implements either io.mobula.api.Task or Action");
+            throw name.mistake(
+                    type.getName() + " must be a record that implements either io.mobula.api.Task or Action");
         try {
             int before = values.problems().count();
             List<Expression> arguments = arguments(type, step);
             if (values.problems().count() > before) return Step.BROKEN;
             var recipe = new RecordRecipe(type, name.checked(() -> codeHash(type, isTask)), arguments);
-            if (isTask || !recipe.isConstant() || options.assets().check().isPresent()) return StepReader.task(options, name, recipe, result(type));
+            if (isTask || !recipe.isConstant() || options.assets().check().isPresent())
+                return StepReader.task(options, name, recipe, result(type));
             var action = (Action) name.checked(() -> recipe.create(Sources.NONE));
-            return new Step(Shape.ANY, outs -> options.assets().declare(options.task(outs)).run(action));
+            return new Step(
+                    Shape.ANY,
+                    outs -> options.assets().declare(options.task(outs)).run(action));
         } catch (LinkageError | TypeNotPresentException broken) {
             throw name.mistake("the class cannot be loaded: " + broken);
         }
@@ -47,8 +51,8 @@ record JavaReader(ValueReader values, ProgramLoader classes) {
         Problems problems = values.problems();
         List<RecordComponent> components = List.of(type.getRecordComponents());
         Optional<YamlNode> with = step.find("with");
-        with.ifPresent(given ->
-                problems.allow(given, components.stream().map(RecordComponent::getName).toList()));
+        with.ifPresent(given -> problems.allow(
+                given, components.stream().map(RecordComponent::getName).toList()));
         var arguments = new ArrayList<Expression>();
         for (RecordComponent component : components)
             problems.check(() -> arguments.add(argument(
@@ -61,7 +65,8 @@ record JavaReader(ValueReader values, ProgramLoader classes) {
     }
 
     private Expression argument(RecordComponent component, YamlNode node) {
-        Checked value = component.getType() == String.class && node.isSingle() ? values.template(node) : values.data(node);
+        Checked value =
+                component.getType() == String.class && node.isSingle() ? values.template(node) : values.data(node);
         if (ValueReader.isConstant(value.expression())) {
             var _ = node.checked(() -> RecordRecipe.convert(value.expression().evaluate(Sources.NONE), component));
         }
@@ -82,10 +87,11 @@ record JavaReader(ValueReader values, ProgramLoader classes) {
         return Arrays.stream(type.getDeclaredMethods())
                 .filter(method -> method.getName().equals("call") && method.getParameterCount() == 0)
                 .map(Method::getReturnType)
-                .filter(result -> result.isRecord() && result != Command.Result.class && result != HttpCall.Answer.class)
+                .filter(result ->
+                        result.isRecord() && result != Command.Result.class && result != HttpCall.Answer.class)
                 .findFirst()
                 .map(result -> Shape.object(Arrays.stream(result.getRecordComponents())
-                .collect(Collectors.toMap(RecordComponent::getName, _ -> Shape.ANY))))
+                        .collect(Collectors.toMap(RecordComponent::getName, _ -> Shape.ANY))))
                 .orElse(Shape.ANY);
     }
 }

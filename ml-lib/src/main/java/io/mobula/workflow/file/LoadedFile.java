@@ -8,14 +8,16 @@ import java.util.Objects;
 record LoadedFile(Path path, FileModel model, Workflow<Object, Object> workflow) {
     /** Throws {@link WorkflowFileException} with all mistakes. */
     @SuppressWarnings("unchecked") // the class is used only to convert JSON
-    static LoadedFile read(Path path, ClassLoader loader) {
+    static LoadedFile read(Path path, ProgramLoader classes) {
         FileSet files = FileSet.beside(path);
-        var classes = new ProgramLoader(loader);
         Path main = Objects.requireNonNullElse(path.getFileName(), path);
         FileModel model = new WorkflowReader(files, classes).readMain(main);
         boolean hasInput = !model.input().fields().isEmpty();
         var definition = new FileDefinition(
-                main.toString(), files.contents(), classes.owner(), hasInput ? model.input().example() : "null");
+                main.toString(),
+                files.contents(),
+                classes.owner(),
+                hasInput ? model.input().example() : "null");
         Class<?> input = hasInput ? Object.class : Void.class;
         return new LoadedFile(path, model, Workflow.define(model.name(), (Class<Object>) input, definition));
     }

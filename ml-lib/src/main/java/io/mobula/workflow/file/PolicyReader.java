@@ -1,29 +1,39 @@
 package io.mobula.workflow.file;
 
-import io.mobula.run.exec.TaskOptions;
-import io.mobula.workflow.GraphPolicies;
-import io.mobula.workflow.file.expression.Expression;
-import java.util.Optional;
 import io.mobula.api.Priority;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
+import io.mobula.run.exec.TaskOptions;
 import io.mobula.workflow.Cache;
+import io.mobula.workflow.GraphPolicies;
 import io.mobula.workflow.Policies;
 import io.mobula.workflow.Pool;
+import io.mobula.workflow.file.expression.Expression;
 import io.mobula.yaml.YamlNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 
 /** Reads the policies of a step. Each key is the name of a method of {@link Policies}. */
 record PolicyReader(ValueReader values, ProgramLoader classes) {
     static final List<String> KEYS = List.of(
-            "retry", "timeout", "deadline", "pool", "pool-key", "cpus", "gpus", "memory", "resources", "priority", "cache", "at-most-once");
+            "retry",
+            "timeout",
+            "deadline",
+            "pool",
+            "pool-key",
+            "cpus",
+            "gpus",
+            "memory",
+            "resources",
+            "priority",
+            "cache",
+            "at-most-once");
 
     /** Returns options of the same class as it gets. */
     interface Change extends BiFunction<GraphPolicies<?>, Outs, GraphPolicies<?>> {}
@@ -82,7 +92,8 @@ record PolicyReader(ValueReader values, ProgramLoader classes) {
 
     private Change poolKey(YamlNode node) {
         Expression key = values.withoutJoin().template(node).expression();
-        if (!ValueReader.isConstant(key)) return (options, outs) -> options.poolKey(outs.value(new Expression.Text(List.of(key))));
+        if (!ValueReader.isConstant(key))
+            return (options, outs) -> options.poolKey(outs.value(new Expression.Text(List.of(key))));
         String text = values.fixed(node);
         var _ = TaskOptions.ofPoolKey(text);
         return (options, _) -> options.poolKey(text);

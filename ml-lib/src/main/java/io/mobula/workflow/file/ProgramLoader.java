@@ -1,5 +1,6 @@
 package io.mobula.workflow.file;
 
+import java.util.Optional;
 import io.mobula.yaml.ClassPath;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
@@ -22,15 +23,23 @@ final class ProgramLoader {
     }
 
     private final ClassLoader loader;
+    private final Optional<Jars> jars;
     private Class<?> owner = ProgramLoader.class;
 
-    /** Only {@link Jars} follow the key {@code class-path}. Any other loader is that of a program, and must have the classes. */
+    /** With the classes of a program. The key {@code class-path} has no effect. */
     ProgramLoader(ClassLoader loader) {
         this.loader = loader;
+        this.jars = Optional.empty();
+    }
+
+    /** Adds the {@code class-path} of each file to the jars. */
+    ProgramLoader(Jars jars) {
+        this.loader = jars;
+        this.jars = Optional.of(jars);
     }
 
     void addClassPath(YamlNode node, Path folder) {
-        if (loader instanceof Jars jars) jars.add(ClassPath.of(node, folder));
+        jars.ifPresent(all -> all.add(ClassPath.of(node, folder)));
     }
 
     /** Finds a class by its binary name, or by a name with a dot before a nested class. */
@@ -44,7 +53,7 @@ final class ProgramLoader {
                 int dot = binary.lastIndexOf('.');
                 if (dot < 0 || binary.length() > 1_000)
                     throw name.mistake("there is no class " + Mistake.quote(name.text()) + ". Check its package, and "
-                            + (loader instanceof Jars ? "name its jar in \"class-path\"" : "the program's class path"));
+                            + (jars.isPresent() ? "name its jar in \"class-path\"" : "the program's class path"));
                 binary = binary.substring(0, dot) + "$" + binary.substring(dot + 1);
             } catch (LinkageError broken) {
                 throw name.mistake("the class cannot be loaded: " + broken);

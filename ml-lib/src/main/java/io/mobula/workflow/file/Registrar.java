@@ -1,22 +1,21 @@
 package io.mobula.workflow.file;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.stream.Stream;
-import io.mobula.trigger.Triggers;
-import io.mobula.trigger.TriggerStatus;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.Registration;
+import io.mobula.trigger.TriggerStatus;
+import io.mobula.trigger.Triggers;
 import io.mobula.workflow.Fingerprint;
-import io.mobula.workflow.Graph;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The actions {@code plan} and {@code apply}: compares files with what is registered, and registers them. */
 record Registrar(CommandProvider.Terminal terminal) {
@@ -55,8 +54,9 @@ record Registrar(CommandProvider.Terminal terminal) {
     private boolean hasCluster() {
         if (terminal.hasCluster()) return true;
         terminal.err()
-                .println("No cluster is running, and a registered workflow needs one. Start it with `mobula cluster up`,"
-                        + " or run the file once with `mobula workflow run FILE`.");
+                .println(
+                        "No cluster is running, and a registered workflow needs one. Start it with `mobula cluster up`,"
+                                + " or run the file once with `mobula workflow run FILE`.");
         return false;
     }
 
@@ -69,15 +69,20 @@ record Registrar(CommandProvider.Terminal terminal) {
         for (LoadedFile file : files) {
             TriggerChanges changes = TriggerChanges.of(file.model(), existing);
             changes.toSet().forEach(one -> triggers.check(one.trigger(), one.inputJson()));
-            Optional<Registration> known = new RegisteredWorkflows(client).find(file.model().name());
-            List<String> steps = known.isPresent() ? changes(file.workflow(), known.get(), client) : added(file.workflow());
+            Optional<Registration> known =
+                    new RegisteredWorkflows(client).find(file.model().name());
+            List<String> steps =
+                    known.isPresent() ? changes(file.workflow(), known.get(), client) : added(file.workflow());
             plans.put(file, new Plan(known.isEmpty(), steps, changes));
         }
         return plans;
     }
 
     private static List<String> added(Workflow<?, ?> workflow) {
-        return workflow.graph().nodes().stream().map(node -> "+ " + node.path()).sorted().toList();
+        return workflow.graph().nodes().stream()
+                .map(node -> "+ " + node.path())
+                .sorted()
+                .toList();
     }
 
     private List<String> changes(Workflow<?, ?> workflow, Registration known, RunClient client) {
@@ -92,8 +97,13 @@ record Registrar(CommandProvider.Terminal terminal) {
 
     private void print(LoadedFile file, Plan plan, String ifNew, String ifChanged) {
         String state = plan.isNew ? ifNew : plan.changes().isEmpty() ? "is up to date" : ifChanged;
-        terminal.out().println("Workflow %s %s (hash %s)%s"
-                .formatted(file.model().name(), state, brief(file.workflow().fingerprint()), plan.changes().isEmpty() ? "." : ":"));
+        terminal.out()
+                .println("Workflow %s %s (hash %s)%s"
+                        .formatted(
+                                file.model().name(),
+                                state,
+                                brief(file.workflow().fingerprint()),
+                                plan.changes().isEmpty() ? "." : ":"));
         plan.changes().forEach(change -> terminal.out().println("  " + PrintableText.of(change)));
         terminal.out().flush();
     }

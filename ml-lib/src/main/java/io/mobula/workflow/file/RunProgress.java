@@ -39,13 +39,16 @@ final class RunProgress {
             when beganMillis.containsKey(done.path()) -> {
                 long millis = done.atMillis() - beganMillis.remove(done.path());
                 say(event, done.cached() ? "cached" : "succeeded after " + seconds(millis));
-}
+            }
             case RunEvent.Failed failed -> {
                 beganMillis.remove(failed.path());
                 String again = failed.retryAtMillis().isPresent()
                         ? " (next attempt in " + seconds(failed.retryAtMillis().getAsLong() - failed.atMillis()) + ")"
                         : "";
-                say(event, "failed: " + failed.failure().message().lines().findFirst().orElse("") + again);
+                say(
+                        event,
+                        "failed: "
+                                + failed.failure().message().lines().findFirst().orElse("") + again);
             }
             default -> {}
         }
@@ -58,7 +61,10 @@ final class RunProgress {
             case TASK, UNDO -> begin(began, began.attempt() == 1 ? "started" : "attempt " + began.attempt());
             case SLEEP -> begin(began, "sleeps until " + Instant.ofEpochMilli(Long.parseLong(detail)));
             case SIGNAL ->
-                begin(began, "waits for `mobula runs signal " + run + " " + detail + " JSON" + (isLocal ? " --local`" : "`"));
+                begin(
+                        began,
+                        "waits for `mobula runs signal " + run + " " + detail + " JSON"
+                                + (isLocal ? " --local`" : "`"));
             case POOL -> say(began, "asks for a slot of pool " + detail);
             case SKIPPED -> say(began, "skipped: " + detail);
             case VALUE, LIMIT -> {}

@@ -43,7 +43,8 @@ final class StepOrder {
             addRead(step.value(), named);
             named.retainAll(steps.keySet());
             if (namesInside(step.value()).contains(name)) named.remove(name); // reported as a repeated name
-            named.forEach(earlier -> dependents.computeIfAbsent(earlier, _ -> new ArrayList<>()).add(name));
+            named.forEach(earlier ->
+                    dependents.computeIfAbsent(earlier, _ -> new ArrayList<>()).add(name));
             waiting.put(name, named);
             if (named.isEmpty()) ready.add(name);
         });
@@ -53,7 +54,9 @@ final class StepOrder {
             waiting.remove(next);
             sorted.add(next);
             for (String later : dependents.getOrDefault(next, List.of()))
-                if (waiting.containsKey(later) && waiting.get(later).remove(next) && waiting.get(later).isEmpty()) ready.add(later);
+                if (waiting.containsKey(later)
+                        && waiting.get(later).remove(next)
+                        && waiting.get(later).isEmpty()) ready.add(later);
         }
     }
 
@@ -72,7 +75,8 @@ final class StepOrder {
         while (path.add(step)) step = waiting.get(step).iterator().next();
         while (!path.getFirst().equals(step)) path.removeFirst();
         String cycle = String.join(" -> ", path.stream().limit(MOST_SHOWN).toList())
-                + (path.size() > MOST_SHOWN ? " -> … -> " : " -> ") + step;
+                + (path.size() > MOST_SHOWN ? " -> … -> " : " -> ")
+                + step;
         problems.add(steps.get(step)
                 .key()
                 .mistake("these steps wait for each other: " + cycle + ". Remove a reference or an \"after\""));

@@ -75,7 +75,8 @@ record StepReader(FileContext file, VisibleNames names) {
 
     Step read(YamlNode.Field field) {
         YamlNode node = field.value();
-        if (!node.isMapping()) throw field.key().mistake("a step needs keys with values, such as \"command: [ls, -l]\"");
+        if (!node.isMapping())
+            throw field.key().mistake("a step needs keys with values, such as \"command: [ls, -l]\"");
         var values = new ValueReader(file.problems(), names, node.has("join"));
         StepOptions options = options(field.key().text(), node, values);
         Optional<Verb> found = verb(field);
@@ -108,15 +109,22 @@ record StepReader(FileContext file, VisibleNames names) {
         Problems problems = file.problems();
         int before = problems.count();
         problems.allow(node, KEYS);
-        var verbs = new ArrayList<>(Arrays.stream(Verb.values()).filter(verb -> node.has(verb.key())).toList());
+        var verbs = new ArrayList<>(Arrays.stream(Verb.values())
+                .filter(verb -> node.has(verb.key()))
+                .toList());
         if (verbs.contains(Verb.FOR_EACH)) verbs.remove(Verb.STEPS);
         if (verbs.isEmpty() && problems.count() > before) return Optional.empty(); // probably a misspelt verb
         if (verbs.isEmpty())
-            throw step.key().mistake("the step does nothing. Give it one of the keys "
-                    + String.join(", ", KEYS.subList(0, Verb.values().length)));
+            throw step.key()
+                    .mistake("the step does nothing. Give it one of the keys "
+                            + String.join(", ", KEYS.subList(0, Verb.values().length)));
         if (verbs.size() > 1)
-            throw step.key().mistake("the step has both " + quote(verbs.get(0).key()) + " and " + quote(verbs.get(1).key())
-                    + (verbs.contains(Verb.FOR_EACH) ? ". Put the work for each item under \"steps\"" : ". Make two steps"));
+            throw step.key()
+                    .mistake("the step has both " + quote(verbs.get(0).key()) + " and "
+                            + quote(verbs.get(1).key())
+                            + (verbs.contains(Verb.FOR_EACH)
+                                    ? ". Put the work for each item under \"steps\""
+                                    : ". Make two steps"));
         for (YamlNode.Field field : node.fields()) checkBelongs(field.key(), verbs.getFirst());
         return Optional.of(verbs.getFirst());
     }
@@ -128,20 +136,32 @@ record StepReader(FileContext file, VisibleNames names) {
                 .map(other -> other == Verb.STEPS ? "a block of \"steps\"" : quote(other.key()))
                 .toList();
         if (!owners.isEmpty())
-            file.problems().add(key.mistake(quote(key.text()) + " belongs to " + String.join(" or ", owners) + ", not to "
-                    + quote(verb.key()) + (verb == Verb.HTTP && key.text().equals("secrets") ? ". Indent it below \"http\"" : "")));
+            file.problems()
+                    .add(key.mistake(quote(key.text()) + " belongs to " + String.join(" or ", owners) + ", not to "
+                            + quote(verb.key())
+                            + (verb == Verb.HTTP && key.text().equals("secrets") ? ". Indent it below \"http\"" : "")));
     }
 
     private StepOptions options(String name, YamlNode node, ValueReader values) {
         Problems problems = file.problems();
         var after = new TreeSet<String>();
-        problems.eachItem(node, "after", step -> after.add(step.checked(
-                () -> names.resolve(VisibleNames.STEPS + step.text()).expression().title())));
+        problems.eachItem(
+                node,
+                "after",
+                step -> after.add(step.checked(() -> names.resolve(VisibleNames.STEPS + step.text())
+                        .expression()
+                        .title())));
         var start = new StepOptions.Start(
                 List.copyOf(after),
                 problems.read(node, "join", rule -> rule.constant(Join.class)).orElse(Join.ALL_SUCCEEDED),
-                node.find("when").map(condition -> values.data(condition, Shape.Kind.BOOLEAN).expression()));
-        return new StepOptions(name, start, new PolicyReader(values, file.reader().classes()).read(node), AssetOptions.read(node, values));
+                node.find("when")
+                        .map(condition ->
+                                values.data(condition, Shape.Kind.BOOLEAN).expression()));
+        return new StepOptions(
+                name,
+                start,
+                new PolicyReader(values, file.reader().classes()).read(node),
+                AssetOptions.read(node, values));
     }
 
     /** @param place where a mistake in a constant body is reported */
@@ -164,10 +184,12 @@ record StepReader(FileContext file, VisibleNames names) {
     }
 
     private Step signal(YamlNode node, StepOptions options, ValueReader values) {
-        if (!node.isMapping()) return signal(options, node.checked(() -> Signal.of(values.fixed(node), Object.class)), Shape.ANY);
+        if (!node.isMapping())
+            return signal(options, node.checked(() -> Signal.of(values.fixed(node), Object.class)), Shape.ANY);
         Problems problems = file.problems();
         problems.allow(node, List.of("name", "type", "at-most"));
-        ValueType type = problems.read(node, "type", word -> word.constant(ValueType.class)).orElse(ValueType.ANY);
+        ValueType type = problems.read(node, "type", word -> word.constant(ValueType.class))
+                .orElse(ValueType.ANY);
         Class<?> payload = switch (type) {
             case TEXT -> String.class;
             case INTEGER -> Long.class;

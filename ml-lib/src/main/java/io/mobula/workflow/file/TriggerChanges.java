@@ -25,10 +25,12 @@ record TriggerChanges(String workflow, List<Declared> toSet, List<String> toRemo
             TriggerStatus old = stored.remove(wanted.trigger().name());
             boolean isOurs = old != null && old.workflow().equals(file.name());
             if (isOurs && wanted.equals(new Declared(old.trigger(), old.inputJson()))) continue;
-            String before = old == null ? "" : text(old.trigger(), old.inputJson()) + (isOurs ? "" : "; starts " + old.workflow()) + " -> ";
+            String before = old == null
+                    ? ""
+                    : text(old.trigger(), old.inputJson()) + (isOurs ? "" : "; starts " + old.workflow()) + " -> ";
             changes.toSet.add(wanted);
-            changes.lines.add((old == null ? "+" : "~") + " trigger " + wanted.trigger().name() + ": " + before
-                    + text(wanted.trigger(), wanted.inputJson()));
+            changes.lines.add((old == null ? "+" : "~") + " trigger "
+                    + wanted.trigger().name() + ": " + before + text(wanted.trigger(), wanted.inputJson()));
         }
         for (TriggerStatus old : stored.values())
             if (old.workflow().equals(file.name()) && old.name().startsWith(TriggerReader.prefix(file.name()))) {
@@ -40,7 +42,10 @@ record TriggerChanges(String workflow, List<Declared> toSet, List<String> toRemo
 
     private static String text(Trigger trigger, Optional<String> inputJson) {
         return trigger.description() + "; " + trigger.options()
-                + inputJson.filter(json -> !json.equals("{}")).map(json -> "; input " + json).orElse("");
+                + inputJson
+                        .filter(json -> !json.equals("{}"))
+                        .map(json -> "; input " + json)
+                        .orElse("");
     }
 
     void apply(CommandProvider.Terminal terminal) {

@@ -5,13 +5,9 @@ import io.mobula.trigger.Overlap;
 import io.mobula.trigger.Trigger;
 import io.mobula.workflow.RunStatus;
 import io.mobula.workflow.file.body.InputCheck;
-import io.mobula.workflow.file.body.InputField;
-import io.mobula.workflow.file.body.ValueType;
 import io.mobula.workflow.file.expression.Data;
 import io.mobula.workflow.file.expression.Sources;
 import io.mobula.workflow.file.expression.Times;
-import io.mobula.yaml.Mistake;
-import io.mobula.yaml.Spelling;
 import io.mobula.yaml.YamlNode;
 import java.net.URI;
 import java.time.Duration;
@@ -47,7 +43,8 @@ record TriggerReader(ValueReader values, String workflow, InputCheck input) {
         YamlNode node = field.value();
         values.problems().allow(node, KEYS);
         List<String> kinds = KINDS.stream().filter(node::has).toList();
-        if (kinds.size() != 1) throw field.key().mistake("a trigger needs exactly one of the keys " + String.join(", ", KINDS));
+        if (kinds.size() != 1)
+            throw field.key().mistake("a trigger needs exactly one of the keys " + String.join(", ", KINDS));
         String kind = kinds.getFirst();
         if (node.has("zone") && !kind.equals("cron")) throw node.get("zone").mistake("\"zone\" belongs to \"cron\"");
         if (node.has("ends") && !kind.equals("after")) throw node.get("ends").mistake("\"ends\" belongs to \"after\"");
@@ -70,7 +67,9 @@ record TriggerReader(ValueReader values, String workflow, InputCheck input) {
                 Trigger.cron(
                         name,
                         values.fixed(main),
-                        values.problems().read(node, "zone", zone -> Times.zone(zone.text())).orElse(values.names().zone()));
+                        values.problems()
+                                .read(node, "zone", zone -> Times.zone(zone.text()))
+                                .orElse(values.names().zone()));
             case "every" -> Trigger.every(name, main.duration());
             case "webhook" -> Trigger.webhook(name, values.fixed(main));
             case "files" -> Trigger.files(name, values.fixed(main));
@@ -114,10 +113,13 @@ record TriggerReader(ValueReader values, String workflow, InputCheck input) {
         Optional<YamlNode> node = trigger.value().find("input");
         if (node.isEmpty() && isWebhook) return Optional.empty();
         int before = values.problems().count();
-        var given = new InputArguments(values, input.fields()).read(node, trigger.key()).expression();
+        var given = new InputArguments(values, input.fields())
+                .read(node, trigger.key())
+                .expression();
         if (values.problems().count() > before || input.fields().isEmpty()) return Optional.empty();
         if (!ValueReader.isConstant(given))
-            throw node.orElseThrow().mistake("the input of a trigger must be constant. Steps can read run.scheduled and cause");
+            throw node.orElseThrow()
+                    .mistake("the input of a trigger must be constant. Steps can read run.scheduled and cause");
         Object value = given.evaluate(Sources.NONE);
         return Optional.of(value == null ? "{}" : Data.json(value));
     }

@@ -55,7 +55,8 @@ record ValueReader(Problems problems, VisibleNames names, boolean hasJoin) {
             when List.of(Builtin.SUCCEEDED, Builtin.FAILED, Builtin.SKIPPED).contains(function) ->
                 Optional.of(arguments.getFirst().title());
             case Expression.Operation(Operator operator, List<Expression> operands)
-            when operator == Operator.FALLBACK && operands.getFirst() instanceof Expression.Read(String step)
+            when operator == Operator.FALLBACK
+                    && operands.getFirst() instanceof Expression.Read(String step)
                     && names.isConditional(step) -> Optional.of(step);
             default -> Optional.empty();
         };
@@ -81,7 +82,8 @@ record ValueReader(Problems problems, VisibleNames names, boolean hasJoin) {
         if (node.isMapping()) {
             var fields = new TreeMap<String, Checked>();
             for (YamlNode.Field field : node.fields()) {
-                if (field.key().text().contains("${{")) problems.add(field.key().mistake("a key cannot have expressions"));
+                if (field.key().text().contains("${{"))
+                    problems.add(field.key().mistake("a key cannot have expressions"));
                 fields.put(field.key().text(), data(field.value()));
             }
             return object(fields);
@@ -89,14 +91,20 @@ record ValueReader(Problems problems, VisibleNames names, boolean hasJoin) {
         List<Checked> items = node.items().stream().map(this::data).toList();
         return new Checked(
                 new Expression.ListOf(items.stream().map(Checked::expression).toList()),
-                Shape.listOf(items.stream().map(Checked::shape).reduce(Shape::or).orElse(Shape.ANY)));
+                Shape.listOf(
+                        items.stream().map(Checked::shape).reduce(Shape::or).orElse(Shape.ANY)));
     }
 
     /** Like {@link #data(YamlNode)}, for a value that must be of this kind. */
     Checked data(YamlNode node, Shape.Kind kind) {
         Checked value = data(node);
         problems.check(() -> node.checked(() -> {
-            value.shape().require(kind, value.expression() instanceof Expression.Literal ? "this" : value.expression().title());
+            value.shape()
+                    .require(
+                            kind,
+                            value.expression() instanceof Expression.Literal
+                                    ? "this"
+                                    : value.expression().title());
             return kind;
         }));
         return value;

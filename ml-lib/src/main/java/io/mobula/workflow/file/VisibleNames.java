@@ -2,12 +2,12 @@ package io.mobula.workflow.file;
 
 import static io.mobula.yaml.Mistake.quote;
 
-import java.util.HashMap;
 import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.Names;
 import io.mobula.workflow.file.expression.Shape;
 import io.mobula.yaml.Spelling;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -87,7 +87,8 @@ final class VisibleNames implements Names {
     }
 
     boolean isConditional(String step) {
-        return conditional.contains(step) || outer.filter(names -> names.isConditional(step)).isPresent();
+        return conditional.contains(step)
+                || outer.filter(names -> names.isConditional(step)).isPresent();
     }
 
     Optional<Checked> find(String name) {
@@ -115,7 +116,8 @@ final class VisibleNames implements Names {
         if (group.equals(STEPS) && file.steps.contains(word))
             return "step " + quote(word) + " is not visible here. A step sees those of its own \"steps\" and of the"
                     + " groups around it; read the result of a block or a map through its \"result\"";
-        if (name.equals("item")) return "\"item\" exists only within the steps of \"for-each\", unless \"as\" renames it";
+        if (name.equals("item"))
+            return "\"item\" exists only within the steps of \"for-each\", unless \"as\" renames it";
         if (name.equals("failure")) return "\"failure\" exists only within \"on-failure\"";
         var known = new TreeSet<String>(group.isEmpty() ? GROUPS : Set.of());
         for (VisibleNames names = this; names != null; names = names.outer.orElse(null))

@@ -72,9 +72,10 @@ public final class WorkflowCommand implements CommandProvider {
                     yield 0;
                 }
                 default ->
-                    throw new IllegalArgumentException(
-                            (action.isEmpty() ? "An action is missing" : "Unknown action '" + PrintableText.of(action) + "'")
-                                    + ". " + Spelling.advice(action, ACTIONS, "actions"));
+                    throw new IllegalArgumentException((action.isEmpty()
+                                    ? "An action is missing"
+                                    : "Unknown action '" + PrintableText.of(action) + "'")
+                            + ". " + Spelling.advice(action, ACTIONS, "actions"));
             };
         } finally {
             terminal.out().flush();
@@ -95,8 +96,14 @@ public final class WorkflowCommand implements CommandProvider {
             exitCode |= withFiles(List.of(path), terminal, files -> {
                 var workflow = files.getFirst().workflow();
                 int steps = workflow.graph().nodes().size();
-                terminal.out().println(PrintableText.of("%s is valid: workflow %s, %d step%s, hash %s"
-                        .formatted(path, workflow.name(), steps, steps == 1 ? "" : "s", Registrar.brief(workflow.fingerprint()))));
+                terminal.out()
+                        .println(PrintableText.of("%s is valid: workflow %s, %d step%s, hash %s"
+                                .formatted(
+                                        path,
+                                        workflow.name(),
+                                        steps,
+                                        steps == 1 ? "" : "s",
+                                        Registrar.brief(workflow.fingerprint()))));
                 terminal.out().flush();
                 return 0;
             });
@@ -111,7 +118,7 @@ public final class WorkflowCommand implements CommandProvider {
             var files = new ArrayList<LoadedFile>();
             for (Path path : paths) {
                 try {
-                    files.add(LoadedFile.read(path, jars));
+                    files.add(LoadedFile.read(path, new ProgramLoader(jars)));
                 } catch (WorkflowFileException mistakes) {
                     terminal.err().println(mistakes.getMessage());
                     terminal.err().flush();
@@ -134,11 +141,11 @@ public final class WorkflowCommand implements CommandProvider {
         for (LoadedFile file : files) {
             Path other = named.put(file.model().name(), file.path());
             if (other != null)
-                throw new IllegalArgumentException(PrintableText.of(
-                        other + " and " + file.path() + " both have the name " + file.model().name() + ". Rename one"));
+                throw new IllegalArgumentException(PrintableText.of(other + " and " + file.path()
+                        + " both have the name " + file.model().name() + ". Rename one"));
             if (jars.length == 0 || files.size() == 1) continue;
             try (var own = new ProgramLoader.Jars()) {
-                var _ = LoadedFile.read(file.path(), own);
+                var _ = LoadedFile.read(file.path(), new ProgramLoader(own));
                 if (!Arrays.toString(own.getURLs()).equals(Arrays.toString(jars)))
                     throw new IllegalArgumentException(PrintableText.of(file.path()
                             + " has another class-path than the other files. Give only files with the same one"));
@@ -150,7 +157,8 @@ public final class WorkflowCommand implements CommandProvider {
         try (InputStream in = Objects.requireNonNull(WorkflowCommand.class.getResourceAsStream(SCHEMA))) {
             return JsonMapper.shared()
                     .writerWithDefaultPrettyPrinter()
-                    .writeValueAsString(YamlParser.parse(SCHEMA, in.readAllBytes()).data());
+                    .writeValueAsString(
+                            YamlParser.parse(SCHEMA, in.readAllBytes()).data());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

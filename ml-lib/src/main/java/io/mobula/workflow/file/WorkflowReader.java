@@ -1,8 +1,7 @@
 package io.mobula.workflow.file;
 
-import io.mobula.workflow.file.body.CauseFields;
-import io.mobula.workflow.Join;
 import io.mobula.workflow.Workflow;
+import io.mobula.workflow.file.body.CauseFields;
 import io.mobula.workflow.file.body.InputCheck;
 import io.mobula.workflow.file.body.InputField;
 import io.mobula.workflow.file.expression.Checked;
@@ -75,7 +74,8 @@ final class WorkflowReader {
                 return read(path, files.read(path, YamlText.MOST_MIB));
             } catch (IOException unreadable) {
                 throw new Mistake(
-                        Place.startOf(files.onDisk(path).toString()), "the file cannot be read: " + unreadable.getMessage());
+                        Place.startOf(files.onDisk(path).toString()),
+                        "the file cannot be read: " + unreadable.getMessage());
             }
         });
         problems.throwAll();
@@ -116,7 +116,8 @@ final class WorkflowReader {
         String name = problems.attempt(() -> name(root.get("name"))).orElse("unnamed");
         Path folder = files.onDisk(path).toAbsolutePath().getParent();
         root.find("class-path").ifPresent(node -> problems.check(() -> classes.addClassPath(node, folder)));
-        ZoneId zone = problems.read(root, "zone", node -> Times.zone(node.text())).orElse(ZoneId.of("UTC"));
+        ZoneId zone =
+                problems.read(root, "zone", node -> Times.zone(node.text())).orElse(ZoneId.of("UTC"));
         VisibleNames names = VisibleNames.root(zone, StepOrder.namesInside(root));
         names.declare("run.id", Shape.TEXT);
         names.declare("run.scheduled", Shape.TIME);
@@ -140,7 +141,8 @@ final class WorkflowReader {
     }
 
     private static String name(YamlNode node) {
-        return node.checked(() -> Workflow.define(node.text(), Void.class, (_, nothing) -> nothing).name());
+        return node.checked(() -> Workflow.define(node.text(), Void.class, (_, nothing) -> nothing)
+                .name());
     }
 
     private Map<String, InputField> inputs(YamlNode root, VisibleNames names) {
@@ -159,7 +161,10 @@ final class WorkflowReader {
     private void variables(YamlNode root, VisibleNames names) {
         var values = new ValueReader(problems, names, false);
         var variables = new HashMap<String, Checked>();
-        problems.eachField(root, "vars", field -> variables.put("vars." + ValueReader.name(field.key()), values.data(field.value())));
+        problems.eachField(
+                root,
+                "vars",
+                field -> variables.put("vars." + ValueReader.name(field.key()), values.data(field.value())));
         variables.forEach(names::define);
     }
 }

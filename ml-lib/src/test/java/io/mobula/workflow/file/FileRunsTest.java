@@ -4,6 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.mobula.trigger.Trigger;
+import io.mobula.trigger.Triggers;
+import io.mobula.trigger.TriggerStatus;
+import io.mobula.workflow.Assets;
+import io.mobula.api.error.ValueException;
 import com.sun.net.httpserver.HttpServer;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
@@ -69,7 +74,9 @@ class FileRunsTest extends FileTests {
                 steps:
                   say: {command: [echo, "${{ input.word }}${{ input.word }}${{ input.mark }}"]}
                 """);
-        assertEquals("{\"all\":[[\"a1a1!\",\"a2a2!\"],[\"b1b1!\",\"b2b2!\"]],\"copy\":\"x\",\"rows\":7}", json("""
+        assertEquals(
+                "{\"all\":[[\"a1a1!\",\"a2a2!\"],[\"b1b1!\",\"b2b2!\"]],\"copy\":\"x\",\"rows\":7}",
+                json("""
                 name: job
                 steps:
                   list:
@@ -138,7 +145,8 @@ class FileRunsTest extends FileTests {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             byte[] body = exchange.getRequestBody().readAllBytes();
-            seen.add(exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("X-Name"));
+            seen.add(exchange.getRequestURI() + " "
+                    + exchange.getRequestHeaders().getFirst("X-Name"));
             exchange.sendResponseHeaders(201, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
@@ -262,7 +270,9 @@ class FileRunsTest extends FileTests {
                     record Tell(Rows rows, String unit) implements Task<String> { public String call() { return rows.count() + unit; } }
                 }
                 """.formatted(factor));
-        String[] options = {"-proc:none", "-cp", System.getProperty("java.class.path"), "-d", folder + "/classes", source.toString()};
+        String[] options = {
+            "-proc:none", "-cp", System.getProperty("java.class.path"), "-d", folder + "/classes", source.toString()
+        };
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, options));
         Path file = write("w.yaml", """
                 name: job
@@ -294,7 +304,8 @@ class FileRunsTest extends FileTests {
                 steps: {a: {value: "hello ${{ input.who }}"}}
                 """;
         Path file = write("w.yaml", text);
-        assertContains("job would be registered", command(this::mobula, "plan", file).out());
+        assertContains(
+                "job would be registered", command(this::mobula, "plan", file).out());
         var registered = new RegisteredWorkflows(RunClient.of(mobula()));
         assertEquals(List.of(), registered.list());
         assertContains("job is registered", command(this::mobula, "apply", file).out());
@@ -308,7 +319,57 @@ class FileRunsTest extends FileTests {
                 command(this::mobula, "plan", file).out());
         assertEquals(first, registered.find("job").orElseThrow());
         String id = registered.start("job", "null", Optional.empty()).id();
-        assertEquals("hello world", Workflows.on(mobula()).find(id).orElseThrow().result(LIMIT));
+        assertEquals(
+                "hello world", Workflows.on(mobula()).find(id).orElseThrow().result(LIMIT));
+    }
+
+    @Test
+    void applySetsAndRemovesTheTriggersOfTheFile() {
+        String text = """
+                name: job
+                inputs: {n: integer}
+                triggers:
+                  nightly: {cron: 30 2 1 1 *, zone: Europe/Berlin, missed: none, input: {n: 1}}
+                  late: {every: 3000d, overlap: skip, unless: {fired: nightly, within: 5h}, input: {n: 2}}
+                steps: {a: {value: "${{ cause.kind }} ${{ cause.source }} ${{ input.n }}"}}
+                """;
+        Path file = write("w.yaml", text);
+        assertContains("+ trigger job.nightly: cron 30 2 1 1 *", command(this::mobula, "apply", file).out());
+        assertContains("is up to date", command(this::mobula, "apply", file).out());
+        Triggers triggers = Triggers.on(mobula());
+        triggers.fire("job.nightly");
+        assertEquals("manual job.nightly 1", Workflows.on(mobula()).find("job-1").orElseThrow().result(LIMIT));
+
+        triggers.setJson(Trigger.every("by-hand", Duration.ofDays(3_000)), "job", Optional.of("{}"));
+        write("w.yaml", text.replaceFirst("  late.*\n", "").replace("n: 1", "n: 3"));
+        String changes = command(this::mobula, "apply", file).out();
+        assertContains("- trigger job.late", changes);
+        assertContains("~ trigger job.nightly", changes);
+        assertEquals(List.of("by-hand", "job.nightly"), triggers.list().stream().map(TriggerStatus::name).toList());
+        assertEquals(Optional.of("{\"n\":3}"), triggers.status("job.nightly").inputJson());
+    }
+
+    @Test
+    void aMissingSecretOfATriggerStopsApplyBeforeAnyChange() {
+        Path file = write("w.yaml", "name: job\ntriggers: {hook: {webhook: absent}}\nsteps: {a: {sleep: 1s}}");
+        assertThrows(ValueException.class, () -> command(this::mobula, "apply", file));
+        assertEquals(Optional.empty(), Workflows.on(mobula()).registered("job"));
+    }
+
+    @Test
+    void aFailedCheckBlocksItsAsset() {
+        assertContains("ASSET_CHECK_FAILED", failure(start("""
+                name: job
+                inputs: {tenant: text}
+                steps:
+                  load:
+                    command: [echo, 0]
+                    produces: orders
+                    pool: {name: db, slots: 2, slots-per-key: 1}
+                    pool-key: ${{ input.tenant }}
+                  rows: {assert: "${{ number(steps.load) > 0 }}", checks: orders}
+                """, Map.of("tenant", "a"))));
+        assertContains("ASSET_CHECK_FAILED", failure(start("name: other\nsteps: {use: {command: date, reads: orders}}", Map.of())));
     }
 
     @Test

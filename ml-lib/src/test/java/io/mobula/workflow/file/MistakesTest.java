@@ -102,7 +102,14 @@ class MistakesTest extends FileTests {
                   d: {steps: {hidden: {sleep: 1s}}}
                 """);
         assertEquals(
-                List.of("inner.yaml:3:14", "w.yaml:1:7", "w.yaml:3:31", "w.yaml:5:3", "w.yaml:6:46", "w.yaml:6:50", "w.yaml:10:13"),
+                List.of(
+                        "inner.yaml:3:14",
+                        "w.yaml:1:7",
+                        "w.yaml:3:31",
+                        "w.yaml:5:3",
+                        "w.yaml:6:46",
+                        "w.yaml:6:50",
+                        "w.yaml:10:13"),
                 all.lines().map(line -> line.split(": ", 2)[0]).toList(),
                 all);
         assertContains("wait for each other: a -> c -> b -> a", all);

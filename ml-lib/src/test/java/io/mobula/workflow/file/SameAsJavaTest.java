@@ -45,27 +45,30 @@ class SameAsJavaTest extends FileTests {
     void allPolicies() {
         write("load.py", "print(1)\n");
         assertSameHash(
-                Workflow.define("job", Void.class, (w, _) -> w.task("load")
-                        .retry(Retry.times(5)
-                                .on(IOException.class)
-                                .backoff(Duration.ofSeconds(2), 3)
-                                .jitter(0.5)
-                                .atMost(Duration.ofHours(1)))
-                        .timeout(Duration.ofMinutes(90))
-                        .deadline(Duration.ofDays(1))
-                        .pool(Pool.slots("db", 4))
-                        .cpus(0.5)
-                        .gpus(1)
-                        .memory(Bytes.gibi(2))
-                        .resources(Resources.none().and("licence", 1))
-                        .priority(Priority.HIGH)
-                        .cache(Cache.forTime(Duration.ofDays(7)).key("v2"))
-                        .atMostOnce()
-                        .run(Command.of("python3", "load.py", "--all")
-                                .file("load.py", "print(1)\n")
-                                .environment("LEVEL", "1.10")
-                                .output("rows.csv")
-                                .withSecrets(Map.of("PASSWORD", "db")))),
+                Workflow.define(
+                        "job",
+                        Void.class,
+                        (w, _) -> w.task("load")
+                                .retry(Retry.times(5)
+                                        .on(IOException.class)
+                                        .backoff(Duration.ofSeconds(2), 3)
+                                        .jitter(0.5)
+                                        .atMost(Duration.ofHours(1)))
+                                .timeout(Duration.ofMinutes(90))
+                                .deadline(Duration.ofDays(1))
+                                .pool(Pool.slots("db", 4))
+                                .cpus(0.5)
+                                .gpus(1)
+                                .memory(Bytes.gibi(2))
+                                .resources(Resources.none().and("licence", 1))
+                                .priority(Priority.HIGH)
+                                .cache(Cache.forTime(Duration.ofDays(7)).key("v2"))
+                                .atMostOnce()
+                                .run(Command.of("python3", "load.py", "--all")
+                                        .file("load.py", "print(1)\n")
+                                        .environment("LEVEL", "1.10")
+                                        .output("rows.csv")
+                                        .withSecrets(Map.of("PASSWORD", "db")))),
                 """
                 name: job
                 steps:
@@ -93,20 +96,25 @@ class SameAsJavaTest extends FileTests {
         write("inner.yaml", "name: inner\nsteps: {a: {shell: date}}");
         var inner = Workflow.define("inner", Void.class, (w, _) -> w.task("a", Command.of("sh", "-ec", "date")));
         assertSameHash(
-                Workflow.define("job", Void.class, (w, _) -> w.block("main")
-                        .pool(Pool.mutex("job"))
-                        .onFailure(_ -> w.task("alert", HttpCall.postJson("https://example.com/a", "{\"n\":1}")))
-                        .andFinally(() -> w.task("clean").workflow(inner, w.value(null)))
-                        .run(() -> {
-                            var approve = w.task("approve").signal(Signal.of("ok", Boolean.class), Duration.ofDays(1));
-                            var pause = w.task("pause").sleep(Duration.ofSeconds(5));
-                            return w.map("each", w.value(List.of("a", "b")))
-                                    .after(approve, pause)
-                                    .join(Join.ONE_SUCCEEDED)
-                                    .concurrency(2)
-                                    .minSuccess(0.5)
-                                    .each(_ -> w.task("train", new Train(0.1, List.of("x"))));
-                        })),
+                Workflow.define(
+                        "job",
+                        Void.class,
+                        (w, _) -> w.block("main")
+                                .pool(Pool.mutex("job"))
+                                .onFailure(
+                                        _ -> w.task("alert", HttpCall.postJson("https://example.com/a", "{\"n\":1}")))
+                                .andFinally(() -> w.task("clean").workflow(inner, w.value(null)))
+                                .run(() -> {
+                                    var approve = w.task("approve")
+                                            .signal(Signal.of("ok", Boolean.class), Duration.ofDays(1));
+                                    var pause = w.task("pause").sleep(Duration.ofSeconds(5));
+                                    return w.map("each", w.value(List.of("a", "b")))
+                                            .after(approve, pause)
+                                            .join(Join.ONE_SUCCEEDED)
+                                            .concurrency(2)
+                                            .minSuccess(0.5)
+                                            .each(_ -> w.task("train", new Train(0.1, List.of("x"))));
+                                })),
                 """
                 name: job
                 pool: job
@@ -133,8 +141,12 @@ class SameAsJavaTest extends FileTests {
     @Test
     void withExpressionsTheGraphIsTheSameAndOnlyTheCodeDiffers() {
         Workflow<Params, ?> java = Workflow.define("job", Params.class, (w, in) -> {
-            var counts = w.map("count", in.map(Params::regions), region ->
-                    w.task("one").retry(Retry.times(1)).run(() -> Command.of("echo", region.get()).call()));
+            var counts = w.map(
+                    "count",
+                    in.map(Params::regions),
+                    region -> w.task("one")
+                            .retry(Retry.times(1))
+                            .run(() -> Command.of("echo", region.get()).call()));
             return w.task("report")
                     .when(() -> !counts.get().isEmpty())
                     .retry(Retry.times(1))

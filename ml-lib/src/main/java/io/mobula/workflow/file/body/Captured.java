@@ -17,8 +17,11 @@ import org.jspecify.annotations.Nullable;
  * Any number of named results that a body depends on. The engine finds dependencies in bodies within a body, but not in
  * collections, so this is a balanced tree of bodies that are never run.
  */
-public record Captured(String name, @Nullable Out<?> out, @Nullable Captured left, @Nullable Captured right)
-        implements Action {
+public record Captured(
+        String name,
+        @Nullable Out<?> out,
+        @Nullable Captured left,
+        @Nullable Captured right) implements Action {
     public static Captured of(List<String> names, Function<String, Out<?>> outs) {
         if (names.isEmpty()) return new Captured("", null, null, null);
         int middle = names.size() / 2;

@@ -60,7 +60,8 @@ public record HttpRecipe(
         for (Expression part : parts.subList(1, parts.size())) {
             String value = part.text(sources);
             if (part instanceof Expression.Literal) {
-                boolean doublesSlash = value.startsWith("/") && text.toString().endsWith("/") && part.equals(parts.get(1));
+                boolean doublesSlash =
+                        value.startsWith("/") && text.toString().endsWith("/") && part.equals(parts.get(1));
                 text.append(doublesSlash ? value.substring(1) : value);
             } else if (text.indexOf("?") < 0 && value.matches("\\.{0,2}")) {
                 // No encoding keeps a server from reading these as another path.
@@ -94,7 +95,8 @@ public record HttpRecipe(
 
     private static String form(Expression.ObjectOf fields, Sources sources) {
         return IntStream.range(0, fields.keys().size())
-                .mapToObj(i -> encode(fields.keys().get(i)) + "=" + encode(fields.parts().get(i).text(sources)))
+                .mapToObj(i -> encode(fields.keys().get(i)) + "="
+                        + encode(fields.parts().get(i).text(sources)))
                 .collect(Collectors.joining("&"));
     }
 

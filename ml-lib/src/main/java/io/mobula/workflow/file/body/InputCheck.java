@@ -22,7 +22,8 @@ public record InputCheck(List<InputField> fields) implements Fn<@Nullable Object
     }
 
     private List<String> problems(@Nullable Object input) {
-        if (input != null && !(input instanceof Map)) return List.of("it is " + Data.describe(input) + ", not an object");
+        if (input != null && !(input instanceof Map))
+            return List.of("it is " + Data.describe(input) + ", not an object");
         var problems = new ArrayList<String>();
         List<String> names = fields.stream().map(InputField::name).toList();
         if (input instanceof Map<?, ?> given)
@@ -34,7 +35,7 @@ public record InputCheck(List<InputField> fields) implements Fn<@Nullable Object
                             Mistake.quote(key) + " is unknown (" + Spelling.advice(key, names, "inputs") + ")"));
         for (InputField field : fields) {
             try {
-                var _ = field.apply(input);
+                var _ = field.valueIn(input);
             } catch (IllegalArgumentException misfit) {
                 problems.add(misfit.getMessage());
             }

@@ -15,10 +15,25 @@ import org.jspecify.annotations.Nullable;
  * @param fallback the default, unless the input is required
  */
 public record InputField(
-        String name, ValueType type, ValueType items, List<Object> choices, boolean isRequired, @Nullable Object fallback)
+        String name,
+        ValueType type,
+        ValueType items,
+        List<Object> choices,
+        boolean isRequired,
+        @Nullable Object fallback)
         implements Fn<@Nullable Object, @Nullable Object> {
+    /** Null for a wrong value: the {@link InputCheck} then fails the run, with a better message. */
     @Override
     public @Nullable Object apply(@Nullable Object input) {
+        try {
+            return valueIn(input);
+        } catch (IllegalArgumentException misfit) {
+            return null;
+        }
+    }
+
+    /** Throws {@link IllegalArgumentException} if the value is missing or does not fit. */
+    public @Nullable Object valueIn(@Nullable Object input) {
         Object given = input instanceof Map<?, ?> fields ? fields.get(name) : null;
         if (given == null && isRequired) throw new IllegalArgumentException("the input \"" + name + "\" is missing");
         if (given == null) given = fallback;

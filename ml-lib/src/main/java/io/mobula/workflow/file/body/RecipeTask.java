@@ -1,7 +1,7 @@
 package io.mobula.workflow.file.body;
 
-import io.mobula.run.exec.LoadedBody;
 import io.mobula.api.Task;
+import io.mobula.run.exec.LoadedBody;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a body on the host, when the results that it reads are there, and runs it. */

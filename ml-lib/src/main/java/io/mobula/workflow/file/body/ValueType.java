@@ -68,11 +68,13 @@ public enum ValueType {
     private @Nullable Object converted(@Nullable Object value) {
         return switch (this) {
             case TEXT -> value instanceof String ? value : null;
-            case INTEGER -> value instanceof Number number ? Data.decimal(number).longValueExact() : null;
+            case INTEGER ->
+                value instanceof Number number ? Data.decimal(number).longValueExact() : null;
             case NUMBER -> value instanceof Number number ? Data.decimal(number) : null;
             case BOOLEAN -> value instanceof Boolean ? value : null;
             case DATE -> value instanceof String text ? LocalDate.parse(text).toString() : null;
-            case TIME -> value instanceof String text ? OffsetDateTime.parse(text).toInstant() : null;
+            case TIME ->
+                value instanceof String text ? OffsetDateTime.parse(text).toInstant() : null;
             case URL -> value instanceof String text ? HttpRecipe.checkUrl(text).toString() : null;
             case LIST -> value instanceof List ? value : null;
             case OBJECT -> value instanceof Map ? value : null;

@@ -25,6 +25,7 @@ public enum Builtin {
 
     private static final String NUMBER_TEXT = "[-+]?\\d{1,100}(\\.\\d{1,100})?([eE][-+]?\\d{1,2})?";
 
+    @SuppressWarnings("ImmutableEnumChecker") // these shapes have no fields
     private final Shape result;
     private final String example;
 

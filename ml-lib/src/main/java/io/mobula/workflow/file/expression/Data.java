@@ -58,7 +58,8 @@ public final class Data {
         return switch (plain(value)) {
             case String text -> text;
             case Number number
-            when Double.isFinite(number.doubleValue()) && Math.abs(decimal(number).scale()) < MOST_PLAIN_ZEROS ->
+            when Double.isFinite(number.doubleValue())
+                    && Math.abs(decimal(number).scale()) < MOST_PLAIN_ZEROS ->
                 decimal(number).toPlainString();
             case null, default -> json(value);
         };
@@ -116,7 +117,8 @@ public final class Data {
             case String text when key.equals("text") -> text;
             case String text when key.equals("json") -> parse(text, title);
             case String text
-            when key.equals("lines") -> text.lines().filter(line -> !line.isBlank()).toList();
+            when key.equals("lines") ->
+                text.lines().filter(line -> !line.isBlank()).toList();
             case null -> throw new MissingValueException(title + " is null");
             case Map<?, ?> _, List<?> _, String _, Number _, Boolean _ ->
                 throw new MissingValueException(title + " is " + describe(value) + " and has no "

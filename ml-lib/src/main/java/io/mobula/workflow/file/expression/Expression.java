@@ -122,7 +122,8 @@ public sealed interface Expression {
         @Override
         public Object evaluate(Sources sources) {
             var fields = new TreeMap<String, @Nullable Object>();
-            for (int i = 0; i < keys.size(); i++) fields.put(keys.get(i), parts.get(i).evaluate(sources));
+            for (int i = 0; i < keys.size(); i++)
+                fields.put(keys.get(i), parts.get(i).evaluate(sources));
             return fields;
         }
     }

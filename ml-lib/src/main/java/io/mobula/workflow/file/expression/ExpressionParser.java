@@ -2,6 +2,7 @@ package io.mobula.workflow.file.expression;
 
 import static io.mobula.yaml.Mistake.quote;
 
+import java.util.Locale;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.Spelling;
 import io.mobula.yaml.YamlNode;
@@ -72,7 +73,8 @@ public final class ExpressionParser {
         Checked left = operand.get();
         while (true) {
             int at = start;
-            var operator = operators.stream().filter(one -> one.symbol.equals(word)).findFirst();
+            var operator =
+                    operators.stream().filter(one -> one.symbol.equals(word)).findFirst();
             if (operator.isEmpty()) return left;
             advance();
             List<Checked> both = List.of(left, operand.get());
@@ -122,12 +124,13 @@ public final class ExpressionParser {
     private Checked call(String name, int at) {
         List<String> known = Arrays.stream(Builtin.values()).map(YamlNode::word).toList();
         if (!known.contains(name))
-            throw node.mistake(at, "there is no function " + quote(name) + ". " + Spelling.advice(name, known, "functions"));
+            throw node.mistake(
+                    at, "there is no function " + quote(name) + ". " + Spelling.advice(name, known, "functions"));
         var arguments = new ArrayList<Checked>();
         do arguments.add(or());
         while (take(","));
         expect(")");
-        return at(at, () -> Builtin.values()[known.indexOf(name)].check(arguments, names.zone()));
+        return at(at, () -> Builtin.valueOf(name.toUpperCase(Locale.ROOT)).check(arguments, names.zone()));
     }
 
     private boolean isQuoted() {

@@ -40,7 +40,8 @@ public enum Operator {
             case FALLBACK -> {}
         }
         return new Checked(
-                new Expression.Operation(this, operands.stream().map(Checked::expression).toList()),
+                new Expression.Operation(
+                        this, operands.stream().map(Checked::expression).toList()),
                 this == FALLBACK ? left.shape().or(right.shape()) : Shape.BOOLEAN);
     }
 

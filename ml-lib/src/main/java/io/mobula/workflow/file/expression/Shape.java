@@ -107,7 +107,8 @@ public record Shape(Kind kind, Map<String, Shape> fields, Optional<Shape> others
         if (kind != other.kind) return ANY;
         return switch (kind) {
             case LIST -> listOf(others.orElseThrow().or(other.others.orElseThrow()));
-            case OBJECT -> fields.keySet().equals(other.fields.keySet()) && others.isEmpty() ? withAnyFields() : mapOf(ANY);
+            case OBJECT ->
+                fields.keySet().equals(other.fields.keySet()) && others.isEmpty() ? withAnyFields() : mapOf(ANY);
             case TEXT -> fields.keySet().equals(other.fields.keySet()) ? withAnyFields() : TEXT;
             case ANY, NUMBER, BOOLEAN, TIME -> this;
         };
