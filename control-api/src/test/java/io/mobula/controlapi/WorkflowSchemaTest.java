@@ -54,7 +54,8 @@ class WorkflowSchemaTest {
     }
 
     private static List<?> errors(Path file) throws IOException {
-        Object data = YamlParser.parse(file.toString(), Files.readAllBytes(file)).data();
+        Object data =
+                YamlParser.parse(file.toString(), Files.readAllBytes(file)).data();
         return SCHEMA.validate(JsonMapper.shared().writeValueAsString(data), InputFormat.JSON);
     }
 
@@ -73,7 +74,8 @@ class WorkflowSchemaTest {
     @Test
     void allExamplesAreValid() throws IOException {
         try (Stream<Path> all = Files.walk(ROOT.resolve("examples/files"))) {
-            List<Path> files = all.filter(file -> file.toString().endsWith(".yaml")).toList();
+            List<Path> files =
+                    all.filter(file -> file.toString().endsWith(".yaml")).toList();
             assertTrue(files.size() >= 4, files::toString);
             for (Path file : files) assertValidForBoth(file);
         }
@@ -84,7 +86,8 @@ class WorkflowSchemaTest {
         var examples = new StringBuilder();
         for (String name : List.of("report.yaml", "refund.yaml", "release.yaml", "sales/sales.yaml"))
             examples.append(Files.readString(ROOT.resolve("examples/files").resolve(name)));
-        String[] parts = Files.readString(ROOT.resolve("docs/workflow-files.md")).split("```yaml\n", -1);
+        String[] parts =
+                Files.readString(ROOT.resolve("docs/workflow-files.md")).split("```yaml\n", -1);
         assertTrue(parts.length > 1);
         for (int i = 1; i < parts.length; i++) {
             String block = parts[i].substring(0, parts[i].indexOf("```"));

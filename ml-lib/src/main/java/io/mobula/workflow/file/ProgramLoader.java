@@ -1,6 +1,5 @@
 package io.mobula.workflow.file;
 
-import java.util.Optional;
 import io.mobula.yaml.ClassPath;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
@@ -8,6 +7,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the classes that a file names. */
 final class ProgramLoader {

@@ -28,7 +28,8 @@ public final class WorkflowFile {
     public static Workflow<Map<String, Object>, @Nullable Object> load(Path file) {
         ClassLoader loader = Objects.requireNonNullElse(
                 Thread.currentThread().getContextClassLoader(), WorkflowFile.class.getClassLoader());
-        Workflow<?, ?> workflow = LoadedFile.read(file, new ProgramLoader(loader)).workflow();
+        Workflow<?, ?> workflow =
+                LoadedFile.read(file, new ProgramLoader(loader)).workflow();
         return (Workflow<Map<String, Object>, @Nullable Object>) workflow;
     }
 }

@@ -4,16 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.mobula.trigger.Trigger;
-import io.mobula.trigger.Triggers;
-import io.mobula.trigger.TriggerStatus;
-import io.mobula.workflow.Assets;
-import io.mobula.api.error.ValueException;
 import com.sun.net.httpserver.HttpServer;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.error.ValueException;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
+import io.mobula.trigger.Trigger;
+import io.mobula.trigger.TriggerStatus;
+import io.mobula.trigger.Triggers;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.StepStatus;
@@ -334,18 +333,24 @@ class FileRunsTest extends FileTests {
                 steps: {a: {value: "${{ cause.kind }} ${{ cause.source }} ${{ input.n }}"}}
                 """;
         Path file = write("w.yaml", text);
-        assertContains("+ trigger job.nightly: cron 30 2 1 1 *", command(this::mobula, "apply", file).out());
+        assertContains(
+                "+ trigger job.nightly: cron 30 2 1 1 *",
+                command(this::mobula, "apply", file).out());
         assertContains("is up to date", command(this::mobula, "apply", file).out());
         Triggers triggers = Triggers.on(mobula());
         triggers.fire("job.nightly");
-        assertEquals("manual job.nightly 1", Workflows.on(mobula()).find("job-1").orElseThrow().result(LIMIT));
+        assertEquals(
+                "manual job.nightly 1",
+                Workflows.on(mobula()).find("job-1").orElseThrow().result(LIMIT));
 
         triggers.setJson(Trigger.every("by-hand", Duration.ofDays(3_000)), "job", Optional.of("{}"));
         write("w.yaml", text.replaceFirst("  late.*\n", "").replace("n: 1", "n: 3"));
         String changes = command(this::mobula, "apply", file).out();
         assertContains("- trigger job.late", changes);
         assertContains("~ trigger job.nightly", changes);
-        assertEquals(List.of("by-hand", "job.nightly"), triggers.list().stream().map(TriggerStatus::name).toList());
+        assertEquals(
+                List.of("by-hand", "job.nightly"),
+                triggers.list().stream().map(TriggerStatus::name).toList());
         assertEquals(Optional.of("{\"n\":3}"), triggers.status("job.nightly").inputJson());
     }
 
@@ -369,7 +374,9 @@ class FileRunsTest extends FileTests {
                     pool-key: ${{ input.tenant }}
                   rows: {assert: "${{ number(steps.load) > 0 }}", checks: orders}
                 """, Map.of("tenant", "a"))));
-        assertContains("ASSET_CHECK_FAILED", failure(start("name: other\nsteps: {use: {command: date, reads: orders}}", Map.of())));
+        assertContains(
+                "ASSET_CHECK_FAILED",
+                failure(start("name: other\nsteps: {use: {command: date, reads: orders}}", Map.of())));
     }
 
     @Test

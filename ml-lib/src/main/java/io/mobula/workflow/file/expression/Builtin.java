@@ -27,6 +27,7 @@ public enum Builtin {
 
     @SuppressWarnings("ImmutableEnumChecker") // these shapes have no fields
     private final Shape result;
+
     private final String example;
 
     Builtin(Shape result, String example) {

@@ -2,7 +2,6 @@ package io.mobula.workflow.file.expression;
 
 import static io.mobula.yaml.Mistake.quote;
 
-import java.util.Locale;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.Spelling;
 import io.mobula.yaml.YamlNode;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
