@@ -3,6 +3,7 @@ package io.mobula.controlapi;
 import io.mobula.api.Mobula;
 import io.mobula.apirelay.ServerProcess;
 import io.mobula.controlapi.operation.Backend;
+import io.mobula.notification.exec.NotificationWorker;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duties;
 import io.mobula.run.duty.Duty;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /** Runs triggers, backfills and notifications while the node says that this server is in charge. */
 final class DutyHost implements AutoCloseable {
-    private static final List<Duty> ALL = List.of(TriggerWorker.DUTY, BackfillWorker.DUTY);
+    private static final List<Duty> ALL = List.of(TriggerWorker.DUTY, BackfillWorker.DUTY, NotificationWorker.DUTY);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(DutyHost.class);
 

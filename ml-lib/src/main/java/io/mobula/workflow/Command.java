@@ -7,6 +7,7 @@ import io.mobula.api.Task;
 import io.mobula.api.spi.MaskedStream;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.host.ByteTail;
+import io.mobula.run.host.CommandWatchdog;
 import io.mobula.run.log.StepPaths;
 import java.io.File;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -57,7 +57,6 @@ public record Command(
     private static final int MOST_OUTPUT_BYTES = 1 << 20;
     private static final int MOST_ERROR_BYTES = 1_000;
     private static final Duration POLL = Duration.ofMillis(10);
-    private static final long GRACE_SECONDS = 2;
 
     /**
      * The output of a program that has succeeded.
@@ -233,7 +232,7 @@ public record Command(
                         + missingFileHint(builder.directory()));
             return new String(outputTail.toBytes(), UTF_8);
         } finally {
-            end(process);
+            CommandWatchdog.end(process);
         }
     }
 
@@ -286,17 +285,6 @@ public record Command(
             shown.write(bytes, offset, length);
             tail.write(bytes, offset, length);
         }
-    }
-
-    private static void end(Process process) {
-        if (!process.isAlive()) return;
-        List<ProcessHandle> family = Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                .toList();
-        family.forEach(ProcessHandle::destroy);
-        process.onExit()
-                .completeOnTimeout(process, GRACE_SECONDS, TimeUnit.SECONDS)
-                .join();
-        family.forEach(ProcessHandle::destroyForcibly);
     }
 
     private static void checkInFolder(String name) {

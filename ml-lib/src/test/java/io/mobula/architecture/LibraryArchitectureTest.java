@@ -30,7 +30,8 @@ class LibraryArchitectureTest {
         "io.mobula.serve..",
         "io.mobula.run..",
         "io.mobula.workflow..",
-        "io.mobula.trigger.."
+        "io.mobula.trigger..",
+        "io.mobula.notification.."
     };
 
     private static final Set<String> CLOCKS = Set.of(
@@ -58,7 +59,8 @@ class LibraryArchitectureTest {
                     "io.mobula.serve",
                     "io.mobula.run",
                     "io.mobula.workflow",
-                    "io.mobula.trigger");
+                    "io.mobula.trigger",
+                    "io.mobula.notification");
 
     @Test
     void theLibrariesStandOnTheApiAndAreWithoutTheRuntime() {
@@ -77,7 +79,9 @@ class LibraryArchitectureTest {
                         "io.mobula.workflow..",
                         "io.mobula.trigger..",
                         "io.mobula.yaml..",
+                        "io.mobula.notification..",
                         "java..",
+                        "javax.net.ssl..",
                         "javax.xml.stream..",
                         "javax.crypto..",
                         "com.sun.management..",
@@ -166,7 +170,8 @@ class LibraryArchitectureTest {
             "io.mobula.train.(*)..",
             "io.mobula.tune.(*)..",
             "io.mobula.run.(*)..",
-            "io.mobula.trigger.(*).."
+            "io.mobula.trigger.(*)..",
+            "io.mobula.notification.(*).."
         }) slices().matching(inner).namingSlices("$1").should().beFreeOfCycles().check(all);
     }
 

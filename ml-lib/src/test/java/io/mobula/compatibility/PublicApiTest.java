@@ -44,6 +44,7 @@ class PublicApiTest {
             "io.mobula.api.resource",
             "io.mobula.api.spi", // the libraries of a job may be older than its nodes
             "io.mobula.api.util",
+            "io.mobula.notification",
             "io.mobula.serve",
             "io.mobula.serve.http.HttpLimits",
             "io.mobula.serve.infer",

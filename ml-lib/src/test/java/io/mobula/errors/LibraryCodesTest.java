@@ -2,6 +2,7 @@ package io.mobula.errors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.notification.NotificationException;
 import io.mobula.serve.ServeException;
 import io.mobula.train.TrainException;
 import io.mobula.train.checkpoint.CheckpointException;
@@ -42,6 +43,7 @@ class LibraryCodesTest {
         add(known, "", ServeException.Code.values(), ServeException.class);
         add(known, "", WorkflowException.Code.values(), WorkflowException.class);
         add(known, "", TriggerException.Code.values(), TriggerException.class);
+        add(known, "", NotificationException.Code.values(), NotificationException.class);
         assertEquals(known, documented);
     }
 

@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.ConnectOptions;
+import io.mobula.run.host.CommandWatchdog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

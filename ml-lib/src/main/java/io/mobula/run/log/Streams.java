@@ -10,7 +10,7 @@ public enum Streams {
     COMMANDS("commands/"),
     /** For each run: its events. */
     EVENTS("events/"),
-    /** For each run of a library: the log and the slots of its {@link RunData}. */
+    /** For each run of a library: the log and the slots of its {@link RunData}. For any run: marks of notifications. */
     DATA("data/"),
     /** For each sweep and training run: its progress log, which only viewers read. */
     PROGRESS("progress/"),
@@ -42,6 +42,8 @@ public enum Streams {
     BACKFILL("backfill/"),
     /** For each webhook: the name of its workflow, whose decider does not retire. */
     STANDBY("standby/"),
+    /** For each notification and number: an event that is not delivered yet, as the header. */
+    UNSENT("unsent/"),
     /** For each setting: its value. */
     SETTING("setting/");
 

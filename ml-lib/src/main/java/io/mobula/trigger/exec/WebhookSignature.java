@@ -17,7 +17,7 @@ import java.util.function.Function;
  *
  * @param headers finds a header by its name, in any case
  */
-record WebhookSignature(Function<String, Optional<String>> headers) {
+public record WebhookSignature(Function<String, Optional<String>> headers) {
     private static final long TOLERANCE_SECONDS = 300;
     private static final String ENCODED_SECRET = "whsec_";
 
@@ -27,7 +27,7 @@ record WebhookSignature(Function<String, Optional<String>> headers) {
      */
     String verify(String secret, byte[] body, long nowMillis) {
         Optional<String> standard = headers.apply("webhook-signature");
-        if (standard.isPresent()) return verifyStandard(standard.get(), key(secret), body, nowMillis);
+        if (standard.isPresent()) return verifyStandard(standard.get(), secret, body, nowMillis);
         String given = headers.apply("X-Hub-Signature-256")
                 .orElseThrow(() -> invalid("The request has no signature. Send the header X-Hub-Signature-256 with"
                         + " sha256= and the body's HMAC in hexadecimal, or the headers of Standard Webhooks"));
@@ -36,18 +36,27 @@ record WebhookSignature(Function<String, Optional<String>> headers) {
         return "body-" + Digests.hex(Digests.sha256(body));
     }
 
-    private String verifyStandard(String signatures, byte[] key, byte[] body, long nowMillis) {
+    private String verifyStandard(String signatures, String secret, byte[] body, long nowMillis) {
         String id = headers.apply("webhook-id").orElse("");
         String seconds = headers.apply("webhook-timestamp").orElse("");
         if (id.isEmpty() || !seconds.matches("\\d{1,12}"))
             throw invalid("The request needs the headers webhook-id and webhook-timestamp, in seconds since 1970");
-        byte[] mac = Digests.hmac(key, (id + "." + seconds + ".").getBytes(UTF_8), body);
-        String expected = "v1," + Base64.getEncoder().encodeToString(mac);
+        String expected = standard(secret, id + "." + seconds, body);
         // A sender that changes its secret signs with both for a while.
         if (Arrays.stream(signatures.split(" ")).noneMatch(given -> isEqual(expected, given))) throw wrong();
         if (Math.abs(nowMillis / 1_000 - Long.parseLong(seconds)) > TOLERANCE_SECONDS)
             throw invalid("The request was signed more than 5 minutes from now. Check the clocks, and sign it again");
         return "id-" + Digests.hex(Digests.sha256(id.getBytes(UTF_8)));
+    }
+
+    /**
+     * The signature of Standard Webhooks.
+     *
+     * @param idAndTime the values of the headers webhook-id and webhook-timestamp, with a dot between them
+     */
+    public static String standard(String secret, String idAndTime, byte[] body) {
+        byte[] mac = Digests.hmac(key(secret), (idAndTime + ".").getBytes(UTF_8), body);
+        return "v1," + Base64.getEncoder().encodeToString(mac);
     }
 
     private static byte[] key(String secret) {

@@ -1,4 +1,4 @@
-package io.mobula.workflow;
+package io.mobula.run.host;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -7,14 +7,18 @@ import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
- * A shell process that kills the program of a {@link Command} when this JVM dies, so that the program does not run
- * beside the step's next attempt. It reads a pipe from the JVM, which the operating system closes after any death.
+ * A shell process that kills the program of a command when this JVM dies, so that the program does not run
+ * beside the next attempt. It reads a pipe from the JVM, which the operating system closes after any death.
  */
-final class CommandWatchdog implements AutoCloseable {
+public final class CommandWatchdog implements AutoCloseable {
     private static final Path SHELL = Path.of("/bin/sh");
+    private static final long GRACE_SECONDS = 2;
 
     /**
      * Takes the command's folder, and reads the program's process id and a line at its end. A process is stopped before its children are
@@ -43,7 +47,7 @@ final class CommandWatchdog implements AutoCloseable {
     }
 
     /** Call this before the program starts. */
-    static CommandWatchdog start(Path folder) throws IOException {
+    public static CommandWatchdog start(Path folder) throws IOException {
         if (!Files.isExecutable(SHELL)) return new CommandWatchdog(Optional.empty());
         return new CommandWatchdog(
                 Optional.of(new ProcessBuilder(SHELL.toString(), "-c", SCRIPT, "mobula-watchdog", folder.toString())
@@ -52,13 +56,25 @@ final class CommandWatchdog implements AutoCloseable {
                         .start()));
     }
 
-    void watch(Process program) throws IOException {
+    public void watch(Process program) throws IOException {
         send(Long.toString(program.pid()));
     }
 
     /** From now on the watchdog only removes the folder, because another process may get the program's id. */
-    void programEnded() throws IOException {
+    public void programEnded() throws IOException {
         send("ended");
+    }
+
+    /** Asks a program and its children to end, and kills them if the program has not ended soon. */
+    public static void end(Process process) {
+        if (!process.isAlive()) return;
+        List<ProcessHandle> family = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
+        family.forEach(ProcessHandle::destroy);
+        process.onExit()
+                .completeOnTimeout(process, GRACE_SECONDS, TimeUnit.SECONDS)
+                .join();
+        family.forEach(ProcessHandle::destroyForcibly);
     }
 
     private void send(String line) throws IOException {

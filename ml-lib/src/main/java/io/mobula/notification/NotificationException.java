@@ -1,0 +1,25 @@
+package io.mobula.notification;
+
+/** Thrown when a request about a notification cannot be carried out. */
+public final class NotificationException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** The reasons; {@code docs/errors.md} says what to do for each. */
+    public enum Code {
+        /** No notification has this name. */
+        NOTIFICATION_UNKNOWN,
+        /** No control node has reported the outcome of a test in time. */
+        NOTIFICATION_TEST_UNANSWERED
+    }
+
+    private final Code code;
+
+    public NotificationException(Code code, String detail) {
+        super(detail + " [" + code + "]");
+        this.code = code;
+    }
+
+    public Code code() {
+        return code;
+    }
+}

@@ -1,0 +1,40 @@
+package io.mobula.notification.log;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mobula.notification.Notification.Event;
+import io.mobula.run.log.RunSummary;
+import io.mobula.trigger.files.Digests;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
+/**
+ * One event of a run. It has all that a message says, because the run may be deleted before the message is sent.
+ *
+ * @param step the path of the waiting step; empty for other events
+ * @param signal the signal for which the step waits; empty for other events
+ * @param detail the failure, or how slow the run is; may be empty
+ */
+public record Notice(
+        String id, Event event, RunSummary.Identity run, long atMillis, String step, String signal, String detail) {
+    private static final int MOST_TEXT_CHARS = 1_000;
+    private static final int ID_DIGITS = 32;
+
+    public Notice {
+        step = shorten(step, MOST_TEXT_CHARS);
+        detail = shorten(detail, MOST_TEXT_CHARS);
+    }
+
+    /** An id that depends only on these parts. */
+    public static String idOf(Object... parts) {
+        String all = Arrays.stream(parts).map(String::valueOf).collect(Collectors.joining("\n"));
+        return Digests.hex(Digests.sha256(all.getBytes(UTF_8))).substring(0, ID_DIGITS);
+    }
+
+    /** Cuts a long text between two characters, and marks the cut. */
+    public static String shorten(String text, int mostChars) {
+        if (text.length() <= mostChars) return text;
+        int end = mostChars - 1;
+        return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "…";
+    }
+}

@@ -1,0 +1,26 @@
+package io.mobula.notification.log;
+
+import io.mobula.notification.Notification.Event;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The definition of a notification.
+ *
+ * @param workflow empty for all workflows
+ * @param events sorted
+ */
+public record Rule(
+        String name, Optional<String> workflow, List<Event> events, Optional<Duration> slowAfter, Target target) {
+    public boolean has(Event event) {
+        return events.contains(event);
+    }
+
+    /** Whether both rules report the same ends of runs. */
+    boolean hasEndsOf(Rule other) {
+        return workflow.equals(other.workflow)
+                && has(Event.FAILED) == other.has(Event.FAILED)
+                && has(Event.SUCCEEDED) == other.has(Event.SUCCEEDED);
+    }
+}

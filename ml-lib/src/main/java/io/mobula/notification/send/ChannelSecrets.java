@@ -1,0 +1,53 @@
+package io.mobula.notification.send;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mobula.api.Secrets;
+import io.mobula.api.spi.SecretMask;
+import java.net.URI;
+import java.util.Base64;
+
+/** Reads the secrets of one attempt, and masks them in the forms in which a receiver may repeat them. */
+final class ChannelSecrets {
+    /** Shorter parts of a URL are ordinary words, such as "hooks". */
+    private static final int LEAST_TOKEN_CHARS = 8;
+
+    private final Secrets stored;
+    private SecretMask mask = SecretMask.NONE;
+
+    ChannelSecrets(Secrets stored) {
+        this.stored = stored;
+    }
+
+    String read(String name) {
+        String value = stored.read(name).reveal();
+        mask = mask.and(value);
+        return value;
+    }
+
+    URI url(String name) {
+        URI url;
+        String value = read(name);
+        try {
+            url = Addresses.http(value);
+        } catch (IllegalArgumentException wrong) {
+            throw new IllegalArgumentException("Secret " + name + " holds no usable URL. " + wrong.getMessage(), wrong);
+        }
+        mask = mask.and(url.getHost()).and(url.getRawPath());
+        if (url.getRawQuery() != null) mask = mask.and(url.getRawQuery());
+        for (String form : new String[] {url.getRawSchemeSpecificPart(), url.getSchemeSpecificPart()})
+            for (String part : form.split("[/?&=]", -1)) if (part.length() >= LEAST_TOKEN_CHARS) mask = mask.and(part);
+        return url;
+    }
+
+    /** Encodes a text that contains secrets. */
+    String base64(String text) {
+        String encoded = Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+        mask = mask.and(encoded);
+        return encoded;
+    }
+
+    SecretMask mask() {
+        return mask;
+    }
+}

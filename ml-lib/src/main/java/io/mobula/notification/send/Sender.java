@@ -1,0 +1,94 @@
+package io.mobula.notification.send;
+
+import io.mobula.api.Secrets;
+import io.mobula.api.error.MobulaException;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.notification.log.Notice;
+import io.mobula.notification.log.Target;
+import io.mobula.run.RunClient;
+import io.mobula.trigger.exec.WebhookSignature;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.channels.UnresolvedAddressException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import javax.net.ssl.SSLException;
+
+/** Makes one attempt to send a message. */
+public final class Sender {
+    private static final int MOST_DETAIL_CHARS = 500;
+
+    private Sender() {}
+
+    /** Throws if a secret is missing, or should hold a URL and does not. */
+    public static void checkSecrets(Target target, Secrets stored) {
+        var secrets = new ChannelSecrets(stored);
+        for (String name : target.receiver().secretNames()) {
+            var _ = secrets.read(name);
+        }
+        if (target.receiver() instanceof Target.Slack slack) {
+            var _ = secrets.url(slack.urlSecret());
+        } else if (target.receiver() instanceof Target.Webhook hook) {
+            var _ = url(hook, secrets);
+        }
+    }
+
+    /** Blocks for up to the channel's timeout. The receipt's detail is one short line without secrets. */
+    public static Receipt send(Target target, Message message, RunClient client) {
+        var secrets = new ChannelSecrets(client.storage().secrets());
+        Receipt receipt;
+        try {
+            receipt = switch (target.receiver()) {
+                case Target.Webhook hook -> {
+                    byte[] body = MessageJson.forPrograms(message);
+                    Map<String, String> headers = headers(hook, message.id(), body, secrets, client.now());
+                    yield new HttpPost(target).send(url(hook, secrets), headers, body);
+                }
+                case Target.Slack slack ->
+                    new HttpPost(target).send(secrets.url(slack.urlSecret()), Map.of(), MessageJson.forSlack(message));
+                case Target.Mail mail -> new MailSender(target, mail, secrets).send(message);
+                case Target.Command command -> new CommandSender(target, command, secrets).send(message);
+            };
+        } catch (IOException | RuntimeException failure) {
+            receipt = Receipt.failed(explain(failure));
+        } catch (InterruptedException interrupt) {
+            Thread.currentThread().interrupt();
+            receipt = Receipt.failed("The attempt was interrupted");
+        }
+        String detail = secrets.mask().apply(receipt.detail()).strip().replaceAll("\\s+", " ");
+        return new Receipt(receipt.kind(), Notice.shorten(PrintableText.of(detail), MOST_DETAIL_CHARS));
+    }
+
+    private static URI url(Target.Webhook hook, ChannelSecrets secrets) {
+        return hook.isSecret() ? secrets.url(hook.url()) : URI.create(hook.url());
+    }
+
+    /** Source: the specification Standard Webhooks 1.0. Each attempt is signed with its own time. */
+    private static Map<String, String> headers(
+            Target.Webhook hook, String id, byte[] body, ChannelSecrets secrets, long nowMillis) {
+        String seconds = Long.toString(nowMillis / 1_000);
+        var headers = new LinkedHashMap<>(Map.of("webhook-id", id, "webhook-timestamp", seconds));
+        hook.signingSecret()
+                .map(name -> WebhookSignature.standard(secrets.read(name), id + "." + seconds, body))
+                .ifPresent(signature -> headers.put("webhook-signature", signature));
+        return headers;
+    }
+
+    private static String explain(Exception failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException)
+                return "The name of the server was not found. Check the address";
+            if (cause instanceof SSLException)
+                return "TLS has failed. Check the server's name and port; a private certificate needs the option"
+                        + " trust. " + cause.getMessage();
+        }
+        if (failure instanceof ConnectException)
+            return "The server does not accept connections. Check its address and port";
+        boolean isClear = failure instanceof IOException
+                || failure instanceof IllegalArgumentException
+                || failure instanceof MobulaException;
+        return isClear && failure.getMessage() != null ? failure.getMessage() : failure.toString();
+    }
+}
