@@ -1,5 +1,6 @@
 package io.mobula.workflow.file;
 
+import java.time.Instant;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
@@ -36,7 +37,17 @@ record FileRun(
     int execute(LoadedFile file) {
         var _ = file.model().input().apply(input);
         var time = scheduledFor.map(text -> Data.time(text, file.model().zone()));
-        Mobula mobula = isLocal ? terminal.embedded() : terminal.mobula();
+        try (var _ = new HiddenStepOutput()) {
+            return await(start(file, time));
+        }
+    }
+
+    private Mobula mobula() {
+        return isLocal ? terminal.embedded() : terminal.mobula();
+    }
+
+    private Run<Object> start(LoadedFile file, Optional<Instant> time) {
+        Mobula mobula = mobula();
         Workflows workflows = time.map(Workflows.on(mobula)::scheduledFor).orElseGet(() -> Workflows.on(mobula));
         Run<Object> run = key.isPresent()
                 ? workflows.startOnce(key.get(), file.workflow(), input)
@@ -44,7 +55,11 @@ record FileRun(
         terminal.recordChange("startRun", run.id());
         tell("Run " + run.id()
                 + (isLocal ? " runs in this process." : " runs on the cluster, also if you end this command."));
-        var progress = new RunProgress(RunClient.of(mobula).store(), run.id(), isLocal, this::tell);
+        return run;
+    }
+
+    private int await(Run<Object> run) {
+        var progress = new RunProgress(RunClient.of(mobula()).store(), run.id(), isLocal, this::tell);
         while (true) {
             try {
                 Object result = run.result(POLL);
