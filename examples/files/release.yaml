@@ -1,5 +1,5 @@
-# Builds an archive, tests it on several platforms beside a check of its size, and publishes it.
-# Only one release runs at a time.
+# Builds an archive, tests it for several platforms, checks its size, and publishes it.
+# Only one release runs at a time. The commands are placeholders that run anywhere.
 name: release
 inputs:
   version: {type: text, default: "1.0"}

@@ -1,5 +1,5 @@
-# A daily load. It waits for the export of the day before, loads each region, checks the total and publishes it.
-# Try it, in this folder:
+# A daily load. It waits for the export of the day before, loads each region, and checks the total.
+# `apply` needs the secret chat-url. To run it once, in this folder:
 #   mobula workflow run sales.yaml "{\"exports\": \"$PWD\", \"day\": \"2026-03-01\", \"warehouse\": \"/tmp/sales.db\"}"
 name: sales
 zone: Europe/Berlin
@@ -7,11 +7,12 @@ inputs:
   day: {type: date, default: null}
   exports: {type: text, default: /data/exports}
   warehouse: {type: text, default: /data/warehouse.db}
-  chat: {type: url, default: "http://localhost:8080/chat"}
 vars:
   day: ${{ input.day ?? date(shift(run.scheduled, '-1d'), 'yyyy-MM-dd') }}
 triggers:
   nightly: {cron: 30 2 * * *, missed: all}
+notify:
+  team: {slack: chat-url, on: failed, slow-after: 5h}
 defaults:
   retry: {times: 2, delay: 5m}
   timeout: 30m
@@ -36,8 +37,3 @@ steps:
     message: Only ${{ steps.total.json.rows }} rows for ${{ vars.day }}
     checks: warehouse.sales
 result: ${{ steps.total.json }}
-on-failure:
-  alert:
-    http:
-      url: ${{ input.chat }}
-      json: {text: "${{ run.id }} has failed at ${{ failure.path }}: ${{ failure.message }}"}

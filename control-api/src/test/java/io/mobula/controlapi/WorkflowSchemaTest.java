@@ -109,6 +109,9 @@ class WorkflowSchemaTest {
                 "{for-each: [1], as: größe, min-success: 0.5, steps: {a: {value: null}}, result: 1}",
                 "{steps: {a: {sleep: 1s}}, on-failure: {b: {sleep: 1s}}, finally: {c: {sleep: 1s}}}",
                 "inputs: {a: {type: list, items: integer, choices: [1, 2], default: [1]}, b: time}",
+                "notify: {a: {webhook: 'http://localhost/', signed-with: key, trust: /ca.pem, timeout: 5s}}",
+                "notify: {a: {webhook-in-secret: url, on: [slow]}, b: {command: [echo], secrets: {A: b}}}",
+                "notify: {a: {mail: {server: 'smtp://localhost', from: a@example.com, to: b@example.com, login: {user: a, password: b}, tls: true}}}",
                 "triggers: {a: {files: /in, matching: '*.csv', poll-every: 1m, overlap: allow}}",
                 "triggers: {a: {files: 's3://bucket/in', region: eu, endpoint: 'http://localhost', credentials: {key-id: a, key: b}}}",
                 "triggers: {a: {after: other, ends: [failed]}, b: {every: 1h, unless: {succeeded: other, within: 1h}}}"
@@ -139,6 +142,9 @@ class WorkflowSchemaTest {
                 "defaults: {after: a}",
                 "triggers: {a: {every: 1h, cron: '* * * * *'}}",
                 "triggers: {a: {every: 1h, matching: a}}",
+                "notify: {a: {on: failed}}",
+                "notify: {a: {slack: url, on: broken}}",
+                "notify: {a: {slack: url, secrets: {A: b}}}",
                 "step: {}"
             })
     void bothRefuse(String part) throws IOException {

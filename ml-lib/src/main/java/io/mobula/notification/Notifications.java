@@ -56,9 +56,14 @@ public final class Notifications {
      * should hold a URL and does not.
      */
     public void set(Notification notification) {
-        Sender.checkSecrets(notification.rule().target(), client.storage().secrets());
+        check(notification);
         store.set(notification.rule(), client.now());
         EmbeddedDuty.start(client);
+    }
+
+    /** Throws like {@link #set} if a secret of the channel is missing or wrong. Changes nothing. */
+    public void check(Notification notification) {
+        Sender.checkSecrets(notification.rule().target(), client.storage().secrets());
     }
 
     /** Removes a notification with its unsent events, and returns whether it existed. */

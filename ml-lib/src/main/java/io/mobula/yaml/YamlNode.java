@@ -36,7 +36,14 @@ public final class YamlNode {
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,99})(\\.\\d{1,99})?([eE][-+]?\\d{1,2})?");
 
     /** A key of a mapping with its value. */
-    public record Field(YamlNode key, YamlNode value) {}
+    public record Field(YamlNode key, YamlNode value) {
+        /** The one of these keys that the value has. */
+        public String onlyKeyOf(List<String> keys) {
+            List<String> given = keys.stream().filter(value::has).toList();
+            if (given.size() == 1) return given.getFirst();
+            throw key.mistake(quote(key.text()) + " needs exactly one of the keys " + String.join(", ", keys));
+        }
+    }
 
     /**
      * A single value.

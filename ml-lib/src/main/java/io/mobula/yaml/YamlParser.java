@@ -188,6 +188,12 @@ public final class YamlParser {
 
     private Mistake notYaml(MarkedYamlEngineException malformed) {
         Place place = place(malformed.getProblemMark());
+        // YAML takes a no-break space for a letter, so it may notice the mistake only in the next line.
+        for (int number = place.line(); number > 0 && number >= place.line() - 1; number--)
+            if (line(number).contains("\u00A0"))
+                return new Mistake(
+                        new Place(file, number, line(number).indexOf('\u00A0') + 1),
+                        "this is a no-break space, U+00A0. Use an ordinary space");
         String line = line(place.line());
         String context = malformed
                 .getContextMark()
@@ -196,7 +202,6 @@ public final class YamlParser {
                 .orElse("");
         String problem = malformed.getProblem() + context;
         if (line.matches(" *\t.*") || problem.contains("TAB")) problem = "the line has a tab. Use spaces";
-        else if (line.contains("\u00A0")) problem = "the line has a no-break space, U+00A0. Use ordinary spaces";
         else if (line.contains("${{")) problem += ". Put a value with ${{ … }} in quotation marks";
         else if (problem.startsWith("mapping values"))
             problem += ". Check the indentation, or quote a text with \": \"";

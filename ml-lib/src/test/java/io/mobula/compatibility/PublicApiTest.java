@@ -54,7 +54,8 @@ class PublicApiTest {
             "io.mobula.train.data",
             "io.mobula.tune",
             "io.mobula.trigger",
-            "io.mobula.workflow");
+            "io.mobula.workflow",
+            "io.mobula.workflow.file");
     /**
      * Interfaces that programs implement, in addition to all {@link Serializable} ones. Only other interfaces may get
      * new abstract methods.

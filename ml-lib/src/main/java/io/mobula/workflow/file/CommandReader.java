@@ -79,6 +79,7 @@ final class CommandReader {
     }
 
     private void shell(YamlNode node) {
+        if (node.text().isBlank()) throw node.mistake("expected shell code. Indent its lines below \"shell: |\"");
         Expression code = text(node);
         if (isFromRun(code))
             throw node.mistake(node.text().indexOf("${{"), "a value cannot be part of shell code. " + PASS_AS_DATA);

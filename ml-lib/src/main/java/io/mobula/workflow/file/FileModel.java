@@ -15,12 +15,7 @@ import java.util.Set;
  * @param used the names that its expressions read
  */
 record FileModel(
-        String name,
-        ZoneId zone,
-        InputCheck input,
-        Step steps,
-        Set<String> used,
-        List<TriggerReader.Declared> triggers) {
+        String name, ZoneId zone, InputCheck input, Step steps, Set<String> used, List<Attachment> attachments) {
     /** Each step waits for the check of the input, so a wrong input fails the run before its first step. */
     Out<Object> wire(Wiring w, Out<Object> given) {
         Outs outs = Outs.root(w, input.fields().isEmpty() ? List.of() : List.of(given.map(input)));

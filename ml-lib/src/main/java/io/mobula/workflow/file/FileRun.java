@@ -1,6 +1,5 @@
 package io.mobula.workflow.file;
 
-import java.time.Instant;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
@@ -11,6 +10,7 @@ import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
 import io.mobula.workflow.file.expression.Data;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * @param inputs by names such as {@code input.api}
  */
 record HttpReader(ValueReader values, Map<String, InputField> inputs) {
-    static final List<String> KEYS = List.of("url", "method", "headers", "secrets", "json", "form", "body");
+    private static final List<String> KEYS = List.of("url", "method", "headers", "secrets", "json", "form", "body");
 
     private static final List<String> METHODS = List.of("GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS");
     private static final String CONTENT_TYPE = "Content-Type";

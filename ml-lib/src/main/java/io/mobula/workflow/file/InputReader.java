@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the declaration of one input: its type alone, or a mapping. */
 record InputReader(Problems problems) {
-    static final List<String> KEYS = List.of("type", "items", "choices", "default");
+    private static final List<String> KEYS = List.of("type", "items", "choices", "default");
 
     InputField read(String name, YamlNode node) {
         if (!node.isMapping())

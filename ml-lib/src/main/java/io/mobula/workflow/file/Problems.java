@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,6 +43,16 @@ final class Problems {
     /** The value of a key; empty if the mapping lacks the key or the value is wrong. */
     <T> Optional<T> read(YamlNode mapping, String key, Function<YamlNode, T> reader) {
         return mapping.find(key).flatMap(value -> attempt(() -> value.checked(() -> reader.apply(value))));
+    }
+
+    /** Changes a value for each of these keys that the mapping has. A wrong one is left out. */
+    <T> T change(T first, YamlNode mapping, List<String> keys, BiFunction<T, String, T> change) {
+        T value = first;
+        for (String key : keys) {
+            T before = value;
+            value = read(mapping, key, _ -> change.apply(before, key)).orElse(before);
+        }
+        return value;
     }
 
     /** Reads each field of the mapping under a key, in the order of their keys. */

@@ -5,8 +5,6 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.Registration;
-import io.mobula.trigger.TriggerStatus;
-import io.mobula.trigger.Triggers;
 import io.mobula.workflow.Fingerprint;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
@@ -22,9 +20,9 @@ record Registrar(CommandProvider.Terminal terminal) {
     private static final int SHOWN_HASH_CHARS = 12;
 
     /** The differences between a file and its registration. */
-    private record Plan(boolean isNew, List<String> steps, TriggerChanges triggers) {
+    private record Plan(boolean isNew, List<String> steps, AttachmentChanges attached) {
         List<String> changes() {
-            return Stream.concat(steps.stream(), triggers.lines().stream()).toList();
+            return Stream.concat(steps.stream(), attached.lines().stream()).toList();
         }
     }
 
@@ -45,7 +43,7 @@ record Registrar(CommandProvider.Terminal terminal) {
                 Workflows.on(terminal.mobula()).register(file.workflow());
                 terminal.recordChange("registerWorkflow", file.model().name());
             }
-            plan.triggers.apply(terminal);
+            plan.attached.apply(terminal);
             print(file, plan, "is registered", "has changed");
         });
         return 0;
@@ -60,15 +58,15 @@ record Registrar(CommandProvider.Terminal terminal) {
         return false;
     }
 
-    /** Throws if a trigger cannot be set, so that nothing is applied in part. */
+    /** Throws if a trigger or a notification cannot be set, so that nothing is applied in part. */
     private Map<LoadedFile, Plan> compare(List<LoadedFile> files) {
-        Triggers triggers = Triggers.on(terminal.mobula());
-        List<TriggerStatus> existing = triggers.list();
+        var existing = new ArrayList<>(AttachedTrigger.all(terminal.mobula()));
+        existing.addAll(AttachedNotification.all(terminal.mobula()));
         RunClient client = RunClient.of(terminal.mobula());
         var plans = new LinkedHashMap<LoadedFile, Plan>();
         for (LoadedFile file : files) {
-            TriggerChanges changes = TriggerChanges.of(file.model(), existing);
-            changes.toSet().forEach(one -> triggers.check(one.trigger(), one.inputJson()));
+            AttachmentChanges changes = AttachmentChanges.of(file.model(), existing);
+            changes.toSet().forEach(one -> one.check(terminal.mobula()));
             Optional<Registration> known =
                     new RegisteredWorkflows(client).find(file.model().name());
             List<String> steps =

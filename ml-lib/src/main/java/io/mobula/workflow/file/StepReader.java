@@ -60,7 +60,7 @@ record StepReader(FileContext file, VisibleNames names) {
     }
 
     /** The keys that some step can have. */
-    static final List<String> KEYS = Stream.of(
+    private static final List<String> KEYS = Stream.of(
                     Arrays.stream(Verb.values()).map(Verb::key),
                     Stream.of("after", "join", "when"),
                     PolicyReader.KEYS.stream(),

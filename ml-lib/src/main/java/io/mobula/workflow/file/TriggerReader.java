@@ -16,48 +16,33 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the section {@code triggers}. Each trigger gets the name of the workflow and a dot before its own. */
+/** Reads the section {@code triggers}. */
 record TriggerReader(ValueReader values, String workflow, InputCheck input) {
     private static final List<String> KINDS = List.of("cron", "every", "webhook", "files", "after");
     private static final List<String> OPTIONS =
             List.of("overlap", "missed", "unless", "matching", "poll-every", "region", "endpoint", "credentials");
-    static final List<String> KEYS = Stream.of(KINDS, OPTIONS, List.of("zone", "ends", "input"))
+    private static final List<String> KEYS = Stream.of(KINDS, OPTIONS, List.of("zone", "ends", "input"))
             .flatMap(List::stream)
             .toList();
 
-    /** @param inputJson empty if the trigger has no input of its own */
-    record Declared(Trigger trigger, Optional<String> inputJson) {}
-
-    /** The beginning of the names of all triggers that belong to the workflow's file. */
-    static String prefix(String workflow) {
-        return workflow + ".";
-    }
-
-    List<Declared> read(YamlNode root) {
-        var all = new ArrayList<Declared>();
+    List<Attachment> read(YamlNode root) {
+        var all = new ArrayList<Attachment>();
         values.problems().eachField(root, "triggers", field -> all.add(read(field, root.get("triggers"))));
         return all;
     }
 
-    private Declared read(YamlNode.Field field, YamlNode section) {
+    private Attachment read(YamlNode.Field field, YamlNode section) {
         YamlNode node = field.value();
         values.problems().allow(node, KEYS);
-        List<String> kinds = KINDS.stream().filter(node::has).toList();
-        if (kinds.size() != 1)
-            throw field.key().mistake("a trigger needs exactly one of the keys " + String.join(", ", KINDS));
-        String kind = kinds.getFirst();
+        String kind = field.onlyKeyOf(KINDS);
         if (node.has("zone") && !kind.equals("cron")) throw node.get("zone").mistake("\"zone\" belongs to \"cron\"");
         if (node.has("ends") && !kind.equals("after")) throw node.get("ends").mistake("\"ends\" belongs to \"after\"");
         Optional<String> json = input(field, kind.equals("webhook"));
-        String name = prefix(workflow) + ValueReader.name(field.key());
+        String name = Attachment.storedName(workflow, ValueReader.name(field.key()));
         Trigger trigger = node.get(kind).checked(() -> create(name, kind, node));
-        for (String option : OPTIONS) {
-            Trigger before = trigger;
-            trigger = values.problems()
-                    .read(node, option, value -> change(before, option, value, section))
-                    .orElse(before);
-        }
-        return new Declared(trigger, json);
+        Trigger changed = values.problems()
+                .change(trigger, node, OPTIONS, (before, option) -> change(before, option, node.get(option), section));
+        return new AttachedTrigger(changed, workflow, json);
     }
 
     private Trigger create(String name, String kind, YamlNode node) {
@@ -105,7 +90,7 @@ record TriggerReader(ValueReader values, String workflow, InputCheck input) {
         Duration within = node.get("within").duration();
         if (node.has("succeeded")) return trigger.unlessSucceeded(values.fixed(node.get("succeeded")), within);
         String other = values.fixed(node.get("fired"));
-        return trigger.unlessFired(section.has(other) ? prefix(workflow) + other : other, within);
+        return trigger.unlessFired(section.has(other) ? Attachment.storedName(workflow, other) : other, within);
     }
 
     /** A webhook without an input passes its body. Any other trigger must give all required inputs. */

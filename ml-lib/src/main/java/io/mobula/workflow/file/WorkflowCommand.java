@@ -41,7 +41,7 @@ public final class WorkflowCommand implements CommandProvider {
                 Actions:
                   lint FILE...     print all mistakes of the files; needs no cluster
                   plan FILE...     show what apply would change
-                  apply FILE...    register the workflows, and set their triggers
+                  apply FILE...    register them, with their triggers and notifications
                   run FILE [JSON]  run a file with this input, and print its result
                     --key K                start once for each key, or continue that run
                     --scheduled-for TIME   the value of run.scheduled; default: now

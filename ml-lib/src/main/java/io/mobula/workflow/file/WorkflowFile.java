@@ -19,8 +19,8 @@ public final class WorkflowFile {
 
     /**
      * Reads the file, its scripts and its inner workflows. Later changes of them do not reach the result. Classes come
-     * from the thread's context class loader; the keys {@code class-path} and {@code triggers} are only for the command
-     * {@code mobula workflow}.
+     * from the thread's context class loader; the keys {@code class-path}, {@code triggers} and {@code notify} are only for
+     * the command {@code mobula workflow}.
      *
      * <p>Failure: {@link WorkflowFileException} with all mistakes, also if a file cannot be read.
      */

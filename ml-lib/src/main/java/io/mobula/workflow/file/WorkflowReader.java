@@ -15,6 +15,7 @@ import io.mobula.yaml.YamlText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,8 +27,8 @@ import java.util.stream.Stream;
 
 /** Reads a workflow file and the files that it names. */
 final class WorkflowReader {
-    static final List<String> KEYS = Stream.of(
-                    List.of("name", "inputs", "vars", "zone", "class-path", "defaults", "triggers", "steps"),
+    private static final List<String> KEYS = Stream.of(
+                    List.of("name", "inputs", "vars", "zone", "class-path", "defaults", "triggers", "notify", "steps"),
                     GroupReader.BLOCK_KEYS,
                     PolicyReader.KEYS)
             .flatMap(List::stream)
@@ -126,7 +127,8 @@ final class WorkflowReader {
         variables(root, names);
         var values = new ValueReader(problems, names, false);
         var input = new InputCheck(List.copyOf(inputs.values()));
-        var triggers = new TriggerReader(values, name, input).read(root);
+        var attachments = new ArrayList<>(new TriggerReader(values, name, input).read(root));
+        attachments.addAll(new NotifyReader(values, name).read(root));
         var policies = new PolicyReader(values, classes);
         Map<String, PolicyReader.Change> defaults = problems.read(root, "defaults", node -> {
                     problems.allow(node, PolicyReader.KEYS);
@@ -137,7 +139,7 @@ final class WorkflowReader {
         var whole = new StepOptions(MAIN, StepOptions.Start.AT_ONCE, policies.read(root), AssetOptions.NONE);
         boolean isBlock = !whole.policies().isEmpty() || root.has("on-failure") || root.has("finally");
         Step steps = isBlock ? groups.block(root, whole, names) : groups.body(root, names.inner());
-        return new FileModel(name, zone, input, steps, names.used(), triggers);
+        return new FileModel(name, zone, input, steps, names.used(), attachments);
     }
 
     private static String name(YamlNode node) {

@@ -104,6 +104,36 @@ properties:
         missed: {enum: [last, all, none]}
         overlap: {enum: [queue, skip, replace, allow]}
         input: {type: object}
+  notify:
+    description: Messages about runs that fail, wait for a signal or are slow. Each rule is stored as WORKFLOW.NAME.
+    type: object
+    propertyNames: *name
+    additionalProperties:
+      type: object
+      additionalProperties: false
+      oneOf: [{required: [slack]}, {required: [webhook]}, {required: [webhook-in-secret]}, {required: [mail]}, {required: [command]}]
+      dependencies: {secrets: [command]}
+      properties:
+        slack: {type: string, description: The name of the secret with the URL of an incoming webhook.}
+        webhook: {type: string, description: A URL.}
+        webhook-in-secret: {type: string, description: The name of the secret with the URL.}
+        signed-with: {type: string, description: The name of the secret that signs the requests of a webhook.}
+        mail:
+          type: object
+          required: [server, from, to]
+          additionalProperties: false
+          properties:
+            server: {type: string, description: "smtp://host or smtps://host"}
+            from: {type: string}
+            to: *texts
+            login: {type: object, required: [user, password], additionalProperties: false, properties: {user: *text, password: *text}}
+            tls: {type: boolean}
+        command: *texts
+        secrets: {$ref: "#/definitions/textMap"}
+        trust: {type: string, description: The absolute path of a PEM file on the control nodes.}
+        timeout: *time
+        "on": {oneOf: [&event {enum: [failed, waiting, slow, succeeded]}, {type: array, items: *event}]}
+        slow-after: *time
   steps: &steps {$ref: "#/definitions/steps"}
   result: &result {description: "The result. Default: that of the last step, if there is only one."}
   on-failure: &failure {$ref: "#/definitions/steps", description: Steps that run after a failure. The failure stays.}

@@ -8,6 +8,9 @@ import com.sun.net.httpserver.HttpServer;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ValueException;
+import io.mobula.notification.Channel;
+import io.mobula.notification.Notification;
+import io.mobula.notification.Notifications;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.trigger.Trigger;
@@ -352,6 +355,26 @@ class FileRunsTest extends FileTests {
                 List.of("by-hand", "job.nightly"),
                 triggers.list().stream().map(TriggerStatus::name).toList());
         assertEquals(Optional.of("{\"n\":3}"), triggers.status("job.nightly").inputJson());
+    }
+
+    @Test
+    void applySetsAndRemovesTheNotificationsOfTheFile() {
+        String steps = "name: job\nsteps: {a: {sleep: 1s}}\n";
+        Path file = write(
+                "w.yaml", steps + "notify: {team: {command: [echo, a], on: failed, slow-after: 1h, timeout: 5s}}");
+        assertContains(
+                "+ notification job.team", command(this::mobula, "apply", file).out());
+        assertEquals(
+                Notification.of("job.team", Channel.command("echo", "a").timeout(Duration.ofSeconds(5)))
+                        .forWorkflow("job")
+                        .on(Notification.Event.FAILED)
+                        .slowAfter(Duration.ofHours(1)),
+                Notifications.on(mobula()).status("job.team").notification());
+        assertContains("is up to date", command(this::mobula, "apply", file).out());
+        assertContains(
+                "- notification job.team",
+                command(this::mobula, "apply", write("w.yaml", steps)).out());
+        assertEquals(List.of(), Notifications.on(mobula()).list());
     }
 
     @Test

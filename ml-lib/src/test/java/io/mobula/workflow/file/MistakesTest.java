@@ -135,6 +135,7 @@ class MistakesTest extends FileTests {
         assertContains(
                 "w.yaml:5:12: the file is not text in UTF-8",
                 mistakes(Files.writeString(folder.resolve("w.yaml"), GOOD, ISO_8859_1)));
+        assertContains("w.yaml:1:6: this is a no-break space", mistakes(GOOD.replace("name: ", "name:\u00A0")));
         assertContains("it does not exist", mistakes(folder.resolve("none.yaml")));
         assertContains("it is a folder", mistakes(folder));
     }

@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Data {
     private static final int MOST_PLAIN_ZEROS = 100;
     private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.USE_LONG_FOR_INTS)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .build();
 
     private Data() {}

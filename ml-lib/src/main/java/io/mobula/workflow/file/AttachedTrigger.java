@@ -1,0 +1,47 @@
+package io.mobula.workflow.file;
+
+import io.mobula.api.Mobula;
+import io.mobula.trigger.Trigger;
+import io.mobula.trigger.Triggers;
+import java.util.List;
+import java.util.Optional;
+
+/** @param inputJson empty if the trigger has no input of its own */
+record AttachedTrigger(Trigger trigger, String workflow, Optional<String> inputJson) implements Attachment {
+    static List<Attachment> all(Mobula mobula) {
+        return Triggers.on(mobula).list().stream()
+                .<Attachment>map(one -> new AttachedTrigger(one.trigger(), one.workflow(), one.inputJson()))
+                .toList();
+    }
+
+    @Override
+    public String kind() {
+        return "Trigger";
+    }
+
+    @Override
+    public String name() {
+        return trigger.name();
+    }
+
+    @Override
+    public String text() {
+        return trigger.description() + "; " + trigger.options()
+                + inputJson.map(json -> "; input " + json).orElse("");
+    }
+
+    @Override
+    public void check(Mobula mobula) {
+        Triggers.on(mobula).check(trigger, inputJson);
+    }
+
+    @Override
+    public void set(Mobula mobula) {
+        Triggers.on(mobula).setJson(trigger, workflow, inputJson);
+    }
+
+    @Override
+    public void remove(Mobula mobula) {
+        Triggers.on(mobula).remove(name());
+    }
+}

@@ -1,0 +1,29 @@
+package io.mobula.workflow.file;
+
+import io.mobula.api.Mobula;
+
+/** A trigger or a notification: something that a file declares and the cluster stores beside its workflow. */
+interface Attachment {
+    /** The name under which the attachment with this key in the workflow's file is stored. */
+    static String storedName(String workflow, String key) {
+        return workflow + "." + key;
+    }
+
+    /** "Trigger" or "Notification", as in the operations of the audit log. */
+    String kind();
+
+    String name();
+
+    /** The workflow that it belongs to; may be empty. */
+    String workflow();
+
+    /** All its settings in words. */
+    String text();
+
+    /** Throws if {@link #set} would refuse it, for example because a secret is missing. */
+    void check(Mobula mobula);
+
+    void set(Mobula mobula);
+
+    void remove(Mobula mobula);
+}
