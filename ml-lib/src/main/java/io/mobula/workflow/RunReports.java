@@ -107,6 +107,7 @@ record RunReports(Mobula mobula, RunClient client, CommandProvider.Terminal term
                         age(status.started())));
         String note = note(status);
         if (!note.isEmpty()) print("  " + note);
+        notes().cause(run.id()).ifPresent(cause -> print("  " + cause));
         notes().sweepPointer(run.id()).ifPresent(pointer -> print("  " + pointer));
         boolean attached = client.store()
                 .find(run.id())

@@ -4,6 +4,7 @@ import static io.mobula.trigger.TriggerRig.ECHO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.error.ConnectionException;
 import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cluster.TestCluster;
 import io.mobula.config.ApiConfig;
@@ -92,9 +93,19 @@ class TriggerKillsProcessIT {
         }
     }
 
+    private static Mobula connectWhenLed(TestCluster cluster) throws IOException, InterruptedException {
+        for (; ; Thread.sleep(200)) {
+            try {
+                return cluster.connect();
+            } catch (ConnectionException noLeader) {
+                // The control nodes are still electing one.
+            }
+        }
+    }
+
     private void awaitRuns(TestCluster cluster) throws IOException, InterruptedException {
         long untilMillis = System.currentTimeMillis() + PERIOD_MILLIS;
-        try (Mobula mobula = cluster.connect()) {
+        try (Mobula mobula = connectWhenLed(cluster)) {
             Workflows workflows = Workflows.on(mobula);
             for (; ; Thread.sleep(1_000)) {
                 var others = new ArrayList<String>();

@@ -8,6 +8,7 @@ import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
 import io.mobula.workflow.RunStatus;
 import io.mobula.workflow.Workflow;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,11 +42,10 @@ public final class Automation {
     private Automation() {}
 
     /** Sets the triggers, and makes the reports of three past nights. On a cluster the triggers stay. */
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        Path inbox = Files.createDirectories(Path.of(arguments.length > 0 ? arguments[0] : "inbox"));
         try (Mobula mobula = Mobula.connect()) {
-            System.out.println(run(
-                    mobula,
-                    Path.of(arguments.length > 0 ? arguments[0] : "inbox").toAbsolutePath()));
+            System.out.println(run(mobula, inbox.toAbsolutePath()).succeeded() + " reports were missing");
         }
     }
 

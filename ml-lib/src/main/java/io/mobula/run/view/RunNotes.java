@@ -1,5 +1,6 @@
 package io.mobula.run.view;
 
+import io.mobula.api.error.ObjectLostException;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RunClient;
 import io.mobula.run.SavedName;
@@ -11,7 +12,11 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
+import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Streams;
+import io.mobula.run.log.Values;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -59,6 +64,20 @@ public record RunNotes(RunClient client) {
                 .map(orphaned ->
                         "The request is stored. Run %s gets it when %s.".formatted(id, RunView.continuation(orphaned)))
                 .orElse("Run " + id + " " + effect + ".");
+    }
+
+    /** Names the trigger or the backfill that has started the run; empty for all other runs. */
+    public Optional<String> cause(String id) {
+        var values = new Values(client.storage(), ClassLoader.getPlatformClassLoader());
+        try {
+            return client.store().commands(id).ofType(RunCommand.Start.class).stream()
+                    .filter(RunCommand.Start::hasCause)
+                    .findFirst()
+                    .map(start -> "Started by " + StoredCause.load(start.cause(), values).source() + ", for "
+                            + Instant.ofEpochMilli(start.scheduledForMillis()).truncatedTo(ChronoUnit.SECONDS));
+        } catch (ObjectLostException lost) {
+            return Optional.empty();
+        }
     }
 
     /** Says how to read the trials of a saved sweep; empty for all other runs. */

@@ -59,7 +59,9 @@ public final class TriggerWorker implements Worker {
             setProblem(trigger, causes.problem());
             wake = idle.get();
         } catch (RegisteredWorkflows.Refusal | TriggerException | ActorException | ObjectLostException obstacle) {
-            setProblem(trigger, String.valueOf(obstacle.getMessage()));
+            // An embedded program also sees the triggers of ended programs, and has nothing to say about them.
+            boolean isOfEndedProgram = obstacle instanceof RegisteredWorkflows.Refusal refusal && !refusal.isUnknown();
+            if (!isOfEndedProgram) setProblem(trigger, String.valueOf(obstacle.getMessage()));
             wake = Wake.NEVER.orAt(client.now() + RETRY_MILLIS);
         }
         return runInTheWay.map(wake::orOn).orElse(wake);

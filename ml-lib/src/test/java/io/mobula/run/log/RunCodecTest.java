@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,8 @@ class RunCodecTest {
                         new RunCommand.Start(VALUE, 4).within(TraceContext.parse(TRACEPARENT, "a")),
                         "01" + VALUE_BYTES + "04 37"
                                 + HexFormat.of().formatHex(TRACEPARENT.getBytes(StandardCharsets.UTF_8)) + "0161",
+                        new RunCommand.Start(VALUE, 4, "t", Optional.empty(), VALUE),
+                        "06" + VALUE_BYTES + "04 0174 00 00" + VALUE_BYTES,
                         new RunCommand.Define("a", VALUE, Value.NOTHING, Value.NOTHING),
                         "02 0161" + VALUE_BYTES + "000000 000000",
                         new RunCommand.Send("a", "b", VALUE, false),
