@@ -129,9 +129,12 @@ public final class Backfills {
                 settings.range() instanceof Backfill.Dates ? schedule(settings.target()) : Optional.empty();
         String workflow = trigger.map(TriggerDefinition::workflow).orElse(settings.target());
         var registered = new RegisteredWorkflows(client);
-        if (trigger.isEmpty() && settings.range() instanceof Backfill.Dates && registered.find(workflow).isEmpty())
-            throw new IllegalArgumentException("'" + workflow + "' is neither a trigger with a schedule nor a registered"
-                    + " workflow. `mobula triggers` and `mobula runs workflows` list those");
+        if (trigger.isEmpty()
+                && settings.range() instanceof Backfill.Dates
+                && registered.find(workflow).isEmpty())
+            throw new IllegalArgumentException(
+                    "'" + workflow + "' is neither a trigger with a schedule nor a registered"
+                            + " workflow. `mobula triggers` and `mobula runs workflows` list those");
         var _ = registered.requireStartable(workflow);
         String input = settings.inputJson()
                 .or(() -> trigger.flatMap(TriggerDefinition::inputJson))

@@ -27,11 +27,11 @@ class WorkflowExampleTest {
     }
 
     @Test
-    void theBackfillOfASecondStartHasNothingToDo(@TempDir Path folder, @TempDir Path inbox) throws InterruptedException {
+    void theBackfillOfASecondStartHasNothingToDo(@TempDir Path folder, @TempDir Path inbox)
+            throws InterruptedException {
         for (int missing : new int[] {3, 0}) {
             try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
-                assertEquals(
-                        missing, Automation.run(mobula, inbox).succeeded());
+                assertEquals(missing, Automation.run(mobula, inbox).succeeded());
             }
         }
     }

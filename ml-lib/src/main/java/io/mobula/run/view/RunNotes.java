@@ -73,7 +73,8 @@ public record RunNotes(RunClient client) {
             return client.store().commands(id).ofType(RunCommand.Start.class).stream()
                     .filter(RunCommand.Start::hasCause)
                     .findFirst()
-                    .map(start -> "Started by " + StoredCause.load(start.cause(), values).source() + ", for "
+                    .map(start -> "Started by "
+                            + StoredCause.load(start.cause(), values).source() + ", for "
                             + Instant.ofEpochMilli(start.scheduledForMillis()).truncatedTo(ChronoUnit.SECONDS));
         } catch (ObjectLostException lost) {
             return Optional.empty();
