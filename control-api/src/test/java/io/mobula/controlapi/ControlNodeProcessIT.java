@@ -149,6 +149,9 @@ class ControlNodeProcessIT {
                             "Authorization",
                             "Bearer "
                                     + Files.readString(folder.resolve("token")).strip()));
+            assertEquals(
+                    "409 CONTROL_REFUSED",
+                    api.post("/api/v1/nodes/node-1/drain").problem());
             assertEquals(204, api.post("/api/v1/nodes/node-2/drain").status());
             while (api.get("/api/v1/nodes").ok().get("total").asInt() > 1) Thread.sleep(200);
 

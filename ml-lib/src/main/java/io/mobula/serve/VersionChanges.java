@@ -1,6 +1,8 @@
 package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
+import io.mobula.api.error.ActorDiedException;
+import io.mobula.api.error.ErrorCode;
 import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.FleetEffect.Reason;
@@ -74,13 +76,22 @@ record VersionChanges(ActorHandle<Controller> controller) {
         }
     }
 
+    /** A replica whose process does not start fails like one whose factory throws, but without an exception of its own. */
+    private static String whyNotCreated(DeployProgress.Failed failed) {
+        return failed.cause() instanceof ActorDiedException died
+                        && died.code() == ErrorCode.ACTOR_CREATION_FAILED
+                        && died.getCause() == null
+                ? "a replica could not start: " + died.detail()
+                : "its factory threw " + failed.detail();
+    }
+
     static ServeException failure(String name, String verb, DeployProgress.Failed failed) {
         String what = "Deployment " + name + " was not " + verb + ": ";
         return switch (failed.reason()) {
             case Reason.FACTORY_FAILED ->
                 new ServeException(
                         Code.DEPLOYMENT_FAILED,
-                        what + "its factory threw " + failed.detail()
+                        what + whyNotCreated(failed)
                                 + (failed.cause() instanceof OutOfMemoryError
                                         ? ". Each replica has its own copy of the model, and replicas on one node share the heap"
                                         : "")

@@ -11,8 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Isolation;
 import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
 import io.mobula.api.TaskContext;
 import io.mobula.api.error.MobulaException;
+import io.mobula.api.resource.Bytes;
 import io.mobula.cluster.TestCluster;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -26,11 +28,13 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The variables of deployments and detached actors are those of their processes, whatever ends and restarts. */
 @EnabledIfSystemProperty(named = "tests.long", matches = "true")
@@ -210,7 +214,8 @@ class VariablesProcessIT {
                             .environment("JAVA_TOOL_OPTIONS", "-XX:NoSuchFlag")
                             .deploy(Model::new));
             assertEquals(ServeException.Code.DEPLOYMENT_FAILED, broken.code());
-            assertTrue(broken.getMessage().contains("NoSuchFlag"), broken.getMessage());
+            assertTrue(
+                    broken.getMessage().matches("(?s).*a replica could not start.*NoSuchFlag.*"), broken.getMessage());
 
             Autoscaling toZero =
                     Autoscaling.between(0, 1).window(Duration.ofSeconds(1)).downAfter(Duration.ofSeconds(3));
@@ -225,6 +230,47 @@ class VariablesProcessIT {
             assertEquals("blue", variable(serve, "model", COLOUR));
             serve.rollback("model");
             assertEquals("red", variable(serve, "model", COLOUR));
+        }
+    }
+
+    /** Starts an actor whose JVM waits before it runs anything, until the file is deleted. */
+    private static ActorHandle<Model> paused(Mobula mobula, Path pause) throws Exception {
+        String flags = "-XX:+UnlockDiagnosticVMOptions -XX:+PauseAtStartup -XX:PauseAtStartupFile=" + pause;
+        ActorHandle<Model> actor = mobula.actor()
+                .name(pause.getFileName().toString())
+                .detached()
+                .isolated(Isolation.process().heap(Bytes.mebi(200)).environment("JAVA_TOOL_OPTIONS", flags))
+                .start(Model::new);
+        ServeFixture.until(() -> Files.exists(pause));
+        return actor;
+    }
+
+    /** Finds the process of {@link #paused} by its heap: the end of a long command line cannot be read. */
+    private static ProcessHandle onlyOwnProcess(TestCluster cluster) throws IOException {
+        return ProcessHandle.of(cluster.nodes().getFirst().pid())
+                .orElseThrow()
+                .children()
+                .filter(child -> child.info().commandLine().orElse("").contains("-Xmx200m"))
+                .findAny()
+                .orElseThrow();
+    }
+
+    @Test
+    void aStartingProcessEndsWithItsActorAndIsStartedAgainAfterAKill(@TempDir Path folder) throws Exception {
+        try (var cluster = TestCluster.start(1);
+                Mobula mobula = cluster.connect()) {
+            ActorHandle<Model> unwanted = paused(mobula, folder.resolve("unwanted"));
+            long abandoned = onlyOwnProcess(cluster).pid();
+            unwanted.kill();
+            awaitEnd(abandoned);
+
+            Path pause = folder.resolve("wanted");
+            ActorHandle<Model> wanted = paused(mobula, pause);
+            ProcessHandle killed = onlyOwnProcess(cluster);
+            killed.destroyForcibly();
+            ObjectRef<Long> pid = wanted.call(Model::pid);
+            ServeFixture.until(() -> !Files.deleteIfExists(pause) && pid.state() != Future.State.RUNNING);
+            assertNotEquals(killed.pid(), pid.get());
         }
     }
 

@@ -13,6 +13,7 @@ import io.mobula.control.ControlClient;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.NodeDescription;
+import io.mobula.core.directory.AwaitedHosts;
 import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.DirectoryRequest.BundleReserved;
@@ -199,7 +200,9 @@ final class JobExecutors implements AutoCloseable {
         else launch(group, group.process().orElseThrow(), bundle);
     }
 
+    /** Starts the executors that actors and groups wait for, and cancels starts that are no longer needed. */
     void heard(DirectoryChange change) {
+        AwaitedHosts.jobsWaitingFor(control.self(), change).forEach(this::wanted);
         detached.heard(change);
     }
 

@@ -10,7 +10,6 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.Draining;
 import io.mobula.core.control.Operation;
-import io.mobula.core.directory.AwaitedHosts;
 import io.mobula.core.host.CapacityMode;
 import io.mobula.core.host.HostDrainBlockers;
 import io.mobula.core.host.HostedTask;
@@ -196,7 +195,6 @@ public final class NodeDaemon implements AutoCloseable {
             }
             case ControlEvent.Directed(var change) -> {
                 if (role.isObsolete(change, control.self())) drain.retire();
-                executors.ifPresent(jobs -> jobs.heard(change));
             }
             case ControlEvent.Settled _, ControlEvent.EarlierDeaths _ -> {}
         }
@@ -204,9 +202,7 @@ public final class NodeDaemon implements AutoCloseable {
         tasks.process().handleControlEvent(event instanceof ControlEvent.Viewed(var view) ? ofJob(view) : event);
         if (event instanceof ControlEvent.Died died) store.freeAllOf(died.process());
         jobEnds.heard(event);
-        if (event instanceof ControlEvent.Directed(var change))
-            executors.ifPresent(
-                    jobs -> AwaitedHosts.jobsWaitingFor(control.self(), change).forEach(jobs::wanted));
+        if (event instanceof ControlEvent.Directed(var change)) executors.ifPresent(jobs -> jobs.heard(change));
     }
 
     /** The normal ends of drivers and executors are recorded only where the control log is kept, so that they do not fill the logs of all nodes. */

@@ -292,7 +292,7 @@ public final class LocalProcess implements AutoCloseable {
         if (starter != null && request instanceof DirectoryRequest.BundleReserved reserved) {
             GroupRecord group = groups.latest(reserved.bundle().group());
             if (group != null && group.spec().process().isPresent()) {
-                starter.start(group.spec(), reserved);
+                if (!(group.state() instanceof GroupRecord.Removed)) starter.start(group.spec(), reserved);
                 return;
             }
         }
