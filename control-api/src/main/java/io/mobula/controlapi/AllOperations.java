@@ -1,5 +1,7 @@
 package io.mobula.controlapi;
 
+import io.mobula.controlapi.assets.AssetOperations;
+import io.mobula.controlapi.assets.PoolOperations;
 import io.mobula.controlapi.cluster.ClusterReads;
 import io.mobula.controlapi.cluster.EventOperations;
 import io.mobula.controlapi.cluster.JobOperations;
@@ -40,6 +42,8 @@ final class AllOperations {
         // Runs
         var runs = new RunOperations(backend);
         groups.add(runs);
+        groups.add(new AssetOperations(backend));
+        groups.add(new PoolOperations(backend));
         groups.add(new TriggerOperations(backend));
 
         // Sweeps, training and serving

@@ -37,7 +37,7 @@ class RunsCommandTest {
     static final Workflow<Void, Integer> OLD = Workflow.durable("job", (w, _) -> w.task("a", () -> 1));
     static final Workflow<Void, Integer> RENAMED = Workflow.durable("job", (w, _) -> w.task("b", () -> 1));
 
-    private record TextTerminal(PrintWriter out, PrintWriter err, Mobula mobula) implements CommandProvider.Terminal {
+    record TextTerminal(PrintWriter out, PrintWriter err, Mobula mobula) implements CommandProvider.Terminal {
         @Override
         public void table(List<String> titles, List<List<String>> rows) {
             rows.forEach(row -> out.println(String.join("|", row)));

@@ -31,8 +31,10 @@ class PagesTest {
                 + " examples/src/main/java/io/mobula/examples/training/ShardedData.java",
         "serve.md, examples/src/main/java/io/mobula/examples/serving/Main.java",
         "workflows.md, examples/src/main/java/io/mobula/examples/workflow/Main.java"
+                + " examples/src/main/java/io/mobula/examples/workflow/Tenants.java"
                 + " examples/src/main/java/io/mobula/examples/workflow/Sales.java",
         "triggers.md, examples/src/main/java/io/mobula/examples/workflow/Automation.java",
+        "assets.md, examples/src/main/java/io/mobula/examples/workflow/Orders.java",
         "artifacts.md, examples/src/main/java/io/mobula/examples/workflow/Artifacts.java",
         "arrow.md, examples/src/test/java/io/mobula/examples/arrow/Prices.java",
         "kryo.md, runtime/kryo/src/test/java/io/mobula/kryo/ImageSerializer.java",

@@ -37,6 +37,14 @@ class WorkflowExampleTest {
     }
 
     @Test
+    void assetsAndPoolsWork(@TempDir Path folder) {
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
+            assertEquals("STALE because of shop.orders", Orders.run(mobula));
+            assertEquals("[users.csv] and 50 more", Tenants.run(mobula));
+        }
+    }
+
+    @Test
     void aSecondStartFindsTheFirstRun(@TempDir Path folder) {
         for (int start = 0; start < 2; start++) {
             try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public record Result(
         Ending ending, String output, List<ArtifactUse> artifacts, Optional<ThreadUsage> usage, AssetReports assets) {
-    /** Reads the results of a host of the first release. */
+    /** Reads the results of a host of an earlier release. */
     public Result(Ending ending, String output, List<ArtifactUse> artifacts, Optional<ThreadUsage> usage) {
         this(ending, output, artifacts, usage, AssetReports.NONE);
     }

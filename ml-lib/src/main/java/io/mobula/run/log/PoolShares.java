@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * The stored state of a pool that several programs may use.
  *
- * <p>Deciders of the first release read only the queue and the slots, and drop the rest when they write. So the limit on
+ * <p>Deciders of earlier releases read only the queue and the slots, and drop the rest when they write. So the limit on
  * slots never depends on the rest.
  *
  * @param queue the programs that want to start steps. The first one has the turn: only it may give out slots

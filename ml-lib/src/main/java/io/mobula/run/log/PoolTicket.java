@@ -46,7 +46,7 @@ public record PoolTicket(String pool, Priority priority, String key, boolean isF
 
     /** Whether the entry has a slot while this program executes its run. Slots end with the program that gave them. */
     public static boolean holdsSlot(StepHistory entry, String program) {
-        // The first release did not record the program.
+        // Earlier releases did not record the program.
         return entry.kind() == StepKind.POOL
                 && entry.last() instanceof RunEvent.Running slot
                 && (slot.node().isEmpty() || slot.node().equals(program));

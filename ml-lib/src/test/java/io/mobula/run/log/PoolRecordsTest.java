@@ -23,16 +23,16 @@ class PoolRecordsTest {
             .withSlots("a", 2)
             .withSize(new PoolShares.Size(Integer.MAX_VALUE, Duration.ofNanos(1_500_000_001)));
 
-    /** The same queue and slots as the first release writes them. */
-    private static final byte[] FIRST_RELEASE = {1, 3, 1, 'a', 1, 'b', 1, 'c', 1, 1, 'a', 2};
+    /** The same queue and slots as earlier releases write them. */
+    private static final byte[] EARLIER_FORMAT = {1, 3, 1, 'a', 1, 'b', 1, 'c', 1, 1, 'a', 2};
 
     @Test
-    void sharesBeginWithTheFieldsOfTheFirstRelease() {
-        assertEquals(-1, Arrays.mismatch(FIRST_RELEASE, Arrays.copyOf(SHARES.toBytes(), FIRST_RELEASE.length)));
+    void sharesBeginWithTheFieldsOfEarlierReleases() {
+        assertEquals(-1, Arrays.mismatch(EARLIER_FORMAT, Arrays.copyOf(SHARES.toBytes(), EARLIER_FORMAT.length)));
         assertEquals(SHARES, PoolShares.read(SHARES.toBytes()));
         assertEquals(
                 new PoolShares(SHARES.queue(), SHARES.slots(), Map.of(), Optional.empty()),
-                PoolShares.read(FIRST_RELEASE));
+                PoolShares.read(EARLIER_FORMAT));
     }
 
     @Test

@@ -1,0 +1,113 @@
+package io.mobula.workflow;
+
+import io.mobula.run.cli.Console;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The tables of {@code mobula assets}. */
+record AssetTables(Console console, Instant now) {
+    static final int MOST_VERSIONS = 10;
+
+    private static final int MOST_NOTES = 2;
+
+    void list(List<AssetStatus> assets) {
+        console.table(
+                List.of("ASSET", "STATE", "VERSION", "MADE", "BY", "NOTE"),
+                assets.stream()
+                        .map(asset -> List.of(
+                                asset.name(),
+                                Console.word(asset.state()),
+                                asset.latest().version(),
+                                age(asset.latest()),
+                                asset.latest()
+                                        .producer()
+                                        .map(AssetVersion.Step::run)
+                                        .orElse("outside"),
+                                shorten(notes(asset))))
+                        .toList());
+    }
+
+    void show(AssetStatus asset, List<AssetVersion> versions, int mostVersions) {
+        AssetVersion latest = asset.latest();
+        console.print(headline(asset));
+        notes(asset).forEach(note -> console.print("  - " + note));
+        console.print("");
+        console.print("Version " + latest.version() + ", made " + age(latest)
+                + asset.maxAge()
+                        .map(limit -> ", stale after " + Console.text(limit))
+                        .orElse(""));
+        console.print(latest.producer()
+                .map(step -> "  by step %s of run %s, scheduled for %s, with code %s"
+                        .formatted(step.path(), step.run(), step.scheduledFor(), step.code()))
+                .orElse("  recorded from outside"));
+        section(
+                List.of("METADATA", "VALUE"),
+                latest.metadata().entrySet().stream().map(entry -> List.of(entry.getKey(), entry.getValue())));
+        section(
+                List.of("INPUT", "VERSION READ"),
+                latest.inputs().entrySet().stream()
+                        .map(input -> List.of(
+                                input.getKey(), input.getValue().isEmpty() ? "(it had none)" : input.getValue())));
+        section(
+                List.of("CHECK", "LEVEL", "RESULT", "MESSAGE"),
+                latest.checks().stream()
+                        .map(check -> List.of(
+                                check.name(),
+                                Console.word(check.level()),
+                                check.passed() ? "passed" : "failed",
+                                check.message())));
+        section(
+                List.of("VERSION", "MADE", "BY", "CHECKS", "METADATA"),
+                versions.stream().limit(mostVersions).map(this::row));
+        if (versions.size() > mostVersions)
+            console.print("and " + (versions.size() - mostVersions) + " more; --all shows them");
+    }
+
+    static String headline(AssetStatus asset) {
+        return "Asset " + asset.name() + " is " + Console.word(asset.state()) + ".";
+    }
+
+    private List<String> row(AssetVersion made) {
+        long passed = made.checks().stream().filter(AssetCheck::passed).count();
+        return List.of(
+                made.version(),
+                age(made),
+                made.producer().map(step -> step.run() + " " + step.path()).orElse("outside"),
+                made.checks().isEmpty() ? "" : passed + " of " + made.checks().size() + " passed",
+                made.metadata().entrySet().stream().map(Object::toString).collect(Collectors.joining(", ")));
+    }
+
+    private void section(List<String> titles, Stream<List<String>> rows) {
+        List<List<String>> all = rows.toList();
+        if (all.isEmpty()) return;
+        console.print("");
+        console.table(titles, all);
+    }
+
+    /** The reasons why the asset is stale, and then its warnings. */
+    private static List<String> notes(AssetStatus asset) {
+        Stream<String> reasons = asset.reasons().stream().map(reason -> switch (reason.kind()) {
+            case CHECK_FAILED -> "check '" + reason.subject() + "' has failed";
+            case INPUT_CHANGED -> "input " + reason.subject() + " has a newer version";
+            case CODE_CHANGED -> "its step has other code in the registered workflow " + reason.subject();
+            case TOO_OLD -> "it is older than " + Console.text(asset.maxAge().orElseThrow());
+            case INPUT_STALE -> "input " + reason.subject() + " is stale";
+        });
+        Stream<String> warnings = asset.latest().checks().stream()
+                .filter(check -> !check.passed() && check.level() == CheckLevel.WARN)
+                .map(check -> "warning: check '" + check.name() + "' has failed");
+        return Stream.concat(reasons, warnings).toList();
+    }
+
+    private static String shorten(List<String> notes) {
+        if (notes.size() <= MOST_NOTES) return String.join("; ", notes);
+        return String.join("; ", notes.subList(0, MOST_NOTES)) + "; and " + (notes.size() - MOST_NOTES) + " more";
+    }
+
+    private String age(AssetVersion made) {
+        return Console.text(Duration.between(made.recorded(), now)) + " ago";
+    }
+}

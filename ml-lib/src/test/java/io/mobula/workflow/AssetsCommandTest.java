@@ -1,0 +1,146 @@
+package io.mobula.workflow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.CommandProvider;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The commands {@code mobula assets} and {@code mobula pools}. */
+class AssetsCommandTest {
+    private static final Workflow<Void, Integer> LOAD = Workflow.durable(
+            "load", (w, _) -> w.task("load").reads("raw").produces("table").run(() -> 3));
+
+    @TempDir
+    private Path folder;
+
+    private Mobula mobula;
+
+    @BeforeEach
+    void connect() {
+        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder));
+    }
+
+    @AfterEach
+    void close() {
+        mobula.close();
+    }
+
+    private String run(CommandProvider command, int exitCode, String line) {
+        var text = new StringWriter();
+        var terminal = new RunsCommandTest.TextTerminal(new PrintWriter(text), new PrintWriter(text), mobula);
+        assertEquals(exitCode, command.run(line.isEmpty() ? List.of() : List.of(line.split(" ", -1)), terminal));
+        return text.toString();
+    }
+
+    private String assets(String line) {
+        return run(new AssetsCommand(), 0, line);
+    }
+
+    private String pools(String line) {
+        return run(new PoolsCommand(), 0, line);
+    }
+
+    private static void assertContains(String part, String text) {
+        assertTrue(text.contains(part), text);
+    }
+
+    @Test
+    void assetsAreRecordedExplainedCheckedAndForgotten() {
+        assertContains("No asset has a version", assets(""));
+        assertContains("Asset raw has version monday", assets("record raw rows=a=b --version monday --max-age 2d"));
+        Workflows.on(mobula).start(LOAD, null).result();
+        assertContains("No asset is stale", assets("--stale"));
+        assets("record raw --version tuesday");
+        assertContains("|load-1|input raw has a newer version", run(new AssetsCommand(), 1, "--stale"));
+        assertContains("raw|monday", assets("show table"));
+        assertContains("stale after 2 days", assets("show raw"));
+
+        JsonNode shown = JsonMapper.shared().readTree(assets("show raw --json"));
+        assertEquals("a=b", shown.at("/versions/1/metadata/rows").asString());
+        assertEquals(
+                "INPUT_CHANGED",
+                JsonMapper.shared()
+                        .readTree(assets("--json"))
+                        .at("/1/reasons/0/kind")
+                        .asString());
+
+        assertContains("Asset raw is fresh", assets("check raw size failed --warn"));
+        assertContains("warning: check 'size' has failed", assets("list"));
+        assertContains("Asset raw is blocked", assets("check raw schema failed --message=changed"));
+        assertContains("schema|block|failed|changed", assets("show raw"));
+        assertContains("Asset raw is fresh", assets("check raw schema passed"));
+        assets("forget raw");
+        assertContains("table|fresh", assets(""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "record",
+                "record a b",
+                "record a =b",
+                "record a --max-age 1y",
+                "record a --max-age 999999999d",
+                "record a --version=",
+                "check a b maybe",
+                "list --all",
+                "drop a"
+            })
+    void wrongArgumentsChangeNothing(String line) {
+        assertThrows(IllegalArgumentException.class, () -> assets(line));
+        assertEquals(List.of(), Assets.on(mobula).list());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"show a", "forget a", "check a b passed"})
+    void anUnknownAssetIsNamed(String line) {
+        assertEquals(
+                WorkflowException.Code.ASSET_UNKNOWN,
+                assertThrows(WorkflowException.class, () -> assets(line)).code());
+    }
+
+    @Test
+    void poolsShowTheirHoldersAndWaitingSteps() throws InterruptedException {
+        assertContains("No live run holds", pools(""));
+        Signal<String> go = Signal.of("go", String.class);
+        Workflow<Void, List<String>> busy = Workflow.durable(
+                "busy",
+                (w, _) -> w.map(
+                        "each",
+                        Collections.nCopies(40, "acme"),
+                        key -> w.block("b")
+                                .pool(Pool.slots("db", 2))
+                                .poolKey(key)
+                                .run(() -> w.signal(go))));
+        Run<?> run = Workflows.on(mobula).start(busy, null);
+        Trace.until(() -> pools("").startsWith("db|2 slots|2|38|"));
+        assertContains("/b|holding|normal|acme|", pools("show db"));
+        assertContains("and 8 more", pools("show db"));
+        assertEquals(42, pools("show db --all").lines().count());
+        assertEquals(
+                38,
+                JsonMapper.shared()
+                        .readTree(pools("show db --json"))
+                        .get("waiting")
+                        .size());
+        run.kill();
+        assertThrows(WorkflowException.class, run::result);
+        assertContains("No live run uses pool 'db'", pools("show db"));
+    }
+}
