@@ -56,6 +56,10 @@ record MemoryNeed(MatrixSize training, MatrixSize validation, Configuration conf
     }
 
     Optional<String> warning(MemoryBudget budget) {
+        Optional<String> certain = budget.shortfall(certainBytes());
+        if (certain.isPresent())
+            return Optional.of(
+                    "XGBoost needs at least " + certain.get() + ". Reserve more, so that other work leaves it room.");
         return budget.shortfall(certainBytes() + mostHistogramBytes())
                 .map(shortfall -> "If the trees grow as large as they may, XGBoost needs up to " + shortfall
                         + ". The operating system may then kill the process. Lower max_depth, max_bin or "

@@ -28,7 +28,9 @@ final class Training {
     }
 
     private final NativeThread thread;
+    /** Only the machine limits a training. Exceeding a smaller reservation works, and causes a warning. */
     private final MemoryBudget budget;
+
     private final Map<String, List<String>> parameters;
     private final DMatrix training;
     private final DMatrix validation;
@@ -44,7 +46,7 @@ final class Training {
         this.thread = thread;
         this.budget = budget;
         this.parameters = parameters;
-        MemoryNeed.checkCopy(List.of(training, validation), budget);
+        MemoryNeed.checkCopy(List.of(training, validation), MemoryBudget.ofMachine());
         this.training = load(training, Round.TRAINING);
         this.validation = load(validation, Round.VALIDATION);
     }
@@ -86,7 +88,7 @@ final class Training {
             Configuration configuration = probe.configuration();
             Parameters.refuseUnused(parameters.keySet(), configuration);
             var need = new MemoryNeed(MatrixSize.of(training), MatrixSize.of(validation), configuration);
-            need.check(budget);
+            need.check(MemoryBudget.ofMachine());
             need.warning(budget).ifPresent(LOG::warn);
             return ModelKind.of(probe);
         } catch (XGBoostError e) {

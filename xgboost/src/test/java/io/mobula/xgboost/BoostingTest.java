@@ -36,7 +36,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -126,33 +125,13 @@ class BoostingTest {
     @Test
     void refusesATrainingThatDoesNotFitIntoMemory() {
         Trainer small = workers(2).resources(Resources.cpus(0.25).memory(Bytes.mebi(1)));
-        assertRefused(
-                Code.XGBOOST_TOO_LARGE,
-                "its copy of the rows needs 2 MiB, but the rank has reserved 1 MiB",
-                small,
-                worker -> PLAIN.train(worker, Samples.rows(worker.rank() == 0 ? 10 : 20_000, 8, 0), VALIDATION));
-        assertRefused(
-                Code.XGBOOST_TOO_LARGE,
-                "22000 rows with 8 features need at least 3 MiB",
-                small,
-                worker -> PLAIN.train(worker, () -> Samples.rows(20_000, 8, 0).toMatrix(), VALIDATION));
+        assertEquals(2, fit(small, PLAIN).values().size(), "a reservation that is too small is no limit");
         Boosting manyClasses = classifier(Map.of("objective", "multi:softprob", "num_class", 10_000_000));
         assertRefused(
                 Code.XGBOOST_TOO_LARGE,
                 "10000000 classes or targets need at least",
                 workers(2),
                 worker -> manyClasses.train(worker, Samples.rows(100_000, 8, 0), VALIDATION));
-    }
-
-    @Test
-    void missingValuesNeedNoMemory() {
-        var values = new float[2_000 * 100];
-        Arrays.fill(values, 100, values.length, Float.NaN);
-        Table sparse = Table.of(values, 100, new float[2_000]);
-        Result<Model> result = workers(1)
-                .resources(Resources.cpus(0.25).memory(Bytes.mebi(1)))
-                .fit(mobula, "sparse", worker -> Boosting.of(Map.of()).rounds(2).train(worker, sparse, sparse));
-        assertEquals(2, result.reports().size());
     }
 
     @Test

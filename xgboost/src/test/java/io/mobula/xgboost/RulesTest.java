@@ -1,5 +1,6 @@
 package io.mobula.xgboost;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,6 +13,7 @@ import io.mobula.xgboost.BoostingException.Code;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +59,19 @@ class RulesTest {
         String warning = memoryWarning("12", "65536").orElseThrow();
         assertTrue(warning.contains("up to 32,192 MiB, but the rank has reserved 4,096 MiB"), warning);
         assertTrue(memoryWarning("0", "65536").isPresent(), "depth 0 has no limit");
+    }
+
+    @Test
+    void aTableIsRefusedBeforeItIsCopied() {
+        MemoryBudget small = MemoryBudget.of(Resources.cpus(1).memory(Bytes.mebi(1)));
+        List<Rows> rows = List.of(Samples.rows(20_000, 8, 0));
+        String message = assertThrows(BoostingException.class, () -> MemoryNeed.checkCopy(rows, small))
+                .getMessage();
+        assertTrue(message.contains("its copy of the rows needs 2 MiB"), message);
+
+        var values = new float[2_000 * 100];
+        Arrays.fill(values, 100, values.length, Float.NaN);
+        assertDoesNotThrow(() -> MemoryNeed.checkCopy(List.of(Table.of(values, 100, new float[2_000])), small));
     }
 
     @Test
