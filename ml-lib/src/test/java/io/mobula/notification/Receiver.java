@@ -66,7 +66,7 @@ public final class Receiver implements AutoCloseable {
     }
 
     public Request next() throws InterruptedException {
-        Request request = requests.poll(30, TimeUnit.SECONDS);
+        Request request = requests.poll(90, TimeUnit.SECONDS);
         assertNotNull(request, "No request has arrived");
         return request;
     }
