@@ -25,7 +25,8 @@ class NotificationsProcessIT {
                 Mobula mobula = cluster.connect()) {
             mobula.secrets().set("url", receiver.url("/").toString());
             Notifications notifications = Notifications.on(mobula);
-            notifications.set(Notification.of("team", Channel.webhookInSecret("url").timeout(Duration.ofSeconds(10))));
+            notifications.set(
+                    Notification.of("team", Channel.webhookInSecret("url").timeout(Duration.ofSeconds(10))));
             assertEquals(Delivery.Outcome.DELIVERED, notifications.test("team").outcome());
             assertEquals("test", receiver.next().text("/type"));
 

@@ -134,7 +134,7 @@ class NotificationsTest {
             failRun("second");
             assertEquals("job-1", receiver.next().text("/data/events/0/run"));
             assertEquals("job-2", receiver.next().text("/data/events/0/run"));
-            while (notifications.status("dead").unsent() < 2) Thread.yield();
+            while (notifications.status("dead").unsent() < 2) Thread.onSpinWait();
             notifications.remove("dead");
         }
     }

@@ -33,6 +33,7 @@ class PagesTest {
         "workflows.md, examples/src/main/java/io/mobula/examples/workflow/Main.java"
                 + " examples/src/main/java/io/mobula/examples/workflow/Tenants.java"
                 + " examples/src/main/java/io/mobula/examples/workflow/Sales.java",
+        "notifications.md, examples/src/main/java/io/mobula/examples/workflow/Alerts.java",
         "triggers.md, examples/src/main/java/io/mobula/examples/workflow/Automation.java",
         "assets.md, examples/src/main/java/io/mobula/examples/workflow/Orders.java",
         "artifacts.md, examples/src/main/java/io/mobula/examples/workflow/Artifacts.java",

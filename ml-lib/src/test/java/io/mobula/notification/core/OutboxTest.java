@@ -43,7 +43,13 @@ class OutboxTest {
         assertEquals(Outbox.MOST_UNSENT, outbox.unsent());
         assertEquals(1_000, outbox.sending().orElseThrow().events());
         assertEquals(7, outbox.sending().orElseThrow().dropped());
-        assertEquals(0, outbox.removeMessage().begin(START, LIMIT).sending().orElseThrow().dropped());
+        assertEquals(
+                0,
+                outbox.removeMessage()
+                        .begin(START, LIMIT)
+                        .sending()
+                        .orElseThrow()
+                        .dropped());
     }
 
     @Test
@@ -71,6 +77,8 @@ class OutboxTest {
 
     @Test
     void anAttemptUnderWayIsNotRepeatedEarly() {
-        assertEquals(START + LIMIT, Outbox.EMPTY.add(1).begin(START, LIMIT).endPause(START).dueMillis(START));
+        assertEquals(
+                START + LIMIT,
+                Outbox.EMPTY.add(1).begin(START, LIMIT).endPause(START).dueMillis(START));
     }
 }

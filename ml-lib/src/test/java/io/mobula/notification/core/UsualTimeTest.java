@@ -18,6 +18,9 @@ class UsualTimeTest {
     void findsTheTimeAfterWhichARunIsSlow(String claim, String seconds, Long slowSeconds) {
         var usual = new UsualTime();
         for (String each : seconds.split(" ", -1)) usual.add(Long.parseLong(each) * 1_000);
-        assertEquals(slowSeconds, usual.estimate().map(found -> found.slowMillis() / 1_000).orElse(null), claim);
+        assertEquals(
+                slowSeconds,
+                usual.estimate().map(found -> found.slowMillis() / 1_000).orElse(null),
+                claim);
     }
 }

@@ -86,6 +86,11 @@ class NotificationWorkerTest {
         });
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only the test's thread writes
+    private void pass(long millis) {
+        now += millis;
+    }
+
     private void replaceWorker() {
         worker = new NotificationWorker(client, "team");
     }
@@ -146,7 +151,8 @@ class NotificationWorkerTest {
             if (worker.work().atMillis() <= now) continue;
             StoredRule stored = store.require("team");
             if (stored.state().outbox().isUnderWay())
-                journal.changed(NotificationStore.stream("team"), stored.version()).join();
+                journal.changed(NotificationStore.stream("team"), stored.version())
+                        .join();
             else if (stored.version() == version) return;
         }
     }
@@ -154,14 +160,15 @@ class NotificationWorkerTest {
     /** The events that arrive until this time has passed, each as its type, run and step. */
     private List<String> sentWithin(long millis) {
         settle();
-        now += millis;
+        pass(millis);
         settle();
         var events = new ArrayList<String>();
         for (var request = receiver.requests.poll(); request != null; request = receiver.requests.poll())
             for (JsonNode event : request.json().at("/data/events"))
-                events.add((event.get("type").asString() + " " + event.get("run").asString() + " "
-                                + event.get("step").asString())
-                        .strip());
+                events.add(
+                        (event.get("type").asString() + " " + event.get("run").asString() + " "
+                                        + event.get("step").asString())
+                                .strip());
         return events;
     }
 
@@ -182,11 +189,11 @@ class NotificationWorkerTest {
     @Test
     void aThousandFailuresGiveAFewMessagesThatHaveThemAll() {
         setRule(Event.FAILED);
-        for (int second = 0; second < 50; second++, now += 1_000) {
+        for (int second = 0; second < 50; second++, pass(1_000)) {
             fail(20 * second + 1, 20 * second + 20);
             settle();
         }
-        now += MINUTE;
+        pass(MINUTE);
         settle();
         assertEquals(6, receiver.requests.size());
         assertEquals("Runs of job: 900 failed", state().deliveries().getFirst().subject());
@@ -228,10 +235,15 @@ class NotificationWorkerTest {
             assertTrue(died.isDone());
         }
         died.join();
-        now += MINUTE;
+        pass(MINUTE);
         settle();
         assertEquals(writes == 2 ? 2 : 1, receiver.requests.size());
-        assertEquals(1, receiver.requests.stream().map(Receiver.Request::body).distinct().count());
+        assertEquals(
+                1,
+                receiver.requests.stream()
+                        .map(Receiver.Request::body)
+                        .distinct()
+                        .count());
         assertEquals(0, state().outbox().unsent());
     }
 
@@ -242,7 +254,7 @@ class NotificationWorkerTest {
         fail(1, 2);
         receiver.status = status;
         int attempts = status == 400 ? Outbox.MOST_REFUSED_ATTEMPTS : Outbox.MOST_ATTEMPTS;
-        for (settle(); state().outbox().unsent() == 2; settle()) now += 10 * MINUTE;
+        for (settle(); state().outbox().unsent() == 2; settle()) pass(10 * MINUTE);
         Delivery first = state().deliveries().getLast();
         assertEquals(Delivery.Outcome.FAILED, first.outcome());
         assertEquals(attempts, first.attempts());
@@ -258,8 +270,9 @@ class NotificationWorkerTest {
         receiver.status = 503;
         assertEquals(1, sentWithin(0).size());
         receiver.status = 200;
-        var sample = CompletableFuture.supplyAsync(() -> new Samples(client).request("team"), Thread::startVirtualThread);
-        while (state().samples().isEmpty()) Thread.yield();
+        var sample =
+                CompletableFuture.supplyAsync(() -> new Samples(client).request("team"), Thread::startVirtualThread);
+        while (state().samples().isEmpty()) Thread.onSpinWait();
         assertEquals(0, receiver.requests.size());
         settle();
         assertEquals(Delivery.Outcome.DELIVERED, sample.join().outcome());
@@ -289,7 +302,7 @@ class NotificationWorkerTest {
         write(slow, run("new", 5, State.RUNNING, 0), run("job", 7, State.PAUSED, 0));
         assertEquals(now + 20 * MINUTE, worker.work().atMillis());
         assertEquals(List.of(), sentWithin(20 * MINUTE - 1));
-        now++;
+        pass(1);
         settle();
         assertEquals(
                 "It has been running for 20 min, and runs usually take 10 min.",

@@ -72,7 +72,8 @@ class SenderTest {
         var authority = new Certificates(certificates);
         authority.createAuthority("test");
         Map.of("right", "127.0.0.1", "wrong", "other.example").forEach((name, host) -> {
-            var _ = authority.issue(new NodeSubject(name, List.of(host)), Duration.ofDays(1), Certificates.IfExists.REFUSE);
+            var _ = authority.issue(
+                    new NodeSubject(name, List.of(host)), Duration.ofDays(1), Certificates.IfExists.REFUSE);
         });
     }
 
@@ -118,7 +119,9 @@ class SenderTest {
                     "started":"2023-11-14T22:13:20Z","step":"","signal":"","detail":"größer",\
                     "command":"mobula runs show job-7"}]}}""", request.body());
             assertEquals("1700000000", request.headers().getFirst("webhook-timestamp"));
-            assertEquals("v1,7yDx9/P3vlp9zIgnTvcOAK/tGW9Sd8yr2e05YwtoWUI=", request.headers().getFirst("webhook-signature"));
+            assertEquals(
+                    "v1,7yDx9/P3vlp9zIgnTvcOAK/tGW9Sd8yr2e05YwtoWUI=",
+                    request.headers().getFirst("webhook-signature"));
         }
     }
 
@@ -166,7 +169,8 @@ class SenderTest {
     private static MailServer server(String certificate, String scheme, Map<String, String> replies) throws Exception {
         KeyStore keys = KeyStore.getInstance(KeyStore.getDefaultType());
         keys.load(null, null);
-        Certificate[] chain = Pem.certificates(certificates.certificate(certificate)).toArray(Certificate[]::new);
+        Certificate[] chain =
+                Pem.certificates(certificates.certificate(certificate)).toArray(Certificate[]::new);
         keys.setKeyEntry("server", Pem.privateKey(certificates.key(certificate)), new char[0], chain);
         var managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         managers.init(keys, new char[0]);
@@ -212,7 +216,9 @@ class SenderTest {
         try (var wrong = server("wrong", scheme, Map.of());
                 var unknown = server("right", scheme, Map.of())) {
             assertFailed("TLS has failed", send(mail(wrong, tls), LONG, FAILURE));
-            assertFailed("TLS has failed", Sender.send(new Target(mail(unknown, tls), LONG, Optional.empty()), FAILURE, client));
+            assertFailed(
+                    "TLS has failed",
+                    Sender.send(new Target(mail(unknown, tls), LONG, Optional.empty()), FAILURE, client));
             assertTrue(wrong.overTls.isEmpty() && unknown.overTls.isEmpty());
         }
     }
@@ -248,7 +254,8 @@ class SenderTest {
     @Test
     void aRefusedLoginIsMaskedAndASilentServerIsLeft() throws Exception {
         String password = base64("pässword");
-        var replies = Map.of("EHLO", "250-test\r\n250 AUTH=LOGIN", base64("mailer"), "334 ", password, "535 " + password);
+        var replies =
+                Map.of("EHLO", "250-test\r\n250 AUTH=LOGIN", base64("mailer"), "334 ", password, "535 " + password);
         try (var refusing = server("right", "smtps", replies);
                 var silent = server("right", "smtp", Map.of("EHLO", ""))) {
             assertFailed("refused the login: 535 ***", send(mail(refusing, Tls.IMPLICIT), LONG, FAILURE));
@@ -262,12 +269,14 @@ class SenderTest {
 
     @Test
     void aCommandGetsTheMessageAndNoOtherVariables(@TempDir Path folder) throws IOException {
-        String script = "cat > \"$0/input\"; printf %s \"$MOBULA_EVENT_RUN $USER_NAME $1\" > \"$0/text\"; pwd > \"$0/folder\"";
+        String script =
+                "cat > \"$0/input\"; printf %s \"$MOBULA_EVENT_RUN $USER_NAME $1\" > \"$0/text\"; pwd > \"$0/folder\"";
         assertEquals(Receipt.DELIVERED, send(command("sh", "-c", script, folder.toString(), "$HOME"), LONG, FAILURE));
         var json = JsonMapper.shared().readTree(folder.resolve("input"));
         assertEquals(NASTY, json.at("/data/events/0/detail").asString());
         assertEquals("job-7 mailer $HOME", Files.readString(folder.resolve("text")));
-        assertFalse(Files.exists(Path.of(Files.readString(folder.resolve("folder")).strip())));
+        assertFalse(
+                Files.exists(Path.of(Files.readString(folder.resolve("folder")).strip())));
 
         Path names = folder.resolve("names");
         String list = "BEGIN { for (name in ENVIRON) print name > \"" + names + "\" }";
@@ -275,7 +284,8 @@ class SenderTest {
         Set<String> inherited = Files.readAllLines(names).stream()
                 .filter(System.getenv()::containsKey)
                 .collect(Collectors.toSet());
-        assertTrue(Set.of("PATH", "HOME", "LANG", "LC_ALL", "TZ", "TMPDIR").containsAll(inherited), inherited::toString);
+        assertTrue(
+                Set.of("PATH", "HOME", "LANG", "LC_ALL", "TZ", "TMPDIR").containsAll(inherited), inherited::toString);
     }
 
     @Test
