@@ -8,6 +8,7 @@ import static io.mobula.serve.Arguments.positiveNanos;
 import io.mobula.api.ActorFactory;
 import io.mobula.api.Secret;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.serve.core.ErrorLimit;
 import io.mobula.serve.core.Split;
@@ -159,12 +160,12 @@ public final class Deployment<A> {
     /**
      * Sets an environment variable of the replicas. The value is stored as plain text; see {@link #environmentSecret}.
      *
-     * <p>On a cluster, each replica of a deployment with variables runs in a JVM of its own, with a new working folder. So {@code System.getenv}, native libraries and child processes see the variable. On an embedded node, and for names that begin with {@code MOBULA_}, only {@link ReplicaContext#environment} shows it, and {@link #deploy} warns of that.
+     * <p>On a cluster, each replica of a deployment with variables runs in a JVM of its own, with a new working folder. So {@code System.getenv}, native libraries and child processes see the variable. On an embedded node, for names that begin with {@code MOBULA_}, and if the variables contain a NUL character or exceed 32 KiB together, only {@link ReplicaContext#environment} shows it, and {@link #deploy} warns of that.
      *
-     * <p>Failure: {@code IllegalArgumentException} if the name is blank or contains {@code =}, if name or value contain a NUL character, or if all variables together exceed 32 KiB.
+     * <p>Failure: {@code IllegalArgumentException} if the name is blank or contains {@code =}.
      */
     public Deployment<A> environment(String variable, String value) {
-        ProcessVariables.checkPlain(variable, value);
+        if (ProcessVariables.secretIn(value).isPresent()) ProcessVariables.checkPlain(variable, value);
         return withVariable(variable, value);
     }
 
@@ -178,9 +179,11 @@ public final class Deployment<A> {
     }
 
     private Deployment<A> withVariable(String variable, String value) {
+        if (variable.isBlank() || variable.indexOf('=') >= 0)
+            throw new IllegalArgumentException("'" + PrintableText.of(variable)
+                    + "' cannot be the name of an environment variable: it is blank or contains '='");
         var all = new HashMap<>(options.environment);
         all.put(variable, value);
-        ProcessVariables.check(all);
         return with(o -> o.environment = Map.copyOf(all));
     }
 

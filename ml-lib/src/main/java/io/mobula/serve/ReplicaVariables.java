@@ -45,6 +45,12 @@ final class ReplicaVariables {
                     reserved,
                     "names that begin with MOBULA_ are reserved for the node's settings. Choose other names");
         if (real.isEmpty()) return Map.of();
+        try {
+            ProcessVariables.check(real);
+        } catch (IllegalArgumentException unfit) {
+            warn(deployment, real.keySet(), String.valueOf(unfit.getMessage()));
+            return Map.of();
+        }
         if (mobula instanceof DetachedProcesses session
                 && session.hasDetachedProcesses(
                         "Deployment " + deployment + " has environment variables, so each replica"))

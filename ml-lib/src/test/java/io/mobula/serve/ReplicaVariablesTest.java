@@ -1,7 +1,6 @@
 package io.mobula.serve;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -9,7 +8,9 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ValueException;
+import io.mobula.api.spi.DetachedProcesses;
 import io.mobula.api.spi.ProcessVariables;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -46,18 +47,23 @@ class ReplicaVariablesTest {
     }
 
     @Test
-    void variablesThatNoProcessCanHaveAreRefusedWithoutTheirValues() {
+    void wrongNamesAndForgedSecretsAreRefused() {
         Deployment<Model> model = Deployment.of("model", Model.class);
-        for (String name : List.of("", " ", "A=B", "A\0B")) {
+        for (String name : List.of("", " ", "A=B")) {
             assertThrows(IllegalArgumentException.class, () -> model.environment(name, "x"));
             assertThrows(IllegalArgumentException.class, () -> model.environmentSecret(name, "x"));
         }
-        String half = "private".repeat(ProcessVariables.MOST_BYTES / 10);
-        Deployment<Model> halfFull = model.environment("A", half);
-        for (String value : List.of("private\0", ProcessVariables.ofSecret("private"), half)) {
-            String told = assertThrows(IllegalArgumentException.class, () -> halfFull.environment("B", value))
-                    .getMessage();
-            assertFalse(told.contains("private"), told);
-        }
+        assertThrows(IllegalArgumentException.class, () -> model.environment("A", ProcessVariables.ofSecret("key")));
+    }
+
+    @Test
+    void variablesThatNoProcessCanHaveStayInTheContext() {
+        Mobula cluster = (Mobula) Proxy.newProxyInstance(
+                Mobula.class.getClassLoader(),
+                new Class<?>[] {Mobula.class, DetachedProcesses.class},
+                (_, _, _) -> true);
+        assertEquals(Map.of("A", "x"), ReplicaVariables.ofProcesses(cluster, "model", Map.of("A", "x")));
+        for (String value : List.of("x\0", "x".repeat(ProcessVariables.MOST_BYTES)))
+            assertEquals(Map.of(), ReplicaVariables.ofProcesses(cluster, "model", Map.of("A", value)));
     }
 }
