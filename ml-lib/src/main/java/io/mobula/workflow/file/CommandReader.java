@@ -122,6 +122,9 @@ final class CommandReader {
             String text = word instanceof Literal(String fixed) ? fixed : "";
             if (isFromRun(word) && words.isEmpty())
                 throw item.mistake("a value cannot choose the program. Write its name, or use steps with \"when\"");
+            if (isFromRun(word) && afterInterpreter && words.size() == 1)
+                throw item.mistake(
+                        "a value cannot choose what " + previous + " runs. Put a script or an option before it");
             if (isFromRun(word)
                     && afterInterpreter
                     && CODE_OPTION.matcher(previous).matches())

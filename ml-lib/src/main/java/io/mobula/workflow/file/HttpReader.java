@@ -14,6 +14,7 @@ import io.mobula.yaml.YamlNode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Reads the request of a step {@code http}, and refuses values in places where no encoding would keep them text.
@@ -24,6 +25,7 @@ record HttpReader(ValueReader values, Map<String, InputField> inputs) {
     private static final List<String> KEYS = List.of("url", "method", "headers", "secrets", "json", "form", "body");
 
     private static final List<String> METHODS = List.of("GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS");
+    private static final Pattern BEHIND_HOST = Pattern.compile("https?://[^/?#]*[/?#]");
     private static final String CONTENT_TYPE = "Content-Type";
     private static final Expression EMPTY = new Literal("");
 
@@ -70,7 +72,7 @@ record HttpReader(ValueReader values, Map<String, InputField> inputs) {
         var sample = new StringBuilder(beginsWithUrl ? "http://host" : "");
         for (Expression part : parts.subList(beginsWithUrl ? 1 : 0, parts.size())) {
             if (part instanceof Literal(String text)) sample.append(text);
-            else if (sample.toString().matches("(?s)https?://[^/?#]*[/?#].*")) sample.append("value");
+            else if (BEHIND_HOST.matcher(sample).lookingAt()) sample.append("value");
             else
                 throw node.mistake("a value cannot choose the host. Begin the URL with http://HOST/, with one of"
                         + " \"vars\", or with an input of the type url and a slash");

@@ -22,8 +22,9 @@ final class Problems {
         mistakes.add(mistake);
     }
 
-    /** The result of the work; empty if it has found a mistake. */
+    /** The result of the work; empty if it has found a mistake, or if there are already too many to show. */
     <T> Optional<T> attempt(Supplier<T> work) {
+        if (mistakes.size() > MOST_SHOWN) return Optional.empty();
         try {
             return Optional.of(work.get());
         } catch (Mistake mistake) {
@@ -87,7 +88,7 @@ final class Problems {
                 .distinct()
                 .toList();
         var shown = new ArrayList<>(all.subList(0, Math.min(all.size(), MOST_SHOWN)));
-        if (all.size() > MOST_SHOWN) shown.add("… and " + (all.size() - MOST_SHOWN) + " more mistakes");
+        if (mistakes.size() > MOST_SHOWN) shown.add("The file may have more mistakes. Fix these first.");
         throw new WorkflowFileException(shown);
     }
 }

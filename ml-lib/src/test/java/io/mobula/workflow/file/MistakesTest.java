@@ -56,6 +56,7 @@ class MistakesTest extends FileTests {
             {shell: "rm ${{ input.day }}"} → 6:18: a value cannot be part of shell code
             {command: [bash, -lc, "rm ${{ input.day }}"]} → 6:28: a value cannot be part of the code after -lc
             {command: ["${{ input.day }}"]} → 6:17: a value cannot choose the program
+            {command: [python3, "${{ input.day }}"]} → 6:26: a value cannot choose what python3 runs
             {command: [sh, x], write: {x: "${{ input.day }}"}} → 6:21: "x" is written with values
             {command: [python3, x.py]} → 6:26: the command runs in a new folder, which has no "x.py"
             {script: x.py} → 6:15: x.py cannot be read: it does not exist
@@ -152,6 +153,16 @@ class MistakesTest extends FileTests {
         String variables = "name: j\nvars: {a: %s}\nsteps:\n  a:\n    value: %s"
                 .formatted("x".repeat(100_000), "${{ vars.a }}".repeat(50_000));
         assertContains("with its variables written out", mistakes(variables));
+    }
+
+    @Test
+    void readingStopsAfterAHundredMistakes() {
+        String steps = IntStream.range(0, 5_000)
+                .mapToObj(i -> "  s%1$d: {sleep: 1s, after: t%1$d}\n".formatted(i))
+                .collect(Collectors.joining("", "name: job\nsteps:\n", ""));
+        List<String> lines = mistakes(steps).lines().toList();
+        assertEquals(101, lines.size());
+        assertContains("may have more mistakes", lines.getLast());
     }
 
     @Test

@@ -10,28 +10,33 @@ import java.util.List;
 public final class Template {
     private static final String OPEN = "${{";
 
+    private final List<Expression> parts = new ArrayList<>();
+
+    /** The fixed text since the last part. Neighbouring literals become one. */
+    private final StringBuilder fixed = new StringBuilder();
+
     private Template() {}
 
     /** A text that is exactly one expression has the value of that expression, with its type. */
     public static Checked parse(YamlNode node, Names names) {
         String text = node.text();
-        var parts = new ArrayList<Expression>();
+        var template = new Template();
         int next = 0;
         for (int open = text.indexOf(OPEN); open >= 0; open = text.indexOf(OPEN, next)) {
             boolean isEscaped = open > next && text.charAt(open - 1) == '$';
-            add(parts, new Literal(isEscaped ? text.substring(next, open) + "{{" : text.substring(next, open)));
+            template.fixed.append(text, next, open).append(isEscaped ? "{{" : "");
             next = open + OPEN.length();
             if (isEscaped) continue;
             var parser = new ExpressionParser(node, next, names);
             Checked inner = parser.parse();
             next = parser.end();
             if (open == 0 && next == text.length()) return inner;
-            for (Expression part : parts(inner.expression())) add(parts, part);
+            parts(inner.expression()).forEach(template::add);
         }
-        add(parts, new Literal(text.substring(next)));
-        if (parts.isEmpty()) return Checked.literal("");
-        boolean isFixed = parts.size() == 1 && parts.getFirst() instanceof Literal(String _);
-        return new Checked(isFixed ? parts.getFirst() : new Text(List.copyOf(parts)), Shape.TEXT);
+        template.fixed.append(text, next, text.length());
+        if (template.parts.isEmpty()) return Checked.literal(template.fixed.toString());
+        template.endFixed();
+        return new Checked(new Text(List.copyOf(template.parts)), Shape.TEXT);
     }
 
     /** The pieces of a text. Those that the author has written out are literals. */
@@ -39,15 +44,17 @@ public final class Template {
         return text instanceof Text ? text.parts() : List.of(text);
     }
 
-    /** Joins neighbouring literals. */
-    private static void add(List<Expression> parts, Expression part) {
-        if (!(part instanceof Literal(Object value) && value != null)) {
+    private void add(Expression part) {
+        if (part instanceof Literal literal && literal.value() != null) {
+            fixed.append(Data.text(literal.value()));
+        } else {
+            endFixed();
             parts.add(part);
-            return;
         }
-        String text = Data.text(value);
-        if (!parts.isEmpty() && parts.getLast() instanceof Literal(String before))
-            parts.set(parts.size() - 1, new Literal(before + text));
-        else if (!text.isEmpty()) parts.add(new Literal(text));
+    }
+
+    private void endFixed() {
+        if (!fixed.isEmpty()) parts.add(new Literal(fixed.toString()));
+        fixed.setLength(0);
     }
 }
