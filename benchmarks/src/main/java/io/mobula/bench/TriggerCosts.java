@@ -88,6 +88,8 @@ final class TriggerCosts {
                 answers.add(send(http, uri, i));
             }
             List<Sent> sent = answers.stream().map(CompletableFuture::join).toList();
+            if (sent.stream().map(Sent::run).distinct().count() != REQUESTS)
+                throw new IOException("Not every request has a run of its own");
             long[] stored = sent.stream()
                     .mapToLong(one -> one.answeredMillis() - one.atMillis())
                     .sorted()

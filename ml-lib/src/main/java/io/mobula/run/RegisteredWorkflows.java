@@ -62,7 +62,8 @@ public record RegisteredWorkflows(RunClient client) {
                 .append(stream, RunCodec.bytes(code))
                 .keep(stream, fingerprint.saved().files());
         code.keptValues().forEach(value -> change.keep(stream, value.saved().files()));
-        if (client.storage().isEmbedded()) client.requireDecider(registration.program(), code);
+        boolean hasWebhook = !client.storage().journal().list(Streams.STANDBY.of(registration.workflow(), ""), "").isEmpty();
+        if (client.storage().isEmbedded() || hasWebhook) client.requireDecider(registration.program(), code);
         client.store().commit(change);
     }
 

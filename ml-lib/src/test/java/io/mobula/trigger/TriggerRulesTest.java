@@ -154,6 +154,25 @@ class TriggerRulesTest {
     }
 
     @Test
+    void afterAnOutageOtherTriggersMayCatchUpBeforeAnAlarm() {
+        rig.set(Trigger.webhook("data", "key"), WAITS);
+        rig.set(HOURLY.unlessFired("data", HOUR), ECHO);
+        rig.advance("t", Duration.ofMinutes(70));
+        TriggerRig.post(rig.client, "data", "sent during the outage");
+        rig.advance("t", Duration.ofMinutes(1));
+        assertEquals(Firing.Outcome.NOT_NEEDED, rig.triggers.status("t").history().getFirst().outcome());
+    }
+
+    @Test
+    void furtherEndsCountOnlyFromTheChangeOn() {
+        rig.set(Trigger.after("t", "waits", FAILED), ECHO);
+        rig.end(rig.workflows.start(WAITS, null).id(), SUCCEEDED);
+        rig.set(Trigger.after("t", "waits", FAILED, SUCCEEDED), ECHO);
+        rig.advance("t", HOUR);
+        assertEquals(List.of(), rig.runs(ECHO));
+    }
+
+    @Test
     void onlyASuccessCountsAsTheArrivalOfARun() {
         rig.set(HOURLY.unlessSucceeded("waits", HOUR), ECHO);
         rig.end(rig.workflows.start(WAITS, null).id(), SUCCEEDED);

@@ -79,8 +79,8 @@ paths:
       tags: [triggers]
       summary: Give a signed request to the webhook trigger with this name
       description: >-
-        Needs no token, but a signature with the trigger's secret: either the headers of Standard Webhooks, or
-        X-Hub-Signature-256. A repeated request starts no second run. The answer comes when the request is on disk.
+        Needs no token, but a signature with the trigger's secret: the headers of Standard Webhooks if the secret
+        begins with whsec_, or else X-Hub-Signature-256. A repeated request starts no second run. The answer comes when the request is on disk.
       x-role: anyone
       x-audit: false
       parameters:

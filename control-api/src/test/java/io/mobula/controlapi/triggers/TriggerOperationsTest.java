@@ -59,6 +59,7 @@ class TriggerOperationsTest {
     }
 
     private Answer standard(String id, long seconds) {
+        api.session().secrets().set("key", "whsec_" + Base64.getEncoder().encodeToString(SECRET.getBytes(UTF_8)));
         String body = "{\"cents\": 7}";
         byte[] mac = Digests.hmac(SECRET.getBytes(UTF_8), (id + "." + seconds + "." + body).getBytes(UTF_8));
         return api.anonymous()
@@ -85,6 +86,8 @@ class TriggerOperationsTest {
         assertEquals("STARTED bill-2", outcome(standard("a", now)));
         assertEquals("REPEATED bill-2", outcome(standard("a", now + 1)));
         assertEquals("STARTED bill-3", outcome(standard("b", now)));
+        byte[] signedText = ("b." + now + ".{\"cents\": 7}").getBytes(UTF_8);
+        assertEquals("403 WEBHOOK_SIGNATURE_INVALID", signed(signedText).problem(), "a secret has one scheme");
     }
 
     /** Source: the test values in GitHub's "Validating webhook deliveries". */
@@ -119,6 +122,7 @@ class TriggerOperationsTest {
                         .problem());
         assertEquals(
                 refused, standard("old", Instant.now().getEpochSecond() - 600).problem());
+        api.session().secrets().set("key", SECRET);
         assertEquals("400 BAD_REQUEST", signed("no JSON".getBytes(UTF_8)).problem());
         assertEquals("400 BAD_REQUEST", signed(new byte[] {-1}).problem());
         assertEquals(

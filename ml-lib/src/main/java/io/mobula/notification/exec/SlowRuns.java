@@ -94,7 +94,7 @@ final class SlowRuns implements LiveCheck {
     }
 
     private static String text(long millis) {
-        return millis == 1_000 ? "1 s" : Console.text(Duration.ofMillis(millis));
+        return Console.text(Duration.ofMillis(millis));
     }
 
     @Override

@@ -42,7 +42,7 @@ public record Console(CommandProvider.Terminal terminal) {
 
     /** A time in one unit, rounded down, such as "3 min". */
     public static String text(Duration time) {
-        if (time.toSeconds() < 2) return Math.max(0, time.toMillis()) + " ms";
+        if (time.toSeconds() < 2 && time.toMillis() != 1_000) return Math.max(0, time.toMillis()) + " ms";
         if (time.toMinutes() < 2) return time.toSeconds() + " s";
         if (time.toHours() < 2) return time.toMinutes() + " min";
         return time.toDays() < 2 ? time.toHours() + " h" : time.toDays() + " days";

@@ -88,7 +88,7 @@ final class WorkerTable {
             Wake next = entry.worker.work();
             entry.failure = "";
             return next;
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | Error failure) {
             if (!closed && !failure.toString().equals(entry.failure))
                 LOG.warn("{} cannot continue at the moment: {}", entry.stream, failure.toString());
             entry.failure = failure.toString();

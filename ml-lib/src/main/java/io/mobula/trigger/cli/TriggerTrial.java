@@ -95,7 +95,8 @@ record TriggerTrial(Console console, Optional<String> from) {
     private void webhook(String name, String secret) {
         """
         This sends a signed request. Set API to the address that `mobula status` shows,
-        and SECRET to the value of the secret %s.
+        and SECRET to the value of the secret %s. If that begins with whsec_,
+        sign with a library for Standard Webhooks instead.
 
           body="{\\"time\\": $(date +%%s)}"
           signature=$(printf %%s "$body" | openssl dgst -sha256 -hmac "$SECRET" -r | cut -d' ' -f1)

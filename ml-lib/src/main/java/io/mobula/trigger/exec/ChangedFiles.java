@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -77,13 +79,28 @@ public final class ChangedFiles implements CauseFinder {
         long dueMillis = listedMillis + source.interval().toMillis();
         if (now >= listedMillis && now < dueMillis) return Optional.of(Wake.NEVER.orAt(dueMillis));
         try {
-            look(trigger, known, list(source, client.storage().secrets()));
+            look(trigger, known, listOnPlatformThread());
             problem = "";
         } catch (IOException failure) {
             problem = String.valueOf(failure.getMessage());
         }
         listedMillis = client.now();
         return Optional.empty();
+    }
+
+    /** A disk that hangs would block the carrier of a virtual thread, and with it other triggers. */
+    private List<ListedFile> listOnPlatformThread() throws IOException {
+        var listing = new FutureTask<>(() -> list(source, client.storage().secrets()));
+        Thread.ofPlatform().daemon().name("mobula-listing").start(listing);
+        try {
+            return listing.get();
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof IOException cause) throw cause;
+            throw new IllegalStateException(failed.getCause());
+        } catch (InterruptedException interrupt) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(interrupt);
+        }
     }
 
     private void look(StoredTrigger trigger, KnownFiles known, List<ListedFile> files) {

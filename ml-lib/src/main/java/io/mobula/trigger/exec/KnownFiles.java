@@ -5,6 +5,7 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunStore;
+import io.mobula.trigger.files.ListedFile;
 import io.mobula.trigger.log.StoredTrigger;
 import io.mobula.trigger.log.TriggerStore;
 import java.util.Arrays;
@@ -16,8 +17,8 @@ import java.util.stream.Stream;
 
 /** The fingerprints of the files that a trigger has handled. They are read again when the journal has other ones. */
 final class KnownFiles {
-    /** The stored list may have this many fingerprints beyond twice the number of files that exist. */
-    private static final int SPARE = 1_000;
+    /** Missing files are forgotten only beyond this number, because their disk may be away for a while. */
+    private static final int MOST_FINGERPRINTS = 2 * ListedFile.MOST;
 
     private final RunStore store;
     private final String stream;
@@ -59,7 +60,7 @@ final class KnownFiles {
      * @param existing the fingerprints of all files that exist
      */
     Transaction add(StoredTrigger trigger, Collection<Long> added, Set<Long> existing) {
-        if (fingerprints.size() <= 2 * existing.size() + SPARE) return new Transaction().append(stream, bytes(added));
+        if (fingerprints.size() <= MOST_FINGERPRINTS) return new Transaction().append(stream, bytes(added));
         return replace(
                 trigger,
                 Stream.concat(existing.stream().filter(this::contains), added.stream())

@@ -17,8 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the times of a schedule that are due. */
-record ScheduledTimes(RunClient client, Starter starter, Source.Times source) implements CauseFinder {
+/**
+ * Finds the times of a schedule that are due.
+ *
+ * @param sinceMillis when this process began to look after the trigger
+ */
+record ScheduledTimes(RunClient client, Starter starter, Source.Times source, long sinceMillis) implements CauseFinder {
+    /** After an outage, other triggers get this long to find what has arrived meanwhile. */
+    private static final long CATCH_UP_MILLIS = 60_000;
+
     @Override
     public Optional<Wake> next(StoredTrigger trigger) {
         long now = client.now();
@@ -30,6 +37,9 @@ record ScheduledTimes(RunClient client, Starter starter, Source.Times source) im
             case DueTime.Skip(long time, int missed) ->
                 starter.record(offer(trigger, time, missed), Firing.Outcome.SKIPPED, "");
             case DueTime.Fire(long time, int missed) -> {
+                long caughtUpMillis = sinceMillis + CATCH_UP_MILLIS;
+                if (source.unless().isPresent() && time < sinceMillis && now < caughtUpMillis)
+                    return Optional.of(Wake.NEVER.orAt(caughtUpMillis));
                 if (source.unless()
                         .filter(expected -> hasArrived(expected, time))
                         .isPresent()) starter.record(offer(trigger, time, missed), Firing.Outcome.NOT_NEEDED, "");

@@ -71,7 +71,7 @@ public final class TriggerWorker implements Worker {
         if (finder == null || !current.equals(source)) {
             source = current;
             finder = switch (current) {
-                case Source.Times times -> new ScheduledTimes(client, starter, times);
+                case Source.Times times -> new ScheduledTimes(client, starter, times, client.now());
                 case Source.RunEnds ends -> new EndedRuns(client, starter, ends);
                 case Source.NewFiles files -> new ChangedFiles(client, starter, files);
                 case Source.Webhook _ -> new WebhookUpkeep(client);

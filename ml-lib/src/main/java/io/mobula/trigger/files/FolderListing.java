@@ -1,8 +1,10 @@
 package io.mobula.trigger.files;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -60,7 +62,8 @@ public final class FolderListing extends SimpleFileVisitor<Path> {
     /** Leaves out what has just been deleted, and inner folders that are closed, such as {@code lost+found}. */
     @Override
     public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-        if (file.equals(root)) throw new IOException("it cannot be read: " + failure, failure);
+        boolean isHarmless = failure instanceof NoSuchFileException || failure instanceof AccessDeniedException;
+        if (file.equals(root) || !isHarmless) throw new IOException("it cannot be read: " + failure, failure);
         return FileVisitResult.CONTINUE;
     }
 }

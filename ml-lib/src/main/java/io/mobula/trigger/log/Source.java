@@ -80,7 +80,7 @@ public sealed interface Source {
     record RunEnds(String workflow, List<RunSummary.State> ends) implements Source {
         @Override
         public Object subject() {
-            return List.of(workflow);
+            return List.of(workflow, ends);
         }
 
         @Override

@@ -26,6 +26,10 @@ public record TriggerStore(Journal journal) {
         return Duty.stream(KIND, name);
     }
 
+    private static String standby(TriggerDefinition trigger) {
+        return Streams.STANDBY.of(trigger.workflow(), trigger.name());
+    }
+
     /** The stream whose only record is a {@link PendingCause}. */
     public static String waitingCause(String trigger, long number) {
         return Streams.TRIGGER_DATA.of(trigger, "waiting", Long.toString(number));
@@ -82,9 +86,9 @@ public record TriggerStore(Journal journal) {
                 state = state.at(present(definition.source(), nowMillis));
                 change.delete(knownFiles(name));
             }
+            if (old.isPresent()) change.delete(standby(old.get().definition()));
             if (definition.source() instanceof Source.Webhook)
-                change.setHeader(Streams.STANDBY.of(name), definition.workflow().getBytes(UTF_8));
-            else change.delete(Streams.STANDBY.of(name));
+                change.setHeader(standby(definition), definition.workflow().getBytes(UTF_8));
             long version = old.map(StoredTrigger::version).orElse(Journal.ABSENT);
             new StoredTrigger(definition, state, version).write(change, state.withProblem(""));
         } while (!commit(change));
@@ -115,7 +119,7 @@ public record TriggerStore(Journal journal) {
                     .map(Journal.Stream::name)
                     .toList();
             var change = new Transaction().expect(stream(name), trigger.get().version());
-            if (!commit(change.delete(stream(name)).delete(Streams.STANDBY.of(name)))) continue;
+            if (!commit(change.delete(stream(name)).delete(standby(trigger.get().definition())))) continue;
             delete(data, () -> new Transaction().expect(stream(name), Journal.ABSENT));
             return true;
         }

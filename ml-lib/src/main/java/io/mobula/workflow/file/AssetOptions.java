@@ -8,10 +8,12 @@ import io.mobula.workflow.Out;
 import io.mobula.yaml.YamlNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** The assets that a task produces, reads or checks. */
-record AssetOptions(List<String> produces, List<String> reads, Optional<Check> check) {
+record AssetOptions(List<Asset> produces, List<String> reads, Optional<Check> check) {
     static final List<String> KEYS = List.of("produces", "reads", "checks");
     static final AssetOptions NONE = new AssetOptions(List.of(), List.of(), Optional.empty());
 
@@ -22,12 +24,32 @@ record AssetOptions(List<String> produces, List<String> reads, Optional<Check> c
         problems.check(() -> step.exclude("checks", "produces"));
         problems.check(() -> step.exclude("checks", "reads"));
         return new AssetOptions(
-                names(step, "produces", values), names(step, "reads", values), problems.read(step, "checks", node -> {
+                produced(step, values), names(step, "reads", values), problems.read(step, "checks", node -> {
                     if (!node.isMapping()) return new Check(name(node, values), CheckLevel.BLOCK);
                     problems.allow(node, List.of("asset", "level"));
                     return new Check(
                             name(node.get("asset"), values), node.get("level").constant(CheckLevel.class));
                 }));
+    }
+
+    private static List<Asset> produced(YamlNode step, ValueReader values) {
+        var byName = new TreeMap<String, Asset>();
+        Consumer<YamlNode> add = node -> {
+            Asset asset = node.isMapping() ? withOptions(node, values) : Asset.named(name(node, values));
+            byName.put(asset.name(), asset);
+        };
+        Optional<YamlNode> single = step.find("produces").filter(YamlNode::isMapping);
+        if (single.isPresent()) values.problems().check(() -> add.accept(single.get()));
+        else values.problems().eachItem(step, "produces", add);
+        return List.copyOf(byName.values());
+    }
+
+    private static Asset withOptions(YamlNode node, ValueReader values) {
+        Problems problems = values.problems();
+        problems.allow(node, List.of("asset", "max-age", "new-each-time"));
+        Asset named = Asset.named(name(node.get("asset"), values));
+        Asset asset = problems.read(node, "max-age", age -> named.maxAge(age.duration())).orElse(named);
+        return problems.read(node, "new-each-time", YamlNode::flag).orElse(false) ? asset.newEachTime() : asset;
     }
 
     private static List<String> names(YamlNode step, String key, ValueReader values) {
@@ -41,7 +63,7 @@ record AssetOptions(List<String> produces, List<String> reads, Optional<Check> c
     }
 
     GraphTask declare(GraphTask task) {
-        return task.produces(produces.stream().map(Asset::named).toArray(Asset[]::new))
+        return task.produces(produces.toArray(Asset[]::new))
                 .reads(reads.toArray(String[]::new));
     }
 

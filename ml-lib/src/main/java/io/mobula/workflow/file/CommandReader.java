@@ -27,6 +27,9 @@ final class CommandReader {
     private static final Pattern RUNS_CODE = Pattern.compile(
             "(.*/)?((ba|da|z|k|fi|a)?sh|python[\\d.]*|node|ruby|perl|php|Rscript|pwsh|psql|mysql|duckdb)");
 
+    /** Those of them whose options usually take data, such as the name of a host. */
+    private static final Pattern SQL_CLIENT = Pattern.compile("(.*/)?(psql|mysql|duckdb)");
+
     private static final Pattern CODE_OPTION = Pattern.compile("-[a-zA-Z]*[ce]|--eval|--command|--execute");
     private static final String PASS_AS_DATA = "Pass it in \"env\", and read the variable there, as in \"$NAME\"";
 
@@ -116,23 +119,29 @@ final class CommandReader {
 
     private void command(YamlNode node) {
         boolean afterInterpreter = false;
+        boolean beforeScript = false;
+        String interpreter = "";
         String previous = "";
         for (YamlNode item : wordsOf(node)) {
             Expression word = text(item);
             String text = word instanceof Literal(String fixed) ? fixed : "";
             if (isFromRun(word) && words.isEmpty())
                 throw item.mistake("a value cannot choose the program. Write its name, or use steps with \"when\"");
-            if (isFromRun(word) && afterInterpreter && words.size() == 1)
-                throw item.mistake(
-                        "a value cannot choose what " + previous + " runs. Put a script or an option before it");
             if (isFromRun(word)
                     && afterInterpreter
                     && CODE_OPTION.matcher(previous).matches())
                 throw item.mistake("a value cannot be part of the code after " + previous + ". " + PASS_AS_DATA);
+            // Before the script, a value could be an option that has code in it.
+            if (isFromRun(word) && (beforeScript || (afterInterpreter && words.size() == 1)))
+                throw item.mistake("a value cannot choose what " + interpreter + " runs. Put a script before it");
             if (RUNS_CODE.matcher(previous).matches()) checkScript(item, text, words.size() == 1);
             // Options that follow the name of a script belong to the script.
             afterInterpreter = RUNS_CODE.matcher(text).matches()
                     || (afterInterpreter && !INTERPRETERS.containsKey(ending(text)) && !text.equals("-m"));
+            if (RUNS_CODE.matcher(text).matches()) {
+                interpreter = text;
+                beforeScript = !SQL_CLIENT.matcher(text).matches();
+            } else if (!text.startsWith("-")) beforeScript = false;
             previous = text;
             words.add(word);
         }

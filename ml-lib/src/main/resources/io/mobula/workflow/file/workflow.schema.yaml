@@ -236,7 +236,18 @@ definitions:
       result: *result
       on-failure: *failure
       finally: *finally
-      produces: {$ref: "#/definitions/texts", description: The assets of which each success makes a version.}
+      produces:
+        description: The assets of which each success makes a version.
+        oneOf:
+          - &asset
+            type: [string, number, boolean, object]
+            required: [asset]
+            additionalProperties: false
+            properties:
+              asset: *text
+              max-age: *time
+              new-each-time: {type: boolean, description: "Makes a new version, also if the step's output is the same."}
+          - {type: array, items: *asset}
       reads: {$ref: "#/definitions/texts", description: "The assets that the step reads, besides those of earlier steps."}
       checks:
         description: Makes the step a check of this asset. A failure blocks the asset unless the level is warn.

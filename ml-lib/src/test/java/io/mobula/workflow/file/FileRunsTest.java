@@ -11,11 +11,14 @@ import io.mobula.api.error.ValueException;
 import io.mobula.notification.Channel;
 import io.mobula.notification.Notification;
 import io.mobula.notification.Notifications;
+import io.mobula.output.Printed;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.TriggerStatus;
 import io.mobula.trigger.Triggers;
+import io.mobula.workflow.AssetStatus;
+import io.mobula.workflow.Assets;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.StepStatus;
@@ -400,6 +403,27 @@ class FileRunsTest extends FileTests {
         assertContains(
                 "ASSET_CHECK_FAILED",
                 failure(start("name: other\nsteps: {use: {command: date, reads: orders}}", Map.of())));
+    }
+
+    @Test
+    void anAssetThatIsNewEachTimeMakesItsReadersStale() {
+        String load = """
+                name: load
+                steps:
+                  same: {command: [echo, done], produces: regions}
+                  other: {command: [echo, done], produces: {asset: orders, new-each-time: true, max-age: 1d}}
+                """;
+        start(load, Map.of()).result();
+        start("""
+                name: use
+                steps:
+                  a: {command: date, reads: regions, produces: [map]}
+                  b: {command: date, reads: orders, produces: [{asset: report}]}
+                """, Map.of()).result();
+        start(load, Map.of()).result();
+        Assets assets = Assets.on(mobula());
+        assertEquals(AssetStatus.State.FRESH, assets.find("map").orElseThrow().state());
+        assertEquals(AssetStatus.State.STALE, assets.find("report").orElseThrow().state());
     }
 
     @Test
