@@ -19,6 +19,7 @@ import io.mobula.session.setup.NodeSessions;
 import io.mobula.watch.EventLog;
 import io.mobula.watch.Severity;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,11 @@ import java.util.concurrent.TimeoutException;
 final class JobCode implements NodeSessions.Code {
     /** Longer than the limit of the request itself, whose failure says more. */
     private static final long LOOKUP_SECONDS = 90;
+
+    private static final Duration RECORDS_WAIT = Duration.ofSeconds(1);
+
+    /** Together long enough for the election of another leader. */
+    private static final int RECORDS_WAITS = 30;
 
     private final ControlClient control;
     private final JobLoaders loaders;
@@ -64,7 +70,9 @@ final class JobCode implements NodeSessions.Code {
     }
 
     private JobLoaders.Use open(ProcessId job) {
+        control.follow(job); // only its records say whether the job outlives its driver (CTL-20)
         JobSpec spec = lookup(job);
+        awaitRecords(job);
         var fetchers = new LinkedHashMap<String, BlobFetcher>();
         for (ProcessId source : sources(job, spec))
             fetchers.put(source.toString(), (file, into) -> bulk.peer(source).fetch(file, into));
@@ -72,6 +80,18 @@ final class JobCode implements NodeSessions.Code {
             return loaders.useFromAny(job, spec.code(), new BlobSources(fetchers));
         } catch (IOException notFetched) {
             return openWithOwnLibraries(job, spec, notFetched);
+        }
+    }
+
+    /** A process that did not follow the job has ended it at its driver's death. The log still has the job, so the record of a detached actor is on its way. */
+    private void awaitRecords(ProcessId job) {
+        try {
+            for (int waits = 0; waits < RECORDS_WAITS && !loaders.awaitResumed(job, RECORDS_WAIT); waits++) {
+                var _ = lookup(job); // fails if the job has really ended meanwhile
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the wait for the records of " + job + " was interrupted", e);
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.Map;
  * Detects the end of a job: its driver is dead and none of its detached actors lives. The node keeps the job's code until then.
  *
  * <p>In a batch of control events, deaths come before directory changes, even before older ones. So a job may be reported as over while one of its actors lives.
- * The listener is then told that the job goes on, and later that it is over again.
+ * So is a job that the node does not follow (CTL-20), until work of it arrives here. The listener is then told that the job goes on, and later that it is over again.
  *
  * <p>Confined to the thread of control events.
  */

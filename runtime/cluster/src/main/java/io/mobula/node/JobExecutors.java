@@ -106,6 +106,9 @@ final class JobExecutors implements AutoCloseable {
     /** Ended jobs get no executor, even if a driver that was declared dead connects again. */
     private final EndedJobs<ProcessId> ended = new EndedJobs<>();
 
+    /** Ended jobs that have asked for an executor. They get it if they are resumed. */
+    private final EndedJobs<ProcessId> wantedAfterEnd = new EndedJobs<>();
+
     private @Nullable ExecutorCommand command;
     private int started;
     private boolean drained;
@@ -134,7 +137,12 @@ final class JobExecutors implements AutoCloseable {
 
     /** Starts the first executor of a job that has work for this node. Later ones wait for {@link #scheduleRestart}. */
     synchronized void wanted(ProcessId job) {
-        if (!restarts.containsKey(job)) ensureStarted(job);
+        if (ended.contains(job)) {
+            wantedAfterEnd.add(job);
+            control.follow(job); // its records may show a living detached actor (CTL-20)
+        } else if (!restarts.containsKey(job)) {
+            ensureStarted(job);
+        }
     }
 
     /** Called when a driver has this node as its first home. If the node has a spare, or is the only one, the executor starts now, so that it is ready for the first task. */
@@ -296,7 +304,9 @@ final class JobExecutors implements AutoCloseable {
     /** Reverts {@link #endJob} for a job that turns out to have a living detached actor. */
     synchronized void resumeJob(ProcessId job) {
         ended.remove(job);
-        if (handles.stream().anyMatch(handle -> handle.job.equals(job) && handle.bundle == null)) wanted(job);
+        boolean asked = wantedAfterEnd.contains(job);
+        wantedAfterEnd.remove(job);
+        if (asked || handles.stream().anyMatch(handle -> handle.job.equals(job) && handle.bundle == null)) wanted(job);
     }
 
     /** Polls the control log until the job is gone or resumed. The executor may host a detached actor that this node does not know of yet. */

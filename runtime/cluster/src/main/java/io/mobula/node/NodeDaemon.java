@@ -347,8 +347,8 @@ public final class NodeDaemon implements AutoCloseable {
 
         @Override
         public void resumeJob(ProcessId job) {
+            records.outputs().reopen(job.toString()); // first: the next line lets waiting tasks begin
             tasks.sessions().resumeJob(job);
-            records.outputs().reopen(job.toString());
             executors.ifPresent(jobs -> jobs.resumeJob(job));
         }
     }

@@ -8,6 +8,7 @@ import io.mobula.config.DurableConfig;
 import io.mobula.config.MobulaConfig;
 import io.mobula.control.ControlClient;
 import io.mobula.core.control.ControlEvent;
+import io.mobula.core.control.ValueQuestion;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
@@ -17,17 +18,21 @@ import io.mobula.journal.ClusterJournal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Tracks the durable values that must be kept: the files of runs, the captures of living actors' factories, and the code of jobs with detached actors, which must survive the loss of the home node. */
 final class NodeDurables {
     private static final Duration JOURNAL_LIMIT = Duration.ofSeconds(5);
+    private static final Duration LEADER_LIMIT = Duration.ofSeconds(5);
 
     private final ControlClient control;
     private final CodeStore code;
@@ -88,7 +93,33 @@ final class NodeDurables {
         }
     }
 
-    private Collection<DurableValue> named() {
+    private Optional<List<DurableValue>> named(NavigableSet<String> copies) {
+        return control.followsDetachedJobs() ? Optional.of(ofFollowedJobs()) : askLeader(copies);
+    }
+
+    private Optional<List<DurableValue>> askLeader(NavigableSet<String> copies) {
+        var named = new ArrayList<DurableValue>();
+        Optional<ValueQuestion> next = Optional.of(ValueQuestion.about(copies));
+        try {
+            while (next.isPresent()) {
+                List<DurableValue> part = control.namedValues(next.get())
+                        .toCompletableFuture()
+                        .get(LEADER_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+                named.addAll(part);
+                next = next.get().next(part, copies);
+            }
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        } catch (ExecutionException | TimeoutException unanswered) {
+            return Optional.empty();
+        }
+        // Every node has its own libraries. Copies stay, because an actor may have captured the same bytes.
+        named.removeIf(value -> code.isLocalJar(value.sha256()) && !copies.contains(value.sha256()));
+        return Optional.of(named);
+    }
+
+    private List<DurableValue> ofFollowedJobs() {
         Set<ProcessId> living = new HashSet<>(jobs.values());
         classPaths.keySet().retainAll(living);
         for (ProcessId job : living) if (!classPaths.containsKey(job)) lookUp(job);

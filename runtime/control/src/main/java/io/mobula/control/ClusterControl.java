@@ -7,12 +7,15 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.JobProgress;
+import io.mobula.core.control.NamedValues;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
+import io.mobula.core.control.ValueQuestion;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.DirectoryView;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.DurableValue;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.journal.JournalLog;
 import java.time.Duration;
@@ -121,6 +124,7 @@ final class ClusterControl extends BaseControlClient {
                     ToAgent.Answer.Replied _,
                     ToAgent.Answer.Operated _,
                     ToAgent.Answer.Read _,
+                    ToAgent.Answer.Values _,
                     ToAgent.Answer.Jobs _ -> throw unexpected(answer);
         });
     }
@@ -147,6 +151,19 @@ final class ClusterControl extends BaseControlClient {
     @Override
     public CompletionStage<DirectoryView> wholeDirectory() {
         return allJobs.directory();
+    }
+
+    @Override
+    public boolean followsDetachedJobs() {
+        return feed.protocol() < NamedValues.SINCE_PROTOCOL;
+    }
+
+    @Override
+    public CompletionStage<List<DurableValue>> namedValues(ValueQuestion question) {
+        return ask(new ToLeader.Ask.ReadValues(question), OPERATION_LIMIT).thenApply(answer -> {
+            if (answer instanceof ToAgent.Answer.Values(var named)) return named;
+            throw unexpected(answer);
+        });
     }
 
     private CompletableFuture<ToAgent.Answer.Read> readJobs(JobProgress known) {

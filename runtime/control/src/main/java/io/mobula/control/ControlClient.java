@@ -6,10 +6,12 @@ import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.control.PublishedState;
+import io.mobula.core.control.ValueQuestion;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.DirectoryView;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.DurableValue;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.journal.JournalLog;
 import java.util.List;
@@ -46,6 +48,16 @@ public interface ControlClient extends AutoCloseable {
     /** The actors and groups of all jobs. */
     default CompletionStage<DirectoryView> wholeDirectory() {
         return CompletableFuture.completedFuture(published().directory());
+    }
+
+    /** Whether this process follows all jobs with detached actors. If not, only the leader knows all named values. */
+    default boolean followsDetachedJobs() {
+        return true;
+    }
+
+    /** Asks the leader which of these copies the log names, and which values this node must keep (KEEP-7). Only for a node that does not {@linkplain #followsDetachedJobs know them all}. */
+    default CompletionStage<List<DurableValue>> namedValues(ValueQuestion question) {
+        return CompletableFuture.failedFuture(new IllegalStateException(self() + " cannot ask a leader for values"));
     }
 
     /** Sets the listener that is called, a few times, when this node hears neither the leader nor other nodes. */

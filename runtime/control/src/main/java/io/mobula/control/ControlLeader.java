@@ -166,6 +166,7 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
         }
         leadership.state = state;
         leadership.decisions.applied(state, System.nanoTime());
+        leadership.values.applied(state);
         send(leadership, leadership.updates.applied(state, System.nanoTime()));
         leadership.pekkoJoin.joinIfNeeded(setup.membership(), state);
         settle(leadership);
@@ -397,9 +398,7 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
     private static void send(Leadership leadership, List<NodeUpdates.Delivery> deliveries) {
         for (NodeUpdates.Delivery one : deliveries) {
             ActorRef<ToAgent> agent = leadership.agents.get(one.node());
-            if (agent != null)
-                agent.tell(new ToAgent.Update(
-                        leadership.lead, one.update(), one.prompt(), leadership.updates.tellsAllJobs()));
+            if (agent != null) agent.tell(leadership.update(one));
         }
     }
 }

@@ -5,6 +5,7 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlState;
 import io.mobula.core.control.DirectoryLeader;
 import io.mobula.core.control.LeaderDecisions;
+import io.mobula.core.control.NamedValues;
 import io.mobula.core.control.NodeUpdates;
 import io.mobula.core.control.Replica;
 import io.mobula.core.control.SilenceLimits;
@@ -29,6 +30,7 @@ final class Leadership {
     final PekkoJoin pekkoJoin;
     final ReplicaManager replicas;
     final NodeUpdates updates;
+    final NamedValues values;
 
     /** The agents of the living nodes that have sent a heartbeat. */
     final Map<ProcessId, ActorRef<ToAgent>> agents = new HashMap<>();
@@ -69,6 +71,7 @@ final class Leadership {
         this.decisions = new LeaderDecisions(own, limits, state, nowNanos);
         this.directoryRequests = new DirectoryRequestQueue(new DirectoryLeader(infeasibleGrace.toNanos()));
         this.updates = new NodeUpdates(state, NodeUpdates.Limits.DEFAULT, nowNanos);
+        this.values = new NamedValues(state);
         this.pekkoJoin = new PekkoJoin(own, state);
         this.replicas = new ReplicaManager(log, contact);
         this.lead = lead();
@@ -86,6 +89,11 @@ final class Leadership {
     /** Updates the addresses of the control nodes after a change of the replicas. */
     void updateLead() {
         lead = lead();
+    }
+
+    ToAgent.Update update(NodeUpdates.Delivery delivery) {
+        int protocol = state.protocol() < NamedValues.SINCE_PROTOCOL ? 0 : state.protocol();
+        return new ToAgent.Update(lead, delivery.update(), delivery.prompt(), updates.tellsAllJobs(), protocol);
     }
 
     boolean isOwn(Replica replica) {

@@ -3,6 +3,7 @@ package io.mobula.control;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.control.codec.DirectoryCodec;
+import io.mobula.control.codec.DurableValueCodec;
 import io.mobula.control.codec.OperationCodec;
 import io.mobula.control.codec.RecordCodec;
 import io.mobula.control.codec.UpdateCodec;
@@ -13,6 +14,7 @@ import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.JobProgress;
 import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.PublishedState.Progress;
+import io.mobula.core.control.ValueQuestion;
 import io.mobula.core.id.ProcessId;
 import io.mobula.wire.CommonProtos;
 import java.util.Optional;
@@ -72,6 +74,10 @@ final class MessageCodec {
                         inner.setDirectory(DirectoryCodec.encode(directory.request()));
                     case ToLeader.Ask.ListJobs _ -> inner.setListJobs(true);
                     case ToLeader.Ask.ReadJobs(var known) -> inner.setReadJobs(UpdateCodec.encode(known));
+                    case ToLeader.Ask.ReadValues(var question) ->
+                        inner.setNamedValues(ToLeaderProto.ValueQuestion.newBuilder()
+                                .setAfter(question.after())
+                                .addAllCopies(question.copies()));
                     case ToLeader.Ask.Operate operate -> inner.setOperation(OperationCodec.encode(operate.operation()));
                     case ToLeader.Ask.Leave _ -> inner.setLeave(true);
                 }
@@ -158,6 +164,10 @@ final class MessageCodec {
             case DIRECTORY -> new ToLeader.Ask.AskDirectory(DirectoryCodec.decode(request.getDirectory()));
             case LIST_JOBS -> new ToLeader.Ask.ListJobs();
             case READ_JOBS -> new ToLeader.Ask.ReadJobs(UpdateCodec.decode(request.getReadJobs()));
+            case NAMED_VALUES ->
+                new ToLeader.Ask.ReadValues(new ValueQuestion(
+                        request.getNamedValues().getAfter(),
+                        request.getNamedValues().getCopiesList()));
             case OPERATION -> new ToLeader.Ask.Operate(OperationCodec.decode(request.getOperation()));
             case LEAVE -> new ToLeader.Ask.Leave();
             case ASK_NOT_SET -> throw new InvalidProtocolBufferException("unknown type of request");
@@ -198,7 +208,8 @@ final class MessageCodec {
                         .setLead(encode(update.lead()))
                         .setChanges(UpdateCodec.encode(update.changes()))
                         .setPrompt(update.prompt())
-                        .setAllJobs(update.allJobs()));
+                        .setAllJobs(update.allJobs())
+                        .setProtocol(update.protocol()));
             case ToAgent.Answered answered -> {
                 var inner = ToAgentProto.Answered.newBuilder().setRequest(CommonProtos.id(answered.request()));
                 switch (answered.answer()) {
@@ -210,6 +221,9 @@ final class MessageCodec {
                         if (last) inner.setReadLast(UpdateCodec.encode(change));
                         else inner.setRead(UpdateCodec.encode(change));
                     }
+                    case ToAgent.Answer.Values(var named) ->
+                        inner.setNamedValues(
+                                ToAgentProto.Values.newBuilder().addAllValues(DurableValueCodec.encode(named)));
                     case ToAgent.Answer.Replied replied -> inner.setReplied(DirectoryCodec.encode(replied.reply()));
                     case ToAgent.Answer.Jobs jobs -> inner.setJobs(JobsCodec.encode(jobs.jobs()));
                     case ToAgent.Answer.Operated(var answer) -> inner.setOperated(OperationCodec.encode(answer));
@@ -265,7 +279,8 @@ final class MessageCodec {
                         lead(proto.getUpdate().getLead()),
                         UpdateCodec.decode(proto.getUpdate().getChanges()),
                         proto.getUpdate().getPrompt(),
-                        proto.getUpdate().getAllJobs());
+                        proto.getUpdate().getAllJobs(),
+                        proto.getUpdate().getProtocol());
             case ANSWERED ->
                 new ToAgent.Answered(CommonProtos.id(proto.getAnswered().getRequest()), answer(proto.getAnswered()));
             case MESSAGE_NOT_SET -> throw new InvalidProtocolBufferException("unknown type of message to an agent");
@@ -280,6 +295,9 @@ final class MessageCodec {
             case DONE -> new ToAgent.Answer.Done();
             case READ -> new ToAgent.Answer.Read(UpdateCodec.decode(proto.getRead()), false);
             case READ_LAST -> new ToAgent.Answer.Read(UpdateCodec.decode(proto.getReadLast()), true);
+            case NAMED_VALUES ->
+                new ToAgent.Answer.Values(
+                        DurableValueCodec.decode(proto.getNamedValues().getValuesList()));
             case REPLIED -> new ToAgent.Answer.Replied(DirectoryCodec.decode(proto.getReplied()));
             case JOBS -> new ToAgent.Answer.Jobs(JobsCodec.decode(proto.getJobs()));
             case OPERATED -> new ToAgent.Answer.Operated(OperationCodec.decode(proto.getOperated()));

@@ -228,6 +228,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
     private void learn(ToAgent.Update update) {
         PublishedState newer = jobs.learn(known, update.changes());
         setup.feed().setHasAllJobs(update.allJobs());
+        setup.feed().raiseProtocol(update.protocol());
         if (newer.progress().equals(known.progress())) return;
         PublishedState older = known;
         known = newer;

@@ -9,6 +9,7 @@ import io.mobula.core.control.JobProgress;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.Replica;
+import io.mobula.core.control.ValueQuestion;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import java.util.Optional;
@@ -55,6 +56,14 @@ final class RequestHandler {
                         leadership.state.published().jobs().since(known, PublishedState.UpdateLimit.MESSAGE.bytes());
                 boolean last = !leadership.state.published().jobs().progress().isAheadOf(next.until());
                 answer(request, agent, new ToAgent.Answer.Read(next, last));
+            }
+            case ToLeader.Ask.ReadValues(ValueQuestion question) -> {
+                Runnable reply = () -> answer(
+                        request,
+                        agent,
+                        new ToAgent.Answer.Values(leadership.values.answer(request.process(), question)));
+                if (leadership.values.allowsDeletion(question)) operators.confirmed(leadership, reply);
+                else reply.run();
             }
             case ToLeader.Ask.Operate(Operation operation) ->
                 operators.operate(

@@ -7,6 +7,7 @@ import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.DurableValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -70,8 +71,9 @@ sealed interface ToAgent extends AgentCommand {
      *
      * @param prompt see {@link io.mobula.core.control.NodeUpdates.Delivery}
      * @param allJobs whether every node is told of every job at present (CTL-20)
+     * @param protocol the cluster's protocol version; 0 if it is too early to have this field
      */
-    record Update(Lead lead, StateUpdate changes, boolean prompt, boolean allJobs) implements ToAgent {}
+    record Update(Lead lead, StateUpdate changes, boolean prompt, boolean allJobs, int protocol) implements ToAgent {}
 
     /** Answers a {@link ToLeader.Request}. */
     record Answered(UUID request, Answer answer) implements ToAgent {}
@@ -96,6 +98,12 @@ sealed interface ToAgent extends AgentCommand {
 
         /** @param last whether the leader has no further changes */
         record Read(JobChange change, boolean last) implements Answer {}
+
+        record Values(List<DurableValue> named) implements Answer {
+            public Values {
+                named = List.copyOf(named);
+            }
+        }
 
         record Jobs(List<ListedJob> jobs) implements Answer {
             public Jobs {

@@ -5,12 +5,14 @@ import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.JobProgress;
+import io.mobula.core.control.NamedValues;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.Release;
 import io.mobula.core.control.Replica;
+import io.mobula.core.control.ValueQuestion;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
 import java.util.Map;
@@ -110,6 +112,9 @@ sealed interface ToLeader {
 
         /** Asks for the next part of the executors, actors and groups of all jobs. */
         record ReadJobs(JobProgress known) implements Ask {}
+
+        /** Only from protocol version {@value NamedValues#SINCE_PROTOCOL} on. */
+        record ReadValues(ValueQuestion question) implements Ask {}
 
         record Operate(Operation operation) implements Ask {}
 

@@ -5,7 +5,6 @@ import io.mobula.code.BlobFetcher;
 import io.mobula.code.BlobSource;
 import io.mobula.code.Manifest;
 import io.mobula.core.control.ClusterView;
-import io.mobula.core.control.Draining;
 import io.mobula.core.durable.CopyRules;
 import io.mobula.core.durable.StayingNodes;
 import io.mobula.core.id.ProcessId;
@@ -14,12 +13,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -59,13 +59,20 @@ public final class NodeValues implements AutoCloseable {
      */
     public record Place(PeerNodes nodes, ProcessId self, String name, BlobSource here) {}
 
+    /** Says which values the control log names. */
+    @FunctionalInterface
+    public interface Log {
+        /** At least the named values among these copies, and those that this node must keep; empty if the log does not answer. May block for some seconds. */
+        Optional<List<DurableValue>> among(NavigableSet<String> copies);
+    }
+
     private final ValueFolder folder;
     private final Settings settings;
     private final PeerNodes nodes;
     private final ProcessId self;
     private final String name;
     private final BlobSource here;
-    private final Supplier<Collection<DurableValue>> named;
+    private final Log named;
     private final Supplier<Optional<List<DurableValue>>> journal;
     private final ReentrantLock[] stripes = new ReentrantLock[STRIPES];
     private final ScheduledExecutorService checks = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
@@ -90,14 +97,10 @@ public final class NodeValues implements AutoCloseable {
     /**
      * Opens the folder and starts the regular check.
      *
-     * @param named the values that entries of the control log name
      * @param journal the values that runs keep; empty if the journal does not answer. It may block for some seconds
      */
     public static NodeValues open(
-            Settings settings,
-            Place place,
-            Supplier<Collection<DurableValue>> named,
-            Supplier<Optional<List<DurableValue>>> journal)
+            Settings settings, Place place, Log named, Supplier<Optional<List<DurableValue>>> journal)
             throws IOException {
         var opened = new NodeValues(settings, place, named, journal);
         var _ = opened.checks.scheduleWithFixedDelay(
@@ -105,11 +108,7 @@ public final class NodeValues implements AutoCloseable {
         return opened;
     }
 
-    private NodeValues(
-            Settings settings,
-            Place place,
-            Supplier<Collection<DurableValue>> named,
-            Supplier<Optional<List<DurableValue>>> journal)
+    private NodeValues(Settings settings, Place place, Log named, Supplier<Optional<List<DurableValue>>> journal)
             throws IOException {
         var limits = new ValueFolder.Limits(settings.capacityBytes(), settings.minFreeBytes());
         this.folder = ValueFolder.open(settings.folder(), limits, System::nanoTime);
@@ -186,7 +185,7 @@ public final class NodeValues implements AutoCloseable {
     /** The other nodes that are not leaving, in the order in which they should keep the value. */
     private List<ProcessId> others(DurableValue value) {
         ClusterView view = nodes.view();
-        return ranked(value, node -> !leaves(view, node));
+        return ranked(value, node -> !view.isToldToLeave(node));
     }
 
     private List<ProcessId> ranked(DurableValue value, Predicate<ProcessId> which) {
@@ -198,16 +197,9 @@ public final class NodeValues implements AutoCloseable {
                 .toList();
     }
 
-    /** True if the node was told to leave the cluster. */
-    static boolean leaves(ClusterView view, ProcessId node) {
-        return view.draining(node)
-                .filter(draining -> draining.aim() == Draining.Aim.LEAVE)
-                .isPresent();
-    }
-
     /** The number of values that would have too few copies if this node left now; 0 if the node was not told to leave. */
     public int alone() {
-        if (!leaves(nodes.view(), self)) return 0;
+        if (!nodes.view().isToldToLeave(self)) return 0;
         Optional<List<DurableValue>> known = alone;
         if (known.isPresent()) return known.get().size();
         int open = folder.claimedNanos().size(); // until the check has asked the journal, any copy may be needed
@@ -224,17 +216,26 @@ public final class NodeValues implements AutoCloseable {
             ClusterView view = nodes.view();
             var present = view.nodes().stream().map(ClusterView.Node::name).toList();
             var leaving = view.nodes().stream()
-                    .filter(node -> leaves(view, node.process()))
+                    .filter(node -> view.isToldToLeave(node.process()))
                     .map(ClusterView.Node::name)
                     .toList();
             long now = System.nanoTime();
             staying = staying.next(present, leaving, now, ABSENCE_LIMIT.toNanos());
             var wanted = new HashMap<String, DurableValue>();
-            for (DurableValue value : named.get()) wanted.put(value.sha256(), value);
             for (DurableValue value : keptByRuns) wanted.put(value.sha256(), value);
             Map<String, Long> claimed = folder.claimedNanos();
-            // Without the journal's answer, a run may need any copy.
-            if (answer.isEmpty())
+            // The log is asked only about copies that would be deleted or handed over.
+            var inDoubt = new TreeSet<String>();
+            claimed.forEach((sha256, since) -> {
+                if (leaving.contains(name)
+                        || now - since >= settings.unclaimed().toNanos()) inDoubt.add(sha256);
+            });
+            inDoubt.removeAll(wanted.keySet());
+            Optional<List<DurableValue>> ofLog = named.among(answer.isPresent() ? inDoubt : new TreeSet<>());
+            if (checks.isShutdown()) return;
+            for (DurableValue value : ofLog.orElse(List.of())) wanted.put(value.sha256(), value);
+            // Without both answers, any copy may be needed.
+            if (answer.isEmpty() || ofLog.isEmpty())
                 for (String sha256 : claimed.keySet())
                     folder.find(sha256)
                             .ifPresent(copy -> wanted.put(sha256, new DurableValue(sha256, copy.sizeBytes())));

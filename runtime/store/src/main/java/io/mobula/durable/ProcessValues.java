@@ -141,7 +141,7 @@ public final class ProcessValues implements DurableValues, BlobSource {
         ClusterView view = nodes.view();
         var byName = new HashMap<String, ClusterView.Node>();
         for (ClusterView.Node node : view.nodes())
-            if (!NodeValues.leaves(view, node.process())) byName.put(node.name(), node);
+            if (!view.isToldToLeave(node.process())) byName.put(node.name(), node);
         return CopyRules.ranked(value, byName.keySet()).stream()
                 .map(byName::get)
                 .toList();

@@ -8,7 +8,7 @@
  *
  * <p>Concurrency: every public type is safe for any thread. Saving and loading block the caller. {@link io.mobula.durable.NodeValues} owns one thread for its regular check.
  *
- * <p>Rules: KEEP-1 to KEEP-6 in {@code docs/protocols.md}.
+ * <p>Rules: KEEP-1 to KEEP-7 in {@code docs/protocols.md}.
  */
 @NullMarked
 package io.mobula.durable;

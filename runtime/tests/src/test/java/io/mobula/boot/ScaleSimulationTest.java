@@ -50,10 +50,16 @@ class ScaleSimulationTest {
 
     @Test
     void inALargeClusterAnUnusedNodeHearsNothingOfTasksExecutorsAndActors() {
-        for (Event event :
-                List.of(Event.FIRST_TASK, Event.NEXT_TASK, Event.MANY_TASKS, Event.EXECUTOR_STARTS, Event.ACTOR_STARTS))
+        for (Event event : List.of(
+                Event.FIRST_TASK,
+                Event.NEXT_TASK,
+                Event.MANY_TASKS,
+                Event.EXECUTOR_STARTS,
+                Event.ACTOR_STARTS,
+                Event.DETACHED_ACTOR_STARTS))
             assertEquals(new Costs.Traffic(0, 0), ofUnusedNode(MORE_DRIVERS, event), event.title());
         assertEquals(0, MORE_DRIVERS.bystanderRecords());
+        assertTrue(FEW.costs().get(Event.DETACHED_ACTOR_STARTS).bystander().bytes() > 0, "a small cluster tells all");
     }
 
     @Test

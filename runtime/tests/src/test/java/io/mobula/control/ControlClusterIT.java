@@ -140,7 +140,7 @@ class ControlClusterIT extends ControlClusterFixture {
                 if (beat.confirmations().get(B) == deaths) beatsUntilConfirmed.complete(count);
                 from.agent()
                         .tell(new ToAgent.Update(
-                                lead, beat.progress().isNew() ? news : StateUpdate.NOTHING, true, true));
+                                lead, beat.progress().isNew() ? news : StateUpdate.NOTHING, true, true, 0));
             }
             return Behaviors.same();
         });

@@ -22,12 +22,14 @@ import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.Release;
 import io.mobula.core.control.Replica;
 import io.mobula.core.control.StateUpdate;
+import io.mobula.core.control.ValueQuestion;
 import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.PushId;
 import java.util.HexFormat;
@@ -82,6 +84,8 @@ class MessageCodecTest {
                 new ToLeader.Request(
                         ID, ID, NODE, new ToLeader.Ask.AskDirectory(new DirectoryRequest.FindActor("default", "hits"))),
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.ListJobs()),
+                new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.ReadValues(new ValueQuestion("", List.of()))),
+                new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.ReadValues(new ValueQuestion("a", List.of("b")))),
                 new ToLeader.QueryKeeper(ID, "t"),
                 new ToLeader.Offer(ID, "t", new Replica("a/1", "h:9", "h:1")),
                 operate(new Operation.Report()),
@@ -118,7 +122,7 @@ class MessageCodecTest {
                 new ToAgent.KeepLog(),
                 new ToAgent.DropLog("a/1"),
                 new ToAgent.DeclaredDead(NODE, "x"),
-                new ToAgent.Update(LEAD, StateUpdate.NOTHING, false, true),
+                new ToAgent.Update(LEAD, StateUpdate.NOTHING, false, true, 0),
                 new ToAgent.Update(
                         LEAD,
                         new StateUpdate(
@@ -143,7 +147,10 @@ class MessageCodecTest {
                                         Optional.of(List.of(new Draining(NODE, Draining.Aim.RESTART, 5))))),
                                 List.of(change)),
                         true,
-                        false),
+                        false,
+                        3),
+                new ToAgent.Answered(ID, new ToAgent.Answer.Values(List.of(new DurableValue("ff", 5)))),
+                new ToAgent.Answered(ID, new ToAgent.Answer.Values(List.of())),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Read(change, true)),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Read(change, false)),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Started(DRIVER)),

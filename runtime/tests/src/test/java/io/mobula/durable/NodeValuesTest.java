@@ -10,7 +10,9 @@ import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobFetcher;
+import io.mobula.code.Sha256;
 import io.mobula.core.control.ClusterView;
+import io.mobula.core.durable.CopyRules;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.DurableValue;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -44,6 +47,7 @@ class NodeValuesTest {
     private final List<NodeValues> open = new ArrayList<>();
     private final List<DurableValue> named = new ArrayList<>();
     private volatile Optional<List<DurableValue>> keptByRuns = Optional.of(List.of());
+    private boolean logAnswers = true;
     private Duration unclaimed = Duration.ofHours(1);
     private final AtomicLong read = new AtomicLong();
 
@@ -97,12 +101,22 @@ class NodeValuesTest {
         NodeValues own = NodeValues.open(
                 settings,
                 new NodeValues.Place(network, id, "n" + number, _ -> Optional.empty()),
-                () -> named,
+                copies -> logAnswers ? Optional.of(named(id, copies)) : Optional.empty(),
                 () -> keptByRuns);
         open.add(own);
         ProcessValues node = ProcessValues.ofNode(network, id, own);
         nodes.put(id, node);
         return node;
+    }
+
+    /** As little as the leader answers. */
+    private List<DurableValue> named(ProcessId node, Set<String> copies) {
+        List<String> names =
+                nodes.keySet().stream().map(id -> "n" + id.number()).toList();
+        return named.stream()
+                .filter(value -> copies.contains(value.sha256())
+                        || CopyRules.keepers(value, names).contains("n" + node.number()))
+                .toList();
     }
 
     private ProcessValues driver() {
@@ -245,6 +259,27 @@ class NodeValuesTest {
         assertEquals(2, files(value).size());
 
         keptByRuns = Optional.of(List.of());
+        open.forEach(NodeValues::check);
+        assertEquals(0, files(value).size());
+    }
+
+    @Test
+    void aCopyStaysUntilTheLogSaysThatItIsNotNamedAlsoOnANodeThatIsNoKeeper() throws IOException {
+        unclaimed = Duration.ZERO;
+        DurableValue value = new DurableValue(Sha256.of(bytes(1)), bytes(1).length);
+        String last = CopyRules.ranked(value, List.of("n1", "n2", "n3")).getLast();
+        node(Integer.parseInt(last.substring(1)), 100 * MIB);
+        named.add(driver().save(blob(bytes(1))));
+        for (int i = 1; i <= 3; i++) if (!last.equals("n" + i)) node(i, 100 * MIB);
+        open.forEach(NodeValues::check);
+        assertEquals(3, files(value).size());
+
+        named.clear();
+        logAnswers = false;
+        open.forEach(NodeValues::check);
+        assertEquals(3, files(value).size());
+
+        logAnswers = true;
         open.forEach(NodeValues::check);
         assertEquals(0, files(value).size());
     }

@@ -139,6 +139,17 @@ class JobExecutorsTest {
     }
 
     @Test
+    void aJobThatSeemsToHaveEndedGetsItsProcessOnceItsDetachedActorIsKnown() throws Exception {
+        try (JobExecutors executors = executors()) {
+            executors.endJob(JOB);
+            executors.wanted(JOB);
+            assertEquals(0, executors.running());
+            executors.resumeJob(JOB);
+            assertEquals(1, executors.running());
+        }
+    }
+
+    @Test
     void theProcessOfAJobThatLingersStaysThoughItsDriverIsDead() throws Exception {
         control.ask(new DirectoryRequest.CreateActor(
                 Sample.Spec.of(1).named("a").asDetached().spec(), Sample.FACTORY));

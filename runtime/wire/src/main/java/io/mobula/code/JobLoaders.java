@@ -5,10 +5,12 @@ import io.mobula.output.EndedJobs;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -91,6 +93,15 @@ public final class JobLoaders implements AutoCloseable {
     /** Continues a job that was reported as ended. Its next user creates a new loader. */
     public synchronized void resumeJob(ProcessId job) {
         ended.remove(job);
+        notifyAll();
+    }
+
+    /** Waits while the job counts as ended, at most for this time. Returns false if it still does. */
+    public synchronized boolean awaitResumed(ProcessId job, Duration limit) throws InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        for (long left = limit.toNanos(); left > 0 && ended.contains(job); left = end - System.nanoTime())
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        return !ended.contains(job);
     }
 
     /** The number of open loaders. */

@@ -7,7 +7,6 @@ import io.mobula.control.proto.DemandProto;
 import io.mobula.control.proto.DirectoryChangeProto;
 import io.mobula.control.proto.DirectoryEntryProto;
 import io.mobula.control.proto.DirectoryRequestProto;
-import io.mobula.control.proto.DurableValueProto;
 import io.mobula.control.proto.GroupIdProto;
 import io.mobula.control.proto.GroupRecordProto;
 import io.mobula.control.proto.GroupSpecProto;
@@ -26,7 +25,6 @@ import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
-import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Lifetime;
 import io.mobula.wire.CommonProtos;
 import java.util.List;
@@ -129,9 +127,7 @@ public final class DirectoryRecordCodec {
         spec.bundle().ifPresent(bundle -> proto.setBundle(id(bundle)));
         for (ActorSpec.Lane lane : spec.lanes())
             proto.addLanes(LaneProto.newBuilder().setName(lane.name()).setLimit(lane.limit()));
-        for (DurableValue value : spec.values())
-            proto.addValues(
-                    DurableValueProto.newBuilder().setSha256(value.sha256()).setSizeBytes(value.sizeBytes()));
+        proto.addAllValues(DurableValueCodec.encode(spec.values()));
         return proto.build();
     }
 
@@ -156,9 +152,7 @@ public final class DirectoryRecordCodec {
                         proto.getDetached(),
                         proto.getSnapshotNanos(),
                         proto.getStartedDetached() ? Lifetime.DETACHED : Lifetime.JOB),
-                proto.getValuesList().stream()
-                        .map(value -> new DurableValue(value.getSha256(), value.getSizeBytes()))
-                        .toList());
+                DurableValueCodec.decode(proto.getValuesList()));
     }
 
     static GroupSpecProto spec(GroupSpec spec) {

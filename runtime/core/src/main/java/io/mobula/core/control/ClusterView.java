@@ -47,6 +47,11 @@ public record ClusterView(
         return Optional.empty();
     }
 
+    /** Whether the node is drained in order to leave the cluster, and not only to restart. */
+    public boolean isToldToLeave(ProcessId node) {
+        return draining(node).filter(one -> one.aim() == Draining.Aim.LEAVE).isPresent();
+    }
+
     /** The processes that run the tasks of this job: the nodes themselves, or the job's latest executor on each node. Nodes without an executor yet are {@link #starting}. */
     public ClusterView of(ProcessId job) {
         if (executors.isEmpty() && nodes.stream().noneMatch(Node::keepsJobsApart)) return this;

@@ -82,13 +82,18 @@ final class JobAudience {
 
     /** Whether all nodes are told of all jobs. */
     boolean isEverybody() {
-        return state.jobs().size() <= mostCommonJobs;
+        return state.jobs().size() + state.lingering().size() <= mostCommonJobs;
+    }
+
+    /** Whether all nodes are told of the jobs with detached actors. Nodes of the earlier protocol find the durable values to keep there. */
+    private boolean tellsDetachedJobs() {
+        return isEverybody() || state.protocol() < NamedValues.SINCE_PROTOCOL;
     }
 
     /** The jobs that the node must be told of. */
     Set<ProcessId> jobsOf(ProcessId node) {
         var jobs = new LinkedHashSet<>(involved.getOrDefault(node, Set.of()));
-        jobs.addAll(state.directory().detached().keySet());
+        if (tellsDetachedJobs()) jobs.addAll(state.directory().detached().keySet());
         if (isEverybody()) {
             jobs.addAll(state.jobs().keySet());
             jobs.addAll(state.published().jobs().executors().byJob().keySet());
@@ -100,7 +105,7 @@ final class JobAudience {
     boolean isFor(ProcessId node, ProcessId job) {
         return isEverybody()
                 || involved.getOrDefault(node, Set.of()).contains(job)
-                || state.directory().detached().containsKey(job);
+                || (tellsDetachedJobs() && state.directory().detached().containsKey(job));
     }
 
     /** Whether nothing of the job lives, so that it will never change again. */

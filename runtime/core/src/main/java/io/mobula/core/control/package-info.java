@@ -1,7 +1,7 @@
 /**
  * The state of the control log: living processes, running jobs, and the order and settlement of deaths. Also the decisions of the log's leader.
  *
- * <p>May depend on {@code core.id}, {@code core.message} and {@code core.directory}. {@link io.mobula.core.control.ControlState} is immutable. {@link io.mobula.core.control.Settlement} and
+ * <p>May depend on {@code core.id}, {@code core.message}, {@code core.directory} and {@code core.durable}. {@link io.mobula.core.control.ControlState} is immutable. {@link io.mobula.core.control.Settlement} and
  * {@link io.mobula.core.control.LeaderDecisions} are confined to their caller, which passes the time.
  *
  * <p>Invariants, checked by {@link io.mobula.core.control.ControlState#validate}:

@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * Decides which nodes keep the copies of a durable value, and what one node fetches and deletes.
  *
- * <p>Every node computes the same answer from the list of nodes, so nobody keeps a table of copies. A node that joins or leaves changes the answer for few values.
+ * <p>Every node computes the same answer from the list of nodes, so the log needs no table of copies. A node that joins or leaves changes the answer for few values.
  *
  * <p>Source: rendezvous hashing (Thaler and Ravishankar, 1998).
  */
@@ -51,8 +51,7 @@ public final class CopyRules {
     /** All nodes by their rank for this value: the first {@value #COPIES} keep it, the others follow when one of those cannot. */
     public static List<String> ranked(DurableValue value, Collection<String> nodes) {
         var ranked = new ArrayList<>(nodes);
-        ranked.sort(Comparator.comparingLong((String node) -> weight(value.sha256(), node))
-                .thenComparing(node -> node));
+        ranked.sort(order(value));
         return ranked;
     }
 
@@ -71,14 +70,30 @@ public final class CopyRules {
 
     /** The nodes that keep the value. */
     public static List<String> keepers(DurableValue value, Collection<String> nodes) {
-        List<String> ranked = ranked(value, nodes);
-        return ranked.subList(0, Math.min(COPIES, ranked.size()));
+        Comparator<String> order = order(value);
+        var first = new ArrayList<String>();
+        for (String node : nodes) {
+            if (first.size() == COPIES && order.compare(node, first.getLast()) > 0) continue;
+            first.add(node);
+            first.sort(order);
+            if (first.size() > COPIES) first.removeLast();
+        }
+        return first;
     }
 
-    private static long weight(String sha256, String node) {
-        long hash = FNV_OFFSET;
-        for (int i = 0; i < sha256.length(); i++) hash = (hash ^ sha256.charAt(i)) * FNV_PRIME;
-        for (int i = 0; i < node.length(); i++) hash = (hash ^ node.charAt(i)) * FNV_PRIME;
+    private static Comparator<String> order(DurableValue value) {
+        long ofValue = fnv(FNV_OFFSET, value.sha256());
+        return Comparator.comparingLong((String node) -> weight(ofValue, node)).thenComparing(node -> node);
+    }
+
+    private static long fnv(long start, String text) {
+        long hash = start;
+        for (int i = 0; i < text.length(); i++) hash = (hash ^ text.charAt(i)) * FNV_PRIME;
+        return hash;
+    }
+
+    private static long weight(long ofValue, String node) {
+        long hash = fnv(ofValue, node);
         hash = (hash ^ (hash >>> 33)) * 0xff51afd7ed558ccdL;
         return hash ^ (hash >>> 33);
     }

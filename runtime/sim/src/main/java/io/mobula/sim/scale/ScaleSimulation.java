@@ -12,6 +12,7 @@ import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.Lifetime;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Selector;
 import io.mobula.sim.scale.CostMeter.Routine;
@@ -56,10 +57,12 @@ public final class ScaleSimulation {
         EXECUTOR_ENDS("an executor ends"),
         /** Includes the ends of its executors and actors. */
         DRIVER_ENDS("a driver ends"),
-        /** Includes the regular heartbeats, like the next one. All others are costs beyond those. */
+        /** Includes the regular heartbeats, like the next one. All other events are costs beyond those. */
         IDLE_SECOND("an idle second"),
         /** One in a hundred drivers ends. As many start, and each runs ten tasks and starts an actor. */
-        BUSY_SECOND("a busy second");
+        BUSY_SECOND("a busy second"),
+        /** Includes the executor that it may need, but not the copies of its code. */
+        DETACHED_ACTOR_STARTS("a detached actor starts");
 
         private final String title;
 
@@ -151,12 +154,13 @@ public final class ScaleSimulation {
 
         measure(Event.EXECUTOR_STARTS, i -> cluster.needExecutor(usable.getLast(), fresh.get(i)));
         measure(Event.EXECUTOR_ENDS, i -> cluster.endExecutor(usable.getLast(), fresh.get(i)));
-        measure(Event.ACTOR_STARTS, i -> startActor(fresh.get(i)));
+        measure(Event.ACTOR_STARTS, i -> startActor(fresh.get(i), Lifetime.JOB));
         measure(Event.DRIVER_ENDS, i -> endDriver(fresh.get(i)));
         measureSeconds(Event.IDLE_SECOND, 1, 0);
         measureSeconds(Event.BUSY_SECOND, BUSY_SECONDS, size.drivers() / 100.0);
         cluster.measureWith(CostMeter.off());
         rest();
+        measure(Event.DETACHED_ACTOR_STARTS, _ -> startActor(any(drivers), Lifetime.DETACHED));
         cluster.state().validate();
         JobRecords kept = cluster.recordsOfBystander();
         int records = kept.executors().versions().size()
@@ -185,7 +189,7 @@ public final class ScaleSimulation {
                 endDriver(leaving);
                 ProcessId driver = startDriver();
                 cluster.tasks().submit(driver, TASKS_OF_NEW_DRIVER);
-                startActor(driver);
+                startActor(driver, Lifetime.JOB);
                 cluster.deliver();
             }
             cluster.step();
@@ -243,19 +247,21 @@ public final class ScaleSimulation {
         cluster.endDriver(driver);
     }
 
-    private void startActor(ProcessId driver) {
+    private void startActor(ProcessId driver, Lifetime lifetime) {
+        var id = new ActorId(random.nextLong(), random.nextLong());
+        boolean detached = lifetime == Lifetime.DETACHED;
         var spec = new ActorSpec(
-                new ActorId(random.nextLong(), random.nextLong()),
+                id,
                 driver,
                 driver,
                 Optional.empty(),
                 "default",
-                "",
+                detached ? id.toString() : "",
                 "com.example.Counter",
                 new Demand(List.of(new Demand.Amount(CPU, Demand.UNIT / 100))),
                 Optional.empty(),
                 List.of(new ActorSpec.Lane("", 1)),
-                new ActorSpec.Policy(0, 0, Integer.MAX_VALUE, false, 0));
+                new ActorSpec.Policy(0, 0, Integer.MAX_VALUE, detached, 0));
         cluster.ask(driver, new DirectoryRequest.CreateActor(spec, Opaque.EMPTY));
     }
 

@@ -17,6 +17,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Selector;
+import io.mobula.sim.SimRelease;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -77,9 +78,10 @@ class FollowedJobsPropertyTest {
             var capacity = new ArrayList<>(List.of(new Demand.Amount(ExecutorLabels.PER_JOB, Selector.PLENTY)));
             if (i < 4) capacity.addFirst(new Demand.Amount("cpu", 1_000 * Demand.UNIT));
             var node = new NodeDescription("n" + i, "host", "host:" + i, "", new Demand(capacity), i);
-            log(new ControlEntry.NodeJoined(new UUID(0, i), node, NodeRole.WORKER, "n" + i));
+            log(new ControlEntry.NodeJoined(new UUID(0, i), node, NodeRole.WORKER, "n" + i, SimRelease.OF_NODES));
             nodes.add(new Node(ProcessId.node(i, 1)));
         }
+        log(SimRelease.RISE);
         home = usedNode();
         for (int i = 0; i < STEPS; i++) {
             change();
@@ -119,13 +121,9 @@ class FollowedJobsPropertyTest {
             }
             case 6, 7 -> {
                 ProcessId job = any(jobs);
-                ask(new DirectoryRequest.CreateActor(
-                        Sample.Spec.of(++ids)
-                                .of(job)
-                                .by(job)
-                                .taking(Sample.cpus(1))
-                                .spec(),
-                        Sample.FACTORY));
+                Sample.Spec spec = Sample.Spec.of(++ids).of(job).by(job).taking(Sample.cpus(1));
+                if (random.nextInt(3) == 0) spec = spec.named("a" + ids).asDetached();
+                ask(new DirectoryRequest.CreateActor(spec.spec(), Sample.FACTORY));
             }
             case 8 -> {
                 if (!actors.isEmpty())
@@ -216,7 +214,7 @@ class FollowedJobsPropertyTest {
                 assertKnows(node.known, actor.spec().job());
         for (ProcessId job : node.jobs.report().keySet())
             assertTrue(
-                    state.jobs().containsKey(job)
+                    state.job(job).isPresent()
                             || state.published().jobs().executors().byJob().containsKey(job),
                     job + " is over");
     }

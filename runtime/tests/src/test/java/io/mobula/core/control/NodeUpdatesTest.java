@@ -8,8 +8,12 @@ import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.NodeUpdates.Delivery;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.PublishedState.UpdateLimit;
+import io.mobula.core.directory.DirectoryEntry;
+import io.mobula.core.directory.DirectoryRequest;
+import io.mobula.core.directory.Sample;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.object.References;
+import io.mobula.sim.SimRelease;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +71,42 @@ class NodeUpdatesTest {
         told(end(1), 0);
         assertEquals(List.of(A, B, C), told(new ControlEntry.NodeDraining(new Draining(C, Draining.Aim.LEAVE, 1)), 0));
         assertEquals(List.of(A, B), told(new ControlEntry.NodeDown(C, Cause.LEFT, ""), 0));
+    }
+
+    /** Jobs whose drivers have ended count too, so the cluster is large although only one driver lives. */
+    @Test
+    void aNodeIsToldOfTheDetachedActorsOfOthersOnlyUnderTheEarlierProtocol() {
+        for (int i = 1; i <= 3; i++) {
+            var join = ControlStateTest.joining("n" + i, 10 + i);
+            told(
+                    new ControlEntry.NodeJoined(
+                            join.request(), join.node(), join.role(), join.member(), SimRelease.OF_NODES),
+                    0);
+        }
+        told(ControlStateTest.job(5), 0);
+        for (int i = 1; i <= 4; i++) {
+            ProcessId job = ProcessId.driver(i);
+            var spec = Sample.Spec.of(i)
+                    .of(job)
+                    .by(job)
+                    .named("a" + i)
+                    .asDetached()
+                    .spec();
+            var create = new DirectoryEntry.Asked(new DirectoryRequest.CreateActor(spec, Sample.FACTORY));
+            told(new ControlEntry.Directed(List.of(create)), 0);
+            told(end(i), 0);
+        }
+        assertEquals(4, jobsForUnusedNode());
+        told(SimRelease.RISE, 0);
+        assertEquals(0, jobsForUnusedNode());
+    }
+
+    private int jobsForUnusedNode() {
+        return updates.heartbeat(ProcessId.node(3, 2), state.published().progress(), Map.of(), List.of())
+                .getFirst()
+                .update()
+                .jobs()
+                .size();
     }
 
     @Test

@@ -1,0 +1,25 @@
+package io.mobula.control.codec;
+
+import io.mobula.control.proto.DurableValueProto;
+import io.mobula.core.message.DurableValue;
+import java.util.List;
+
+/** Converts the names of durable values to and from Protobuf. */
+public final class DurableValueCodec {
+    private DurableValueCodec() {}
+
+    public static List<DurableValueProto> encode(List<DurableValue> values) {
+        return values.stream()
+                .map(value -> DurableValueProto.newBuilder()
+                        .setSha256(value.sha256())
+                        .setSizeBytes(value.sizeBytes())
+                        .build())
+                .toList();
+    }
+
+    public static List<DurableValue> decode(List<DurableValueProto> protos) {
+        return protos.stream()
+                .map(value -> new DurableValue(value.getSha256(), value.getSizeBytes()))
+                .toList();
+    }
+}
