@@ -15,7 +15,7 @@ final class ScaleTable {
     /** A first run of this size lets the JVM compile the decisions. */
     private static final Size WARM_UP = new Size(50, 1_000);
 
-    private static final String ROW = "%-19s %9s %11s %8s %9s %12s %6s %9s %8s %7s %9s %6s %7s%n";
+    private static final String ROW = "%-23s %9s %11s %8s %9s %12s %6s %9s %8s %7s %9s %6s %7s%n";
 
     private ScaleTable() {}
 
@@ -32,7 +32,7 @@ final class ScaleTable {
                 size.nodes(),
                 size.drivers());
         out.printf(
-                "%-19s %30s %22s %33s %24s%n",
+                "%-23s %30s %22s %33s %24s%n",
                 "", "leader and nodes", "nodes and attached", "tasks", "one unused node");
         out.printf(
                 ROW,
