@@ -185,7 +185,7 @@ class ManyJobsClusterIT {
     @ValueSource(strings = {"per-job", "shared"})
     void aDetachedActorUsesNodesThatHaveHeardOnlyOfItsDriversDeath(String executorMode) throws Exception {
         start(executorMode);
-        try (Mobula user = connect(2)) {
+        try (Mobula user = connect(1)) { // its home follows the job of each actor that it finds
             ActorHandle<Keeper> keeper =
                     user.actor().name("keeper").onNode("node-2").start(Keeper::new);
             keeper.call(Keeper::keep).get(LocalCluster.LIMIT);
