@@ -3,9 +3,9 @@ package io.mobula.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.Mobula;
+import io.mobula.run.log.Digests;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
-import io.mobula.trigger.files.Digests;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;

@@ -62,7 +62,10 @@ public record RegisteredWorkflows(RunClient client) {
                 .append(stream, RunCodec.bytes(code))
                 .keep(stream, fingerprint.saved().files());
         code.keptValues().forEach(value -> change.keep(stream, value.saved().files()));
-        boolean hasWebhook = !client.storage().journal().list(Streams.STANDBY.of(registration.workflow(), ""), "").isEmpty();
+        boolean hasWebhook = !client.storage()
+                .journal()
+                .list(Streams.STANDBY.of(registration.workflow(), ""), "")
+                .isEmpty();
         if (client.storage().isEmbedded() || hasWebhook) client.requireDecider(registration.program(), code);
         client.store().commit(change);
     }

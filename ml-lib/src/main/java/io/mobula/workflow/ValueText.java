@@ -5,13 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.log.Digests;
 import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
 import java.net.URI;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.temporal.TemporalAccessor;
@@ -140,12 +139,6 @@ final class ValueText {
 
     /** A number sign and the first 128 bits of the SHA-256 hash. */
     private static String hash(byte[] bytes) {
-        try {
-            return "#"
-                    + HexFormat.of()
-                            .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes), 0, 16);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("Every JVM has SHA-256", impossible);
-        }
+        return "#" + HexFormat.of().formatHex(Digests.sha256(bytes), 0, 16);
     }
 }

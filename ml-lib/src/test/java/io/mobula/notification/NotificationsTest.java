@@ -9,9 +9,9 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.error.ValueException;
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.notification.Notification.Event;
 import io.mobula.notification.cli.NotificationsCommand;
+import io.mobula.run.cli.TextTerminal;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.WorkflowException;
@@ -43,13 +43,6 @@ class NotificationsTest {
                 if (why.isEmpty()) return "loaded";
                 throw new IllegalStateException(why);
             }));
-
-    private record TextTerminal(PrintWriter out, PrintWriter err, Mobula mobula) implements CommandProvider.Terminal {
-        @Override
-        public void table(List<String> titles, List<List<String>> rows) {
-            rows.forEach(row -> out.println(String.join("|", row)));
-        }
-    }
 
     @TempDir
     private Path folder;

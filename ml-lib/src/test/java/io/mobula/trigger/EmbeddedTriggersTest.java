@@ -11,6 +11,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.cli.TextTerminal;
 import io.mobula.run.log.Streams;
 import io.mobula.trigger.cli.BackfillCommand;
 import io.mobula.trigger.cli.TriggersCommand;
@@ -46,13 +47,6 @@ class EmbeddedTriggersTest {
         if (w.scheduledFor().toString().contains(failsOn)) throw new IllegalStateException("no data");
         return w.scheduledFor();
     });
-
-    private record TextTerminal(PrintWriter out, PrintWriter err, Mobula mobula) implements CommandProvider.Terminal {
-        @Override
-        public void table(List<String> titles, List<List<String>> rows) {
-            rows.forEach(row -> out.println(String.join("|", row)));
-        }
-    }
 
     @TempDir
     private Path folder;

@@ -160,7 +160,9 @@ class TriggerRulesTest {
         rig.advance("t", Duration.ofMinutes(70));
         TriggerRig.post(rig.client, "data", "sent during the outage");
         rig.advance("t", Duration.ofMinutes(1));
-        assertEquals(Firing.Outcome.NOT_NEEDED, rig.triggers.status("t").history().getFirst().outcome());
+        assertEquals(
+                Firing.Outcome.NOT_NEEDED,
+                rig.triggers.status("t").history().getFirst().outcome());
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
+import io.mobula.run.cli.TextTerminal;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class AssetsCommandTest {
 
     private String run(CommandProvider command, int exitCode, String line) {
         var text = new StringWriter();
-        var terminal = new RunsCommandTest.TextTerminal(new PrintWriter(text), new PrintWriter(text), mobula);
+        var terminal = new TextTerminal(new PrintWriter(text), new PrintWriter(text), mobula);
         assertEquals(exitCode, command.run(line.isEmpty() ? List.of() : List.of(line.split(" ", -1)), terminal));
         return text.toString();
     }

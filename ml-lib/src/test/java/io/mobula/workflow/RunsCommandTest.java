@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.run.cli.TextTerminal;
 import io.mobula.serve.Serve;
 import io.mobula.tune.Display;
 import io.mobula.tune.SearchSpace;
@@ -36,13 +36,6 @@ class RunsCommandTest {
 
     static final Workflow<Void, Integer> OLD = Workflow.durable("job", (w, _) -> w.task("a", () -> 1));
     static final Workflow<Void, Integer> RENAMED = Workflow.durable("job", (w, _) -> w.task("b", () -> 1));
-
-    record TextTerminal(PrintWriter out, PrintWriter err, Mobula mobula) implements CommandProvider.Terminal {
-        @Override
-        public void table(List<String> titles, List<List<String>> rows) {
-            rows.forEach(row -> out.println(String.join("|", row)));
-        }
-    }
 
     @TempDir
     private Path folder;

@@ -3,8 +3,8 @@ package io.mobula.notification.log;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.notification.Notification.Event;
+import io.mobula.run.log.Digests;
 import io.mobula.run.log.RunSummary;
-import io.mobula.trigger.files.Digests;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 

@@ -2,9 +2,10 @@ package io.mobula.trigger.exec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.run.log.Digests;
 import io.mobula.trigger.TriggerException;
-import io.mobula.trigger.files.Digests;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public record WebhookSignature(Function<String, Optional<String>> headers) {
      */
     String verify(String secret, byte[] body, long nowMillis) {
         // Each secret has one scheme. Otherwise the signed text of one could be sent again as the body of the other.
-        if (secret.startsWith(ENCODED_SECRET)) return verifyStandard(key(secret), body, nowMillis);
+        if (secret.startsWith(ENCODED_SECRET)) return verifyStandard(secret, body, nowMillis);
         String given = headers.apply("X-Hub-Signature-256")
                 .orElseThrow(() -> invalid("The request has no header X-Hub-Signature-256, with sha256= and the body's"
                         + " HMAC in hexadecimal. Standard Webhooks needs a secret that begins with " + ENCODED_SECRET));
@@ -35,18 +36,33 @@ public record WebhookSignature(Function<String, Optional<String>> headers) {
         return "body-" + Digests.hex(Digests.sha256(body));
     }
 
-    private String verifyStandard(byte[] key, byte[] body, long nowMillis) {
+    private String verifyStandard(String secret, byte[] body, long nowMillis) {
         String signatures = headers.apply("webhook-signature").orElse("");
         String id = headers.apply("webhook-id").orElse("");
         String seconds = headers.apply("webhook-timestamp").orElse("");
         if (signatures.isEmpty() || id.isEmpty() || !seconds.matches("\\d{1,12}"))
             throw invalid("The request needs the headers of Standard Webhooks: webhook-id, webhook-signature, and"
                     + " webhook-timestamp in seconds since 1970");
+        String expected = standard(secret, id + "." + seconds, body);
+        // A sender that changes its secret signs with both for a while.
+        if (Arrays.stream(signatures.split(" ")).noneMatch(given -> isEqual(expected, given))) throw wrong();
+        if (Math.abs(nowMillis / 1_000 - Long.parseLong(seconds)) > TOLERANCE_SECONDS)
+            throw invalid("The request was signed more than 5 minutes from now. Check the clocks, and sign it again");
+        return "id-" + Digests.hex(Digests.sha256(id.getBytes(UTF_8)));
+    }
+
+    /**
+     * The signature of Standard Webhooks.
+     *
+     * @param idAndTime the values of the headers webhook-id and webhook-timestamp, with a dot between them
+     */
+    public static String standard(String secret, String idAndTime, byte[] body) {
         byte[] mac = Digests.hmac(key(secret), (idAndTime + ".").getBytes(UTF_8), body);
         return "v1," + Base64.getEncoder().encodeToString(mac);
     }
 
     private static byte[] key(String secret) {
+        if (!secret.startsWith(ENCODED_SECRET)) return secret.getBytes(UTF_8);
         try {
             byte[] key = Base64.getDecoder().decode(secret.substring(ENCODED_SECRET.length()));
             return key.length > 0 ? key : secret.getBytes(UTF_8);

@@ -2,6 +2,7 @@ package io.mobula.trigger.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.run.log.Digests;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;

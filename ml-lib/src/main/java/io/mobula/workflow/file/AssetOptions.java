@@ -48,7 +48,8 @@ record AssetOptions(List<Asset> produces, List<String> reads, Optional<Check> ch
         Problems problems = values.problems();
         problems.allow(node, List.of("asset", "max-age", "new-each-time"));
         Asset named = Asset.named(name(node.get("asset"), values));
-        Asset asset = problems.read(node, "max-age", age -> named.maxAge(age.duration())).orElse(named);
+        Asset asset = problems.read(node, "max-age", age -> named.maxAge(age.duration()))
+                .orElse(named);
         return problems.read(node, "new-each-time", YamlNode::flag).orElse(false) ? asset.newEachTime() : asset;
     }
 
@@ -63,8 +64,7 @@ record AssetOptions(List<Asset> produces, List<String> reads, Optional<Check> ch
     }
 
     GraphTask declare(GraphTask task) {
-        return task.produces(produces.toArray(Asset[]::new))
-                .reads(reads.toArray(String[]::new));
+        return task.produces(produces.toArray(Asset[]::new)).reads(reads.toArray(String[]::new));
     }
 
     Out<?> run(GraphTask task, Task<?> body) {

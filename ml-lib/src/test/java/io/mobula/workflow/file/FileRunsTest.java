@@ -423,7 +423,8 @@ class FileRunsTest extends FileTests {
         start(load, Map.of()).result();
         Assets assets = Assets.on(mobula());
         assertEquals(AssetStatus.State.FRESH, assets.find("map").orElseThrow().state());
-        assertEquals(AssetStatus.State.STALE, assets.find("report").orElseThrow().state());
+        assertEquals(
+                AssetStatus.State.STALE, assets.find("report").orElseThrow().state());
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.mobula.trigger.files;
+package io.mobula.run.log;
 
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
