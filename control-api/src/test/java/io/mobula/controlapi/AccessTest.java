@@ -62,9 +62,9 @@ class AccessTest {
     }
 
     @Test
-    void onlyLoginsAndTheDocumentAreOpenToAnyone() {
+    void onlyLoginsTheDocumentAndSignedWebhooksAreOpenToAnyone() {
         assertEquals(
-                List.of("getSession", "logIn", "logOut", "getOpenApi"),
+                List.of("getSession", "logIn", "logOut", "getOpenApi", "receiveWebhook"),
                 OPERATIONS.stream()
                         .filter(each -> each.role().isEmpty())
                         .map(Operation::id)

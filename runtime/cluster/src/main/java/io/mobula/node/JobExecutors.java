@@ -25,7 +25,6 @@ import io.mobula.output.EndedJobs;
 import io.mobula.output.RestartBackoff;
 import io.mobula.output.TaskOutputs;
 import io.mobula.watch.EventLog;
-import io.mobula.watch.Severity;
 import io.mobula.watch.SpanRing;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -96,6 +95,7 @@ final class JobExecutors implements AutoCloseable {
     private final MemoryGuard guard;
     private final StallGuard stallGuard;
     private final DetachedStarts detached;
+    private final ExecutorReports reports;
 
     /** The executors of jobs and bundles. This field and those below are guarded by {@code this}. */
     private final Set<ExecutorHandle> handles = new HashSet<>();
@@ -118,6 +118,7 @@ final class JobExecutors implements AutoCloseable {
         this.node = node;
         this.control = control;
         this.perJob = node.config().executor().mode() == ExecutorConfig.Mode.PER_JOB;
+        this.reports = new ExecutorReports(node.description().name(), node.events(), node.outputs());
         this.loans = new ExecutorLoans(node.description().capacity());
         try {
             ExecutorFolder.sweep(node.config().node().dataDir());
@@ -164,7 +165,7 @@ final class JobExecutors implements AutoCloseable {
                     spares.isEmpty() ? ExecutorProcess.start(command(), nextFolder(), this::exited) : spares.remove();
             assign(new ExecutorHandle(assignment(job), process, loans, control, this::replace));
         } catch (IOException impossible) {
-            cannotStart("the process of " + job, impossible);
+            reports.cannotStart("the process of " + job, impossible);
             scheduleRestart(job);
         }
     }
@@ -179,12 +180,7 @@ final class JobExecutors implements AutoCloseable {
     private synchronized void replace(ExecutorHandle handle, String why) {
         if (closed || drained || handle.bundle != null || !handle.takesNew() || !restarts.containsKey(handle.job))
             return;
-        LOG.warn("The process of {} (pid {}) is replaced: {}", handle.job, handle.process.pid(), why);
-        node.events()
-                .add(
-                        Severity.WARNING,
-                        handle.job.toString(),
-                        node.description().name() + " replaces the process that runs this job's tasks: " + why);
+        reports.replaced(handle, why);
         handle.markReplaced();
         ensureStarted(handle.job);
     }
@@ -221,16 +217,11 @@ final class JobExecutors implements AutoCloseable {
             ExecutorProcess process = ExecutorProcess.start(command(), nextFolder(), own, demand, this::exited);
             assign(new ExecutorHandle(assignment(group.job()), process, loans, control, this::replace, bundle));
         } catch (IOException impossible) {
-            cannotStart("the process of " + bundle.bundle(), impossible);
+            reports.cannotStart("the process of " + bundle.bundle(), impossible);
             giveUp(
                     bundle,
                     "its process cannot be started on " + node.description().name() + ": " + impossible);
         }
-    }
-
-    private void cannotStart(String what, IOException why) {
-        LOG.error("Could not start {}", what, why);
-        node.events().addSeldom(Severity.ERROR, node.description().name(), what + " cannot be started: " + why);
     }
 
     private void giveUp(BundleReserved bundle, String why) {
@@ -360,45 +351,19 @@ final class JobExecutors implements AutoCloseable {
             handles.remove(handle);
             expected = handle.isDismissed() || code == 0;
         }
-        var end = new ExecutorExit(code, process.lastLines());
-        ExitBlame cause = expected
-                ? ExitBlame.of(ExitBlame.Reason.NORMAL, List.of(), process.heapBytes())
-                : ExitBlame.of(
-                        process.killed().map(ExecutorProcess.Killed::why).orElseGet(end::why),
-                        process.unfinishedBodies(),
-                        process.heapBytes());
-        String why = expected
-                ? "its work here is done"
-                : process.killed()
-                        .map(reason -> "its node ended it: " + reason.words())
-                        .orElseGet(() -> end.describe(process.heapBytes()));
-        if (!expected) {
-            LOG.error("The process of {} (pid {}) has ended: {}", handle.job, process.pid(), why);
-            node.events()
-                    .add(
-                            Severity.ERROR,
-                            handle.job.toString(),
-                            "the process that ran this job's tasks on "
-                                    + node.description().name() + " has ended: " + why);
-        }
-        if (!expected && !handle.hasEnlisted()) tellDriver(handle.job, "this job's process did not start: " + why);
+        var exit = new ExecutorExit(code, process.lastLines());
+        ExecutorReports.End end = expected ? ExecutorReports.normalEnd(process) : reports.unexpectedEnd(handle, exit);
+        ExitBlame cause = end.blame();
         takeOutput(handle);
         process.leaveSpans(node.spans());
         handle.exited(identity ->
-                report(new ControlEntry.ExecutorDown(identity, cause.cause(), why, cause.ran(), cause.blamed())));
+                report(new ControlEntry.ExecutorDown(identity, cause.cause(), end.why(), cause.ran(), cause.blamed())));
         startSpares();
         if (handle.bundle == null) scheduleRestart(handle.job);
         else if (!expected && !handle.hasEnlisted() && !isClosed()) {
-            boolean again = end.wasSignalled() && detached.startAgain(handle.bundle);
-            if (!again) giveUp(handle.bundle, "its process did not start: " + why);
+            boolean again = exit.wasSignalled() && detached.startAgain(handle.bundle);
+            if (!again) giveUp(handle.bundle, "its process did not start: " + end.why());
         }
-    }
-
-    /** Warns in the job's output. A process that has not registered has no tasks whose failure would tell the program. */
-    private void tellDriver(ProcessId job, String text) {
-        node.outputs()
-                .openStream(job.toString(), "mobula " + node.description().name())
-                .ifPresent(stream -> stream.printError("WARN " + text));
     }
 
     private void takeOutput(ExecutorHandle handle) {
