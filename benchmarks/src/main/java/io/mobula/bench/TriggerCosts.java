@@ -56,8 +56,11 @@ final class TriggerCosts {
 
     private record Sent(long atMillis, long answeredMillis, String run) {}
 
-    private static final Workflow<Order, Long> CLOCK =
-            Workflow.durable("clock", Order.class, (w, _) -> w.task("read", () -> System.currentTimeMillis()));
+    /** A class of its own, so that nodes need not initialise the list of benchmarks. */
+    private static final class Work {
+        static final Workflow<Order, Long> CLOCK =
+                Workflow.durable("clock", Order.class, (w, _) -> w.task("read", () -> System.currentTimeMillis()));
+    }
 
     private TriggerCosts() {}
 
@@ -73,7 +76,7 @@ final class TriggerCosts {
                         .version(HttpClient.Version.HTTP_1_1)
                         .build()) {
             mobula.secrets().set("hook", SECRET);
-            Triggers.on(mobula).set(Trigger.webhook("orders", "hook"), CLOCK);
+            Triggers.on(mobula).set(Trigger.webhook("orders", "hook"), Work.CLOCK);
             Thread.sleep(SETTLE);
             URI uri = URI.create(cluster.apiUrl() + "/api/v1/webhooks/orders");
             Workflows workflows = Workflows.on(mobula);
@@ -111,7 +114,7 @@ final class TriggerCosts {
     }
 
     private static int millisUntilTask(Workflows workflows, Sent sent) {
-        return (int) (workflows.find(CLOCK, sent.run()).orElseThrow().result() - sent.atMillis());
+        return (int) (workflows.find(Work.CLOCK, sent.run()).orElseThrow().result() - sent.atMillis());
     }
 
     private static CompletableFuture<Sent> send(HttpClient http, URI uri, int number) {
@@ -135,7 +138,7 @@ final class TriggerCosts {
         try (LocalCluster cluster = LocalCluster.startControlNodes(1, 2)) {
             results.add(NONE.name(), cpuMillisPerSecond(cluster));
             try (Mobula mobula = Mobula.connect(cluster.options())) {
-                Workflows.on(mobula).register(CLOCK);
+                Workflows.on(mobula).register(Work.CLOCK);
                 setSchedules(Triggers.on(mobula));
                 if (Triggers.on(mobula).list().size() != TRIGGERS)
                     throw new IOException("Not all triggers were stored");
@@ -149,7 +152,7 @@ final class TriggerCosts {
         try (var setters = Executors.newFixedThreadPool(64)) {
             for (int i = 0; i < TRIGGERS; i++) {
                 var trigger = Trigger.cron("t" + i, i % 60 + " " + i % 24 + " * " + month + " *", ZoneOffset.UTC);
-                setters.execute(() -> triggers.setJson(trigger, CLOCK.name(), Optional.of("{\"number\": 0}")));
+                setters.execute(() -> triggers.setJson(trigger, Work.CLOCK.name(), Optional.of("{\"number\": 0}")));
             }
         }
     }
