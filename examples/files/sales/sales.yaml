@@ -10,7 +10,7 @@ inputs:
 vars:
   day: ${{ input.day ?? date(shift(run.scheduled, '-1d'), 'yyyy-MM-dd') }}
 triggers:
-  nightly: {cron: 30 2 * * *, missed: all}
+  nightly: {cron: "30 2 * * *", missed: all}
 notify:
   team: {slack: chat-url, on: failed, slow-after: 5h}
 defaults:

@@ -31,7 +31,8 @@ public record RegisteredWorkflows(RunClient client) {
      */
     public record CausedRun(String workflow, String key, String json, long scheduledForMillis, StoredCause cause) {}
 
-    private record Entry(Registration registration, RunCommand.Define code) {}
+    /** A registration with the code that belongs to it. */
+    public record Entry(Registration registration, RunCommand.Define code) {}
 
     /** Thrown when a workflow cannot be started. */
     public static final class Refusal extends IllegalArgumentException {
@@ -161,6 +162,13 @@ public record RegisteredWorkflows(RunClient client) {
         Registration registration = find(workflow).orElseThrow(() -> unknown(workflow));
         checkStartable(registration);
         return registration;
+    }
+
+    /** The registered code. Throws {@link Refusal} if the workflow cannot be started. */
+    public Entry latest(String workflow) {
+        Entry entry = read(client.storage().journal(), workflow);
+        checkStartable(entry.registration());
+        return entry;
     }
 
     private static Entry read(Journal journal, String workflow) {

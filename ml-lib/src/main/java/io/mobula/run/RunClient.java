@@ -9,6 +9,7 @@ import io.mobula.api.spi.Tracer;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.exec.RunHooks;
 import io.mobula.run.exec.RunProgram;
+import io.mobula.run.log.Commands;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunCommand;
@@ -198,12 +199,17 @@ public final class RunClient {
         // The decider of a live run cannot retire, so the command need not wait for it, even while it restarts.
         boolean keepsDecider = !storage.isEmbedded() && next.equals(run.summary());
         if (keepsDecider) ensureDecider(next);
-        else deciders.require(next.program(), () -> store.commands(next.id()).definition(), change);
+        else deciders.require(next.program(), () -> definition(wanted), change);
         if (!next.equals(run.summary())) RunStore.setSummary(change, next);
         RunStore.addCommands(change, next, wanted.commands());
         if (store.commit(change).isPresent()) return true;
         deciders.refused(next.program());
         return false;
+    }
+
+    private RunCommand.Define definition(Change wanted) {
+        List<RunCommand.Define> given = new Commands(wanted.commands()).ofType(RunCommand.Define.class);
+        return given.isEmpty() ? store.commands(wanted.summary().id()).definition() : given.getLast();
     }
 
     /** Why the run has failed or does not move; may be empty. */

@@ -89,6 +89,9 @@ public final class Trigger {
         var files = new Source.NewFiles(location, Source.NewFiles.ALL, Duration.ofSeconds(10), S3Access.DEFAULT);
         if (location.length() > MOST_LOCATION_CHARS)
             throw new IllegalArgumentException("A location has at most " + MOST_LOCATION_CHARS + " characters");
+        if (location.contains("*"))
+            throw new IllegalArgumentException("The location '" + PrintableText.of(location)
+                    + "' has a star. Name only the folder or the prefix, and give the pattern to 'matching'");
         if (files.isInS3()) {
             var _ = new S3Listing(location, files.s3());
         } else if (!Path.of(location).isAbsolute())

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param inputJson the input of its runs; empty if it has none of its own
  * @param nextTimes the next ten times of its schedule; empty if it has none or is paused
  * @param waiting the number of causes that wait for the end of a run
- * @param problem why it starts nothing at the moment; may be empty
+ * @param problem why it starts nothing at the moment, or may not do what was meant; may be empty
  * @param history the latest ten firings, the newest first
  */
 public record TriggerStatus(

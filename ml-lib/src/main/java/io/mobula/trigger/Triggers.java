@@ -2,6 +2,7 @@ package io.mobula.trigger;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.Journal;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.cli.Arguments;
@@ -9,6 +10,7 @@ import io.mobula.run.duty.Duties;
 import io.mobula.run.exec.JsonInput;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.log.Streams;
 import io.mobula.trigger.exec.Starter;
 import io.mobula.trigger.exec.TimeText;
 import io.mobula.trigger.exec.TriggerWorker;
@@ -200,6 +202,7 @@ public final class Triggers {
         String problem = obstacles.apply(definition.workflow());
         if (problem.isEmpty() && !state.paused())
             problem = state.problem().isEmpty() ? overdue(trigger, state, now) : state.problem();
+        if (problem.isEmpty()) problem = unknownSubject(definition.source());
         return new TriggerStatus(
                 trigger,
                 definition.workflow(),
@@ -209,6 +212,33 @@ public final class Triggers {
                 state.waiting().count(),
                 problem,
                 state.history());
+    }
+
+    /** Such a name may be a slip, but it may also be made later, so it is not refused. */
+    private String unknownSubject(Source source) {
+        return switch (source) {
+            case Source.RunEnds ends -> unknownWorkflow(ends.workflow());
+            case Source.Times times ->
+                times.unless()
+                        .map(arrival -> arrival.kind() == Source.Arrival.Kind.FIRED
+                                ? unknownTrigger(arrival.name())
+                                : unknownWorkflow(arrival.name()))
+                        .orElse("");
+            case Source.Webhook _, Source.NewFiles _ -> "";
+        };
+    }
+
+    private String unknownTrigger(String name) {
+        return store.find(name).isPresent()
+                ? ""
+                : "It watches the trigger " + name + ", which does not exist. " + store.advice(name);
+    }
+
+    private String unknownWorkflow(String name) {
+        boolean hasHadRuns = client.store().version(Streams.NUMBER.of(name)) != Journal.ABSENT;
+        return hasHadRuns || registered.find(name).isPresent()
+                ? ""
+                : "It watches the workflow " + name + ", which is not registered and has never run";
     }
 
     private String obstacle(String workflow) {

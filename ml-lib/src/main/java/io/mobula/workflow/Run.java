@@ -5,6 +5,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.AttachedRuns;
+import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.RunClient.Change;
 import io.mobula.run.log.Ending;
@@ -67,8 +68,16 @@ public final class Run<O extends @Nullable Object> {
     private final Values values;
     /** This program's definition of the workflow, if the run was found with it. */
     private final Optional<Supplier<RunCommand.Define>> code;
+    /** The program that has defined that code. */
+    private final String program;
 
     Run(RunClient client, String id, Values values, Optional<Supplier<RunCommand.Define>> code) {
+        this(client, id, values, code, client.storage().program());
+    }
+
+    private Run(
+            RunClient client, String id, Values values, Optional<Supplier<RunCommand.Define>> code, String program) {
+        this.program = program;
         this.client = client;
         this.store = client.store();
         this.id = id;
@@ -261,6 +270,33 @@ public final class Run<O extends @Nullable Object> {
         }
     }
 
+    /** A handle whose retry uses the code that is registered now. */
+    Run<O> withRegisteredCode() {
+        RegisteredWorkflows.Entry latest = new RegisteredWorkflows(client)
+                .latest(stored().summary().identity().workflow());
+        return new Run<>(
+                client,
+                id,
+                values,
+                Optional.of(latest::code),
+                latest.registration().program());
+    }
+
+    /** Whether the workflow was registered after this run has started, with other code than the run has. */
+    boolean hasNewerCode() {
+        RunSummary.Identity run = stored().summary().identity();
+        var registered = new RegisteredWorkflows(client);
+        return registered
+                        .find(run.workflow())
+                        .filter(found ->
+                                found.registeredMillis() >= run.startedMillis() && registered.isStartable(found))
+                        .isPresent()
+                && !registered
+                        .latest(run.workflow())
+                        .code()
+                        .equals(store.commands(id).definition());
+    }
+
     RunCopy copy() {
         return RunCopy.of(store, id)
                 .orElseThrow(() -> new WorkflowException(
@@ -342,7 +378,7 @@ public final class Run<O extends @Nullable Object> {
     private Change withOwnCode(RunSummary summary, List<RunCommand> commands) {
         var all = new ArrayList<>(commands);
         all.add(code.orElseThrow().get());
-        return new Change(summary.ownedBy(client.storage().program()), all);
+        return new Change(summary.ownedBy(program), all);
     }
 
     private void change(Function<Stored, Change> how) {

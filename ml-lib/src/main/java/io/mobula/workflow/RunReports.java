@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,8 +58,15 @@ record RunReports(Mobula mobula, RunClient client, CommandProvider.Terminal term
 
     /** Lists the deployments, and then the runs. */
     void list(Form form) {
-        List<ListedDeployment> deployments = ListedDeployment.all(mobula, terminal.err());
-        List<RunStatus> runs = workflows().list();
+        list(form, ListedDeployment.all(mobula, terminal.err()), workflows().list(), "runs");
+    }
+
+    void list(Form form, Predicate<RunStatus> which) {
+        list(form, List.of(), workflows().list().stream().filter(which).toList(), "such runs");
+    }
+
+    /** @param what names the runs if there are none */
+    private void list(Form form, List<ListedDeployment> deployments, List<RunStatus> runs, String what) {
         if (form == Form.JSON) {
             printJson(Stream.concat(deployments.stream(), runs.stream()).toList());
             return;
@@ -67,10 +75,13 @@ record RunReports(Mobula mobula, RunClient client, CommandProvider.Terminal term
         List<Supplier<List<String>>> rows = new ArrayList<>();
         for (ListedDeployment listed : deployments)
             rows.add(() -> List.of(listed.id(), "", word(listed.state()), "", "", listed.note()));
-        for (RunStatus run : runs)
+        // Runs that have not ended come first, so that a short list never hides them behind newer ones.
+        for (RunStatus run : runs.stream()
+                .sorted(Comparator.comparing(run -> run.state().hasEnded()))
+                .toList())
             rows.add(() ->
                     List.of(run.id(), run.key(), word(run.state()), age(run.started()) + " ago", time(run), note(run)));
-        if (rows.isEmpty()) print("There are no runs " + place() + ".");
+        if (rows.isEmpty()) print("There are no " + what + " " + place() + ".");
         else table(List.of("RUN", "KEY", "STATE", "STARTED", "TIME", "NOTE"), rows, form, Supplier::get);
     }
 
@@ -114,8 +125,12 @@ record RunReports(Mobula mobula, RunClient client, CommandProvider.Terminal term
                 .filter(stored -> AttachedRuns.isAttached(stored.summary()))
                 .isPresent();
         if (status.state() == RunStatus.State.FAILED && !attached)
-            print("  `mobula runs logs %1$s` has the details; `mobula runs retry %1$s` continues the run."
-                    .formatted(run.id()));
+            print("  `mobula runs logs %1$s` has the details; `mobula runs retry %1$s%2$s."
+                    .formatted(
+                            run.id(),
+                            run.hasNewerCode()
+                                    ? " --latest` continues the run with the newer code"
+                                    : "` continues the run"));
         printNotStarted(run.graph(), steps);
         if (form == Form.BRIEF && steps.size() > MOST_ROWS) {
             printCounts(steps);

@@ -10,6 +10,7 @@ import io.mobula.run.cli.Console;
 import io.mobula.run.view.JsonSignal;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /** The command {@code mobula runs}, which shows and steers runs. It needs none of their classes. */
 public final class RunsCommand implements CommandProvider {
@@ -36,6 +38,7 @@ public final class RunsCommand implements CommandProvider {
 
                 Actions:
                   [list] [--all] [--json]         list the deployments and the newest runs
+                  list [WORKFLOW] [--state STATE] list only some runs, such as the failed ones
                   show RUN [--all] [--json]       show what each step does or waits for
                   logs RUN [STEP]                 print the output and exceptions of steps
                   graph RUN [--svg]               print the graph for Mermaid, or as an image
@@ -48,7 +51,8 @@ public final class RunsCommand implements CommandProvider {
                   pause RUN, resume RUN           start no more tasks; continue
                   cancel RUN                      interrupt tasks, undo and clean up
                   kill RUN                        interrupt tasks, and run nothing more
-                  retry RUN [--from STEP]         continue an ended run
+                  retry RUN [--from STEP]         continue an ended run with its own code
+                  retry RUN --latest              the same with the code that is registered now
                   retry-now RUN STEP              end the pause before the next attempt
                   delete RUN                      delete an ended run with its results
                   export RUN FILE                 write the run's records to a new file
@@ -62,7 +66,7 @@ public final class RunsCommand implements CommandProvider {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        var words = new Arguments(arguments, Set.of("--from", "--id", "--jar", "--key", "--workflow"));
+        var words = new Arguments(arguments, Set.of("--from", "--id", "--jar", "--key", "--state", "--workflow"));
         boolean local = words.flag("--local");
         ToIntFunction<RunReports> action = parse(words, terminal);
         words.checkAllUsed();
@@ -87,7 +91,13 @@ public final class RunsCommand implements CommandProvider {
         return switch (action) {
             case "list" -> {
                 RunReports.Form form = form(words);
-                yield reports -> reports.list(form);
+                Optional<String> workflow = words.next();
+                Optional<RunStatus.State> state = words.option("--state").map(RunsCommand::state);
+                if (workflow.isEmpty() && state.isEmpty()) yield reports -> reports.list(form);
+                yield reports -> reports.list(
+                        form,
+                        run -> workflow.map(run.workflow()::equals).orElse(true)
+                                && state.map(run.state()::equals).orElse(true));
             }
             case "show" -> {
                 RunReports.Form form = form(words);
@@ -145,11 +155,7 @@ public final class RunsCommand implements CommandProvider {
             case "resume" -> request(words, "resumeRun", Run::resume, "may start tasks");
             case "cancel" -> request(words, "cancelRun", Run::cancel, "is being cancelled");
             case "kill" -> request(words, "killRun", Run::kill, "is being killed");
-            case "retry" -> {
-                Optional<String> from = words.option("--from");
-                yield request(
-                        words, "retryRun", run -> from.ifPresentOrElse(run::retryFrom, run::retry), "is being retried");
-            }
+            case "retry" -> retry(words);
             case "retry-now" -> {
                 String id = words.require("RUN");
                 String step = words.require("STEP");
@@ -162,6 +168,26 @@ public final class RunsCommand implements CommandProvider {
             case "delete" -> request(words, "deleteRun", Run::delete, "is deleted");
             default -> throw Arguments.unknownAction(action);
         };
+    }
+
+    private static Consumer<RunReports> retry(Arguments words) {
+        Optional<String> from = words.option("--from");
+        boolean isLatest = words.flag("--latest");
+        return onRun(words.require("RUN"), (reports, found) -> {
+            Run<?> run = isLatest ? found.withRegisteredCode() : found;
+            from.ifPresentOrElse(run::retryFrom, run::retry);
+            reports.terminal().recordChange("retryRun", run.id());
+            reports.confirm(run, "is being retried");
+            if (!isLatest && run.hasNewerCode())
+                reports.print("It keeps its own code. With --latest, a retry uses the newer one that is registered.");
+        });
+    }
+
+    private static RunStatus.State state(String word) {
+        for (RunStatus.State state : RunStatus.State.values())
+            if (Console.word(state).equals(word)) return state;
+        throw new IllegalArgumentException("--state needs one of "
+                + Arrays.stream(RunStatus.State.values()).map(Console::word).collect(Collectors.joining(", ")));
     }
 
     private static RunReports.Form form(Arguments words) {

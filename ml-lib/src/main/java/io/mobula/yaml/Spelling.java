@@ -3,6 +3,7 @@ package io.mobula.yaml;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -12,6 +13,18 @@ public final class Spelling {
     private static final int MOST_LISTED = 30;
     private static final int MOST_COMPARED = 1_000;
     private static final int MOST_WORD_CHARS = 60;
+
+    /** The words of other tools, and ours for them. */
+    private static final Map<String, String> SYNONYMS = Map.of(
+            "bash", "shell",
+            "run", "shell",
+            "retries", "retry",
+            "depends_on", "after",
+            "depends", "after",
+            "needs", "after",
+            "tasks", "steps",
+            "schedule", "cron",
+            "if", "when");
 
     private Spelling() {}
 
@@ -31,6 +44,7 @@ public final class Spelling {
 
     private static Optional<String> closest(String word, Collection<String> known) {
         if (word.length() > MOST_WORD_CHARS) return Optional.empty();
+        if (SYNONYMS.containsKey(word) && known.contains(SYNONYMS.get(word))) return Optional.of(SYNONYMS.get(word));
         int allowed = word.length() < 4 ? 1 : word.length() < 9 ? 2 : 3;
         return known.stream()
                 .limit(MOST_COMPARED)

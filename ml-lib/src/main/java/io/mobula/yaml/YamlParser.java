@@ -203,6 +203,8 @@ public final class YamlParser {
         String problem = malformed.getProblem() + context;
         if (line.matches(" *\t.*") || problem.contains("TAB")) problem = "the line has a tab. Use spaces";
         else if (line.contains("${{")) problem += ". Put a value with ${{ … }} in quotation marks";
+        else if (line.matches(".*[:,\\[] *[*@].*"))
+            problem = "a value cannot begin with * or @. Put it in quotation marks";
         else if (problem.startsWith("mapping values"))
             problem += ". Check the indentation, or quote a text with \": \"";
         else if (problem.contains("<block")) problem += ". Check the indentation";

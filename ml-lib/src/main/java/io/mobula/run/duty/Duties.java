@@ -16,10 +16,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Follows the journal and the clock, and wakes the workers of some duties.
  *
- * <p>Cost: while the journal does not change, one small read in each tick, for any number of items.
+ * <p>Cost: while the journal does not change, one small read each second, for any number of items.
  */
 public final class Duties implements AutoCloseable {
     private static final long TICK_MILLIS = 200;
+    private static final long QUIET_TICK_MILLIS = 1_000;
+    /** The journal counts as quiet after this many ticks without a change. */
+    private static final int TICKS_UNTIL_QUIET = 25;
+
     private static final long RETRY_MILLIS = 1_000;
     private static final Map<RunClient, Duties> OF_PROGRAM = new ConcurrentHashMap<>();
     private static final Logger LOG = LoggerFactory.getLogger(Duties.class);
@@ -40,6 +44,8 @@ public final class Duties implements AutoCloseable {
     private final WorkerTable workers;
     private final Map<String, Items> ofKind = new ConcurrentHashMap<>();
     private long runsReadUpTo = Journal.ABSENT;
+    private long seenTransaction = Journal.ABSENT;
+    private int unchangedTicks;
     private long tickMillis = Long.MIN_VALUE;
     private volatile boolean closed;
 
@@ -78,7 +84,7 @@ public final class Duties implements AutoCloseable {
             try {
                 tick();
                 warned = "";
-                Threads.pause(TICK_MILLIS);
+                Threads.pause(pauseMillis());
             } catch (RuntimeException failure) {
                 if (!closed && !failure.toString().equals(warned))
                     LOG.warn("Triggers and notifications cannot read the journal: {}", failure.toString());
@@ -88,12 +94,20 @@ public final class Duties implements AutoCloseable {
         }
     }
 
+    private long pauseMillis() {
+        if (unchangedTicks < TICKS_UNTIL_QUIET) return TICK_MILLIS;
+        long now = client.now();
+        return Math.clamp(workers.nextMillis(), now + 1, now + QUIET_TICK_MILLIS) - now;
+    }
+
     private void tick() {
         long now = client.now();
         // After the clock was set back, every time that a worker has asked for may be too late.
         workers.wakeUpTo(now < tickMillis ? Long.MAX_VALUE : now);
         tickMillis = now;
         long newest = StreamChanges.lastTransaction(journal);
+        unchangedTicks = newest == seenTransaction ? Math.min(unchangedTicks + 1, TICKS_UNTIL_QUIET) : 0;
+        seenTransaction = newest;
         for (Items items : ofKind.values()) if (items.readUpTo < newest) read(items);
         if (!workers.watchesRuns()) runsReadUpTo = newest;
         else if (runsReadUpTo < newest) readRuns();

@@ -70,6 +70,11 @@ final class WorkerTable {
             byWorkflow.getOrDefault(Wake.ANY_WORKFLOW, Set.of()).forEach(this::wake);
     }
 
+    /** The earliest time that a worker waits for. */
+    synchronized long nextMillis() {
+        return byTime.isEmpty() ? Long.MAX_VALUE : byTime.getFirst().wake.atMillis();
+    }
+
     /** Wakes the workers whose times are not after this one. */
     synchronized void wakeUpTo(long millis) {
         while (!byTime.isEmpty() && byTime.getFirst().wake.atMillis() <= millis) wake(byTime.removeFirst());

@@ -21,7 +21,7 @@ record TriggerReports(Console console, Instant now) {
                 List.of("TRIGGER", "WORKFLOW", "FIRES ON", "NEXT", "LAST", "STATE"),
                 all.stream().map(this::row).toList());
         if (all.stream().anyMatch(status -> !status.problem().isEmpty()))
-            console.print("`mobula triggers show NAME` says why a trigger is blocked.");
+            console.print("`mobula triggers show NAME` explains a problem.");
     }
 
     private List<String> row(TriggerStatus status) {
@@ -53,7 +53,7 @@ record TriggerReports(Console console, Instant now) {
                     List.of("FIRED", "CAUSE", "OUTCOME", "RUN"),
                     status.history().stream()
                             .map(firing ->
-                                    List.of(distance(firing.time()), firing.cause(), outcome(firing), firing.run()))
+                                    List.of(distance(firing.time()), firing.cause(), outcome(firing), run(firing)))
                             .toList());
     }
 
@@ -77,9 +77,14 @@ record TriggerReports(Console console, Instant now) {
     }
 
     private static String state(TriggerStatus status) {
-        String state = status.problem().isEmpty() ? "active" : "blocked";
+        String state = status.problem().isEmpty() ? "active" : "problem";
         return (status.paused() ? "paused" : state)
                 + (status.waiting() == 0 ? "" : ", " + status.waiting() + " queued");
+    }
+
+    private static String run(Firing firing) {
+        boolean wasInTheWay = firing.outcome() == Firing.Outcome.QUEUED || firing.outcome() == Firing.Outcome.SKIPPED;
+        return wasInTheWay && !firing.run().isEmpty() ? "(behind " + firing.run() + ")" : firing.run();
     }
 
     private static String outcome(Firing firing) {

@@ -2,9 +2,11 @@ package io.mobula.trigger.cli;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.Secrets;
+import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.cli.Arguments;
 import io.mobula.run.cli.Console;
+import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunStore;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.TriggerStatus;
@@ -56,9 +58,9 @@ record TriggerTrial(Console console, Optional<String> from) {
             case Source.Times _ -> times(status.trigger());
             case Source.NewFiles files -> files(files, mobula.secrets());
             case Source.RunEnds ends -> runs(ends, client);
-            case Source.Webhook(String secret) -> webhook(name, secret);
+            case Source.Webhook(String secret) -> webhook(name, secret, exampleBody(status, client));
         }
-        if (!status.problem().isEmpty()) console.print("The trigger is blocked. " + status.problem() + ".");
+        if (!status.problem().isEmpty()) console.print("Problem: " + status.problem() + ".");
     }
 
     private void files(Source.NewFiles source, Secrets secrets) {
@@ -92,15 +94,23 @@ record TriggerTrial(Console console, Optional<String> from) {
                 .formatted(source.workflow(), all.size(), matching));
     }
 
-    private void webhook(String name, String secret) {
-        """
-        This sends a signed request. Set API to the address that `mobula status` shows,
-        and SECRET to the value of the secret %s. If that begins with whsec_,
-        sign with a library for Standard Webhooks instead.
+    private static String exampleBody(TriggerStatus status, RunClient client) {
+        return new RegisteredWorkflows(client)
+                .find(status.workflow())
+                .filter(workflow -> workflow.takesInput() && status.inputJson().isEmpty())
+                .map(Registration::exampleInput)
+                .orElse("{\"id\": 1}");
+    }
 
-          body="{\\"time\\": $(date +%%s)}"
+    private void webhook(String name, String secret, String body) {
+        """
+        These commands send a signed request; the same body counts only once. Set API to the
+        address of the dashboard, such as http://127.0.0.1:7465, and SECRET to the value of the
+        secret %s. If that begins with whsec_, sign with a library for Standard Webhooks instead.
+
+          body='%s'
           signature=$(printf %%s "$body" | openssl dgst -sha256 -hmac "$SECRET" -r | cut -d' ' -f1)
           curl "$API/api/v1/webhooks/%s" -H "X-Hub-Signature-256: sha256=$signature" --json "$body"
-        """.formatted(secret, name).lines().forEach(console::print);
+        """.formatted(secret, body.replace("'", "'\\''"), name).lines().forEach(console::print);
     }
 }

@@ -140,7 +140,8 @@ public final class BackfillWorker implements Worker {
         boolean isCutShort = plan.items().after(progress.position()).isPresent();
         return progress.ended(
                 BackfillStatus.State.FAILED,
-                (isCutShort ? "It has stopped, because its first runs have all failed. " : "")
-                        + "`mobula runs` says why runs have failed. Start it again for the missing and failed items");
+                (isCutShort ? "It has stopped, because its first runs have all failed. " : "") + "`mobula runs list "
+                        + plan.workflow()
+                        + " --state failed` lists the failed runs. To repeat only those, start it again with --missing --failed");
     }
 }

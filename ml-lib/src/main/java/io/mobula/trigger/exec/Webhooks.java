@@ -3,6 +3,7 @@ package io.mobula.trigger.exec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
@@ -109,7 +110,13 @@ public final class Webhooks {
     }
 
     private static StoredTrigger find(String name, Journal journal) {
-        return new TriggerStore(journal).require(name);
+        // The caller has shown no right to learn the names of other triggers.
+        return new TriggerStore(journal)
+                .find(name)
+                .orElseThrow(() -> new TriggerException(
+                        TriggerException.Code.TRIGGER_UNKNOWN,
+                        "There is no trigger '" + PrintableText.of(name)
+                                + "'. Use its whole name from `mobula triggers`"));
     }
 
     private static Source.Webhook webhook(StoredTrigger trigger) {

@@ -58,8 +58,17 @@ public record TriggerStore(Journal journal) {
         return find(name)
                 .orElseThrow(() -> new TriggerException(
                         TriggerException.Code.TRIGGER_UNKNOWN,
-                        "There is no trigger '" + PrintableText.of(name)
-                                + "'. `mobula triggers` lists those that exist"));
+                        "There is no trigger '" + PrintableText.of(name) + "'. " + advice(name)));
+    }
+
+    /** Where to look for a name that no trigger has. Those of files begin with the name of their workflow. */
+    public String advice(String name) {
+        return journal.list(stream(""), "").stream()
+                .map(Streams::lastPart)
+                .filter(other -> other.endsWith("." + name))
+                .findFirst()
+                .map(other -> "Its whole name may be " + other)
+                .orElse("`mobula triggers` lists those that exist");
     }
 
     /** All triggers, sorted by name. */

@@ -28,7 +28,10 @@ record AssetOptions(List<Asset> produces, List<String> reads, Optional<Check> ch
                     if (!node.isMapping()) return new Check(name(node, values), CheckLevel.BLOCK);
                     problems.allow(node, List.of("asset", "level"));
                     return new Check(
-                            name(node.get("asset"), values), node.get("level").constant(CheckLevel.class));
+                            name(node.get("asset"), values),
+                            node.find("level")
+                                    .map(level -> level.constant(CheckLevel.class))
+                                    .orElse(CheckLevel.BLOCK));
                 }));
     }
 

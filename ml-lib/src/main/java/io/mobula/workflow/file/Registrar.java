@@ -5,6 +5,8 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.Registration;
+import io.mobula.trigger.TriggerStatus;
+import io.mobula.trigger.Triggers;
 import io.mobula.workflow.Fingerprint;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
@@ -13,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The actions {@code plan} and {@code apply}: compares files with what is registered, and registers them. */
@@ -46,7 +50,19 @@ record Registrar(CommandProvider.Terminal terminal) {
             plan.attached.apply(terminal);
             print(file, plan, "is registered", "has changed");
         });
+        warnOfProblems(files);
         return 0;
+    }
+
+    /** Comes after all files, because a trigger may watch one from a later file. */
+    private void warnOfProblems(List<LoadedFile> files) {
+        Set<String> workflows = files.stream().map(file -> file.model().name()).collect(Collectors.toSet());
+        for (TriggerStatus trigger : Triggers.on(terminal.mobula()).list())
+            if (workflows.contains(trigger.workflow()) && !trigger.problem().isEmpty())
+                terminal.err()
+                        .println(PrintableText.of(
+                                "Warning about trigger " + trigger.name() + ": " + trigger.problem() + "."));
+        terminal.err().flush();
     }
 
     private boolean hasCluster() {

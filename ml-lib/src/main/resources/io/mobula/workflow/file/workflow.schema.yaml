@@ -252,7 +252,7 @@ definitions:
       checks:
         description: Makes the step a check of this asset. A failure blocks the asset unless the level is warn.
         type: [string, object]
-        required: [asset, level]
+        required: [asset]
         additionalProperties: false
         properties: {asset: *text, level: {enum: [warn, block]}}
       after: {$ref: "#/definitions/texts", description: "Steps that this one waits for, besides those that it reads."}

@@ -14,18 +14,22 @@ import io.mobula.notification.Notifications;
 import io.mobula.output.Printed;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
+import io.mobula.run.cli.TextTerminal;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.TriggerStatus;
 import io.mobula.trigger.Triggers;
 import io.mobula.workflow.AssetStatus;
 import io.mobula.workflow.Assets;
 import io.mobula.workflow.Run;
+import io.mobula.workflow.RunsCommand;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.StepStatus;
 import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
 import io.mobula.workflow.file.expression.Data;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -358,6 +362,48 @@ class FileRunsTest extends FileTests {
                 List.of("by-hand", "job.nightly"),
                 triggers.list().stream().map(TriggerStatus::name).toList());
         assertEquals(Optional.of("{\"n\":3}"), triggers.status("job.nightly").inputJson());
+    }
+
+    @Test
+    void applyWarnsOfWatchedNamesThatDoNotExist() {
+        Path load = write("load.yaml", "name: load\ntriggers: {drop: {every: 3000d}}\nsteps: {a: {sleep: 1s}}");
+        Path alarm = write("alarm.yaml", """
+                name: alarm
+                triggers:
+                  late: {every: 3000d, unless: {fired: drop, within: 1h}}
+                  slip: {after: laod}
+                  right: {after: load}
+                steps: {a: {sleep: 1s}}
+                """);
+        List<String> warnings =
+                command(this::mobula, "apply", alarm, load).err().lines().toList();
+        assertEquals(2, warnings.size(), warnings::toString);
+        assertContains("Its whole name may be load.drop", warnings.getFirst());
+        assertContains("the workflow laod, which is not registered", warnings.getLast());
+    }
+
+    @Test
+    void aFailedRunContinuesWithAnAppliedFix() {
+        String text = "name: job\nsteps: {a: {command: [PROGRAM, hi], retry: 0}}";
+        command(this::mobula, "apply", write("w.yaml", text.replace("PROGRAM", "false")));
+        runs("start", "job");
+        Run<?> run = Workflows.on(mobula()).find("job-1").orElseThrow();
+        assertThrows(WorkflowException.class, run::result);
+        assertContains("`mobula runs retry job-1` continues", runs("show", "job-1"));
+        assertContains("job-1", runs("list", "job", "--state", "failed"));
+        command(this::mobula, "apply", write("w.yaml", text.replace("PROGRAM", "echo")));
+        assertContains("--latest", runs("retry", "job-1"));
+        assertThrows(WorkflowException.class, run::result);
+        runs("retry", "job-1", "--latest");
+        assertEquals("hi", run.result(LIMIT));
+        assertContains("no such runs", runs("list", "--state", "failed"));
+    }
+
+    private String runs(String... arguments) {
+        var text = new StringWriter();
+        var out = new PrintWriter(text);
+        assertEquals(0, new RunsCommand().run(List.of(arguments), new TextTerminal(out, out, mobula())));
+        return text.toString();
     }
 
     @Test

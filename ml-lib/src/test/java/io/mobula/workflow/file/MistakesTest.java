@@ -60,6 +60,8 @@ class MistakesTest extends FileTests {
             {command: [sh, x], write: {x: "${{ input.day }}"}} → 6:21: "x" is written with values
             {command: [python3, -u, "${{ input.day }}"]} → 6:30: a value cannot choose what python3 runs
             {command: [env, sh, -cx, "${{ input.day }}"]} → 6:31: a value cannot choose what sh runs
+            {bash: date} → 6:7: "bash" is unknown here. Did you mean "shell"?
+            {command: [ls, *.csv]} → 6:22: this is not YAML: a value cannot begin with * or @
             {command: [python3, x.py]} → 6:26: the command runs in a new folder, which has no "x.py"
             {script: x.py} → 6:15: x.py cannot be read: it does not exist
             {http: "https://${{ input.day }}/x"} → 6:13: a value cannot choose the host
