@@ -20,6 +20,7 @@ import io.mobula.trigger.TriggerStatus;
 import io.mobula.trigger.Triggers;
 import io.mobula.workflow.AssetStatus;
 import io.mobula.workflow.Assets;
+import io.mobula.workflow.Command;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.RunsCommand;
 import io.mobula.workflow.Signal;
@@ -395,7 +396,7 @@ class FileRunsTest extends FileTests {
         assertContains("--latest", runs("retry", "job-1"));
         assertThrows(WorkflowException.class, run::result);
         runs("retry", "job-1", "--latest");
-        assertEquals("hi", run.result(LIMIT));
+        assertEquals("hi\n", ((Command.Result) run.result(LIMIT)).text());
         assertContains("no such runs", runs("list", "--state", "failed"));
     }
 
