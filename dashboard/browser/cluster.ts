@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
@@ -73,6 +73,12 @@ export class Cluster {
       server.kill();
       await ended;
     }
+  }
+
+  apply(workflow: string): void {
+    const file = join(this.folder, 'workflow.yaml');
+    writeFileSync(file, workflow);
+    this.mobula('workflow', 'apply', file);
   }
 
   mobula(...words: string[]): string {

@@ -285,6 +285,21 @@ describe('the dashboard in Chromium', () => {
     await shows('Remove secret');
   });
 
+  test('a trigger shows its next times in its own zone, and is fired and paused', async () => {
+    const triggers = `{leap: {cron: "0 0 29 2 *", zone: Asia/Tokyo}, in: {files: "/${MARKUP}"}}`;
+    cluster.apply(`{name: timed, triggers: ${triggers}, steps: {wait: {sleep: 1s}}}`);
+    await page.goto('/triggers');
+    await shows(MARKUP);
+    assert.equal(await page.locator('main img').count(), 0);
+    await page.getByRole('link', { name: 'timed.leap' }).click();
+    await shows(/29 Feb \d+, 00:00:00/);
+    await button('Fire').click();
+    await confirm('Fire');
+    await page.getByRole('link', { name: 'timed-1' }).waitFor();
+    await button('Pause').click();
+    await button('Resume').waitFor();
+  });
+
   test('an open page shows that a node was killed', async () => {
     await page.goto('/nodes');
     await loaded(page);

@@ -7,11 +7,12 @@ import { runs } from '../pages/runs/areas';
 import { serving } from '../pages/serving/areas';
 import { sweeps } from '../pages/sweeps/areas';
 import { training } from '../pages/training/areas';
+import { triggers } from '../pages/triggers/areas';
 import type { AreaGroup } from './area';
 
 /** All areas, in the order of the navigation. */
 export const navigation: AreaGroup[] = [
-  { areas: [overview, runs] },
+  { areas: [overview, runs, triggers] },
   { heading: 'Machine learning', areas: [sweeps, training, serving] },
   { heading: 'Programs', areas: [jobs, tasks, actors, objects, groups] },
   { heading: 'Cluster', areas: [nodes, logs, events] },

@@ -1,0 +1,74 @@
+import { api } from '../../api/client';
+import { useGet } from '../../api/useGet';
+import { ActionButton, Ago, Card, Empty, Facts, Loaded, Notice, Page, StateBadge, Table } from '../../components';
+import { FiredRun, scheduledTime, TriggerState, type Trigger } from './parts';
+
+export function TriggerPage({ name }: { name: string }) {
+  const trigger = useGet('/api/v1/triggers/{name}', { path: { name } });
+  return (
+    <Page title={name} actions={trigger.data && <Actions trigger={trigger.data} />}>
+      <Loaded of={trigger}>{(found) => <Details trigger={found} />}</Loaded>
+    </Page>
+  );
+}
+
+function Actions({ trigger: { name, workflow, paused } }: { trigger: Trigger }) {
+  const request = { params: { path: { name } } };
+  return (
+    <>
+      <ActionButton
+        label="Fire"
+        role="runner"
+        confirm={{ title: `Fire ${name}?`, body: `It starts ${workflow} now, by its rule for overlaps.` }}
+        action={() => api.POST('/api/v1/triggers/{name}/fire', request)}
+      />
+      <ActionButton
+        label={paused ? 'Resume' : 'Pause'}
+        role="runner"
+        action={() => api.POST(paused ? '/api/v1/triggers/{name}/resume' : '/api/v1/triggers/{name}/pause', request)}
+      />
+    </>
+  );
+}
+
+function Details({ trigger }: { trigger: Trigger }) {
+  return (
+    <>
+      {trigger.problem && <Notice tone="bad">{trigger.problem}.</Notice>}
+      <Card title="Details">
+        <Facts
+          facts={{
+            State: <TriggerState trigger={trigger} />,
+            'Fires on': trigger.source,
+            Workflow: trigger.workflow,
+            Input: trigger.input,
+            Options: trigger.options,
+            'Queued causes': trigger.waiting,
+          }}
+        />
+      </Card>
+      <Card flush title="Latest firings">
+        <Table
+          label="Latest firings"
+          rows={trigger.history}
+          columns={[
+            { header: 'Fired', cell: (firing) => <Ago time={firing.time} /> },
+            { header: 'Cause', grow: true, cell: (firing) => firing.cause },
+            { header: 'Outcome', cell: (firing) => <StateBadge state={firing.outcome} /> },
+            { header: 'Run', cell: (firing) => <FiredRun firing={firing} /> },
+          ]}
+          empty={<Empty title="It has not fired yet" />}
+        />
+      </Card>
+      {trigger.nextTimes.length > 0 && (
+        <Card flush title="Next times">
+          <Table
+            label="Next times"
+            rows={trigger.nextTimes}
+            columns={[{ header: 'Time', grow: true, cell: (time) => scheduledTime(time, trigger) }]}
+          />
+        </Card>
+      )}
+    </>
+  );
+}

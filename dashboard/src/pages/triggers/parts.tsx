@@ -1,0 +1,33 @@
+import type { Schemas } from '../../api/client';
+import { path } from '../../app/paths';
+import { Link } from '../../app/router';
+import { StateBadge } from '../../components';
+
+export type Trigger = Schemas['Trigger'];
+
+export function TriggerState({ trigger }: { trigger: Trigger }) {
+  if (trigger.paused) return <StateBadge state="paused" />;
+  return trigger.problem ? <StateBadge state="problem" tone="bad" /> : <StateBadge state="active" tone="good" />;
+}
+
+/** The run that a firing has started, or that was in its way. */
+export function FiredRun({ firing: { run, outcome } }: { firing: Schemas['Firing'] }) {
+  if (!run) return null;
+  return (
+    <span className="nowrap">
+      {(outcome === 'QUEUED' || outcome === 'SKIPPED') && 'behind '}
+      <Link to={path`/runs/${run}`}>{run}</Link>
+    </span>
+  );
+}
+
+/** A time of the trigger's schedule, in the schedule's zone and not in the browser's. */
+export function scheduledTime(time: string, { zone }: Trigger): string {
+  const style = { dateStyle: 'medium', timeStyle: 'long' } as const;
+  try {
+    return new Date(time).toLocaleString('en-GB', { ...style, timeZone: zone });
+  } catch {
+    // Browsers do not know every zone that Java does.
+    return new Date(time).toLocaleString('en-GB', { ...style, timeZone: 'UTC' });
+  }
+}
