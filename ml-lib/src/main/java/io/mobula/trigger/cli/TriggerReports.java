@@ -92,7 +92,8 @@ record TriggerReports(Console console, Instant now) {
     }
 
     private String distance(Instant time) {
-        String text = Console.text(Duration.between(now, time).abs());
+        String text = Console.text(
+                Duration.ofSeconds(Math.max(1, Duration.between(now, time).abs().toSeconds())));
         return time.isAfter(now) ? "in " + text : text + " ago";
     }
 }
