@@ -15,8 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -25,15 +25,17 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class ControlProcessIT {
     private static final Duration LIMIT = LocalCluster.LIMIT;
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
-    private static LocalCluster cluster;
 
-    @BeforeAll
-    static void start() throws Exception {
+    /** Each test has its own, because the supervisor gives a node up at its fourth death within a minute. */
+    private LocalCluster cluster;
+
+    @BeforeEach
+    void start() throws Exception {
         cluster = LocalCluster.start(3, 3, List.of("mobula.executor.mode=shared"));
     }
 
-    @AfterAll
-    static void stop() throws Exception {
+    @AfterEach
+    void stop() throws Exception {
         if (cluster != null) cluster.close();
     }
 
@@ -44,7 +46,7 @@ class ControlProcessIT {
     }
 
     /** Returns the report of the first node that answers; others may be dead. */
-    private static ControlReport report() throws Exception {
+    private ControlReport report() throws Exception {
         String token = Files.readString(cluster.dir().resolve("token")).strip();
         AssertionError none = new AssertionError("no node tells who keeps the log");
         for (var node : cluster.state().nodes()) {
@@ -57,7 +59,7 @@ class ControlProcessIT {
         throw none;
     }
 
-    private static void awaitWhole() throws Exception {
+    private void awaitWhole() throws Exception {
         Until.holds("every replica answers and has the whole log", LIMIT, () -> {
             try {
                 ControlReport report = report();
@@ -68,7 +70,7 @@ class ControlProcessIT {
         });
     }
 
-    private static Map<String, Long> pids() {
+    private Map<String, Long> pids() {
         var pids = new HashMap<String, Long>();
         cluster.state().nodes().forEach(node -> pids.put(node.name(), node.pid()));
         return pids;
@@ -118,7 +120,7 @@ class ControlProcessIT {
         killLeaders(6);
     }
 
-    private static void killLeaders(int times) throws Exception {
+    private void killLeaders(int times) throws Exception {
         var names = new ArrayList<String>();
         var failovers = new ArrayList<Long>();
         try (Mobula mobula = cluster.connect();
