@@ -88,8 +88,7 @@ public record RegisteredWorkflows(RunClient client) {
     public Optional<String> fingerprint(String workflow) {
         List<byte[]> records = client.storage().journal().read(Streams.WORKFLOW.of(workflow), 0);
         if (records.size() < 3) return Optional.empty();
-        var values = new Values(client.storage(), ClassLoader.getPlatformClassLoader());
-        return Optional.ofNullable((String) values.load(new RecordReader(records.get(1)).value()));
+        return Optional.ofNullable((String) values().load(new RecordReader(records.get(1)).value()));
     }
 
     /** All registrations, sorted by name. */

@@ -39,7 +39,7 @@ public final class Backfills {
     private static final int MOST_TIMES = 1_000_000;
 
     /**
-     * What a backfill would do.
+     * The number of runs that a backfill would start.
      *
      * @param items its times or partitions in words
      * @param total the number of those

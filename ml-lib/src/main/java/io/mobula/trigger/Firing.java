@@ -3,7 +3,7 @@ package io.mobula.trigger;
 import java.time.Instant;
 
 /**
- * What a trigger has done with one cause.
+ * One cause of a trigger, with its outcome.
  *
  * @param cause a description, such as "3 new files"
  * @param run the id of the run that was started, or that was in the way; may be empty

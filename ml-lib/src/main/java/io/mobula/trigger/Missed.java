@@ -1,6 +1,6 @@
 package io.mobula.trigger;
 
-/** What a schedule does with the times that have passed while nothing could start, as during a stop of the cluster. */
+/** The rule for scheduled times that have passed while nothing could start, as during a stop of the cluster. */
 public enum Missed {
     /** Starts one run, for the latest of them. */
     LAST,

@@ -1,6 +1,6 @@
 package io.mobula.trigger;
 
-/** What a trigger does with a cause while its previous run has not ended. */
+/** The rule for a cause that comes while the trigger's previous run has not ended. */
 public enum Overlap {
     /** The cause waits, and starts its run after the earlier ones have ended. */
     QUEUE,

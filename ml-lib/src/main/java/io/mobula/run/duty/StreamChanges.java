@@ -1,7 +1,6 @@
 package io.mobula.run.duty;
 
 import io.mobula.api.spi.Journal;
-import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
 import java.util.ArrayList;
@@ -40,8 +39,6 @@ public record StreamChanges(List<Journal.Stream> changed, int streams, long upTo
 
     /** The changed streams as runs. The prefix must be that of runs. */
     public List<RunStore.Stored> runs() {
-        return changed.stream()
-                .map(stream -> new RunStore.Stored(RunCodec.summary(stream.header()), stream.version()))
-                .toList();
+        return changed.stream().map(RunStore::stored).toList();
     }
 }

@@ -175,7 +175,7 @@ public record RunStore(Journal journal) {
         return next;
     }
 
-    private static Stored stored(Journal.Stream stream) {
+    public static Stored stored(Journal.Stream stream) {
         return new Stored(RunCodec.summary(stream.header()), stream.version());
     }
 }

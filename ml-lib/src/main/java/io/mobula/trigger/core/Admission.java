@@ -2,7 +2,7 @@ package io.mobula.trigger.core;
 
 import io.mobula.trigger.Overlap;
 
-/** What happens to a new cause of a trigger. */
+/** The decision about a new cause of a trigger. */
 public enum Admission {
     START,
     QUEUE,

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What is known of a value before a run.
+ * The type of a value, as far as it is known before a run.
  *
  * @param fields the known fields
  * @param others the shape of the items of a list, or of the fields of an object that may have any
