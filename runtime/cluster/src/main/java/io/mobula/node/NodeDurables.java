@@ -14,7 +14,7 @@ import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
 import io.mobula.durable.NodeValues;
-import io.mobula.journal.ClusterJournal;
+import io.mobula.journal.KeptFiles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,9 +46,6 @@ final class NodeDurables {
     /** The class paths of those jobs, once read from the control log. */
     private final Map<ProcessId, List<DurableValue>> classPaths = new ConcurrentHashMap<>();
 
-    /** The journal's last answer. Used only by the regular check of {@link NodeValues}. */
-    private Set<SavedValue.File> keptFiles = Set.of();
-
     private NodeDurables(ControlClient control, CodeStore code) {
         this.control = control;
         this.code = code;
@@ -62,17 +59,18 @@ final class NodeDurables {
         var settings = new NodeValues.Settings(
                 durable.folder(), durable.capacityBytes(), durable.minFreeBytes(), durable.unclaimed());
         BlobSource here = code;
+        String name = config.node().name();
+        KeptFiles files = peers.journal().keptFiles(JOURNAL_LIMIT);
         return NodeValues.open(
                 settings,
-                new NodeValues.Place(
-                        peers.nodes(), control.self(), config.node().name(), here),
+                new NodeValues.Place(peers.nodes(), control.self(), name, here),
                 log::named,
-                () -> log.keptByRuns(peers.journal()));
+                copies -> log.keptByRuns(files, name, copies));
     }
 
-    private Optional<List<DurableValue>> keptByRuns(ClusterJournal journal) {
-        Optional<Set<SavedValue.File>> answer = journal.keptFiles(keptFiles, JOURNAL_LIMIT);
-        keptFiles = answer.orElse(keptFiles);
+    private Optional<List<DurableValue>> keptByRuns(KeptFiles journal, String node, Set<String> copies) {
+        Optional<Set<SavedValue.File>> answer =
+                control.hasProtocol(KeptFiles.SHARES_SINCE_PROTOCOL) ? journal.concerning(node, copies) : journal.all();
         return answer.map(files -> files.stream()
                 .filter(file -> Sha256.isName(file.sha256()))
                 .map(file -> new DurableValue(file.sha256(), file.sizeBytes()))

@@ -40,7 +40,7 @@ final class NodeServer implements AutoCloseable {
                 AttachTiming.DEFAULT.withGrace(setup.config().driver().grace()));
         control.onCutOff(leases::evictAll);
         attach = new AttachServer(host, control, leases, capabilities);
-        journal = new JournalServer(control::journal, this::diskIsNearlyFull);
+        journal = new JournalServer(control::journal, this::diskIsNearlyFull, () -> new ViewFileKeepers(control::view));
         gate = setup.gate(new DriverGate(capabilities, control.self()));
     }
 

@@ -154,8 +154,13 @@ final class ClusterControl extends BaseControlClient {
     }
 
     @Override
+    public boolean hasProtocol(int version) {
+        return feed.protocol() >= version;
+    }
+
+    @Override
     public boolean followsDetachedJobs() {
-        return feed.protocol() < NamedValues.SINCE_PROTOCOL;
+        return !hasProtocol(NamedValues.SINCE_PROTOCOL);
     }
 
     @Override

@@ -50,6 +50,11 @@ public interface ControlClient extends AutoCloseable {
         return CompletableFuture.completedFuture(published().directory());
     }
 
+    /** Whether a leader has told this node that the cluster has at least this protocol version. Leaders name only versions from 3 on. */
+    default boolean hasProtocol(int version) {
+        return false;
+    }
+
     /** Whether this process follows all jobs with detached actors. If not, only the leader knows all named values. */
     default boolean followsDetachedJobs() {
         return true;

@@ -26,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,7 +58,7 @@ public final class NodeValues implements AutoCloseable {
      */
     public record Place(PeerNodes nodes, ProcessId self, String name, BlobSource here) {}
 
-    /** Says which values the control log names. */
+    /** Says which values the control log names, or which ones the streams of the journal keep. */
     @FunctionalInterface
     public interface Log {
         /** At least the named values among these copies, and those that this node must keep; empty if the log does not answer. May block for some seconds. */
@@ -73,7 +72,7 @@ public final class NodeValues implements AutoCloseable {
     private final String name;
     private final BlobSource here;
     private final Log named;
-    private final Supplier<Optional<List<DurableValue>>> journal;
+    private final Log journal;
     private final ReentrantLock[] stripes = new ReentrantLock[STRIPES];
     private final ScheduledExecutorService checks = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
             .inheritInheritableThreadLocals(false)
@@ -97,19 +96,16 @@ public final class NodeValues implements AutoCloseable {
     /**
      * Opens the folder and starts the regular check.
      *
-     * @param journal the values that runs keep; empty if the journal does not answer. It may block for some seconds
+     * @param journal names the values that runs keep
      */
-    public static NodeValues open(
-            Settings settings, Place place, Log named, Supplier<Optional<List<DurableValue>>> journal)
-            throws IOException {
+    public static NodeValues open(Settings settings, Place place, Log named, Log journal) throws IOException {
         var opened = new NodeValues(settings, place, named, journal);
         var _ = opened.checks.scheduleWithFixedDelay(
                 opened::check, CHECK_EVERY.toMillis(), CHECK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
         return opened;
     }
 
-    private NodeValues(Settings settings, Place place, Log named, Supplier<Optional<List<DurableValue>>> journal)
-            throws IOException {
+    private NodeValues(Settings settings, Place place, Log named, Log journal) throws IOException {
         var limits = new ValueFolder.Limits(settings.capacityBytes(), settings.minFreeBytes());
         this.folder = ValueFolder.open(settings.folder(), limits, System::nanoTime);
         this.settings = settings;
@@ -210,9 +206,6 @@ public final class NodeValues implements AutoCloseable {
     /** The regular check. Runs on the thread of checks, or in tests. */
     synchronized void check() {
         try {
-            Optional<List<DurableValue>> answer = journal.get();
-            if (checks.isShutdown()) return;
-            keptByRuns = answer.orElse(keptByRuns);
             ClusterView view = nodes.view();
             var present = view.nodes().stream().map(ClusterView.Node::name).toList();
             var leaving = view.nodes().stream()
@@ -221,15 +214,18 @@ public final class NodeValues implements AutoCloseable {
                     .toList();
             long now = System.nanoTime();
             staying = staying.next(present, leaving, now, ABSENCE_LIMIT.toNanos());
-            var wanted = new HashMap<String, DurableValue>();
-            for (DurableValue value : keptByRuns) wanted.put(value.sha256(), value);
             Map<String, Long> claimed = folder.claimedNanos();
-            // The log is asked only about copies that would be deleted or handed over.
+            // The journal and the log are asked only about copies that would be deleted or handed over.
             var inDoubt = new TreeSet<String>();
             claimed.forEach((sha256, since) -> {
                 if (leaving.contains(name)
                         || now - since >= settings.unclaimed().toNanos()) inDoubt.add(sha256);
             });
+            Optional<List<DurableValue>> answer = journal.among(inDoubt);
+            if (checks.isShutdown()) return;
+            keptByRuns = answer.orElse(keptByRuns);
+            var wanted = new HashMap<String, DurableValue>();
+            for (DurableValue value : keptByRuns) wanted.put(value.sha256(), value);
             inDoubt.removeAll(wanted.keySet());
             Optional<List<DurableValue>> ofLog = named.among(answer.isPresent() ? inDoubt : new TreeSet<>());
             if (checks.isShutdown()) return;

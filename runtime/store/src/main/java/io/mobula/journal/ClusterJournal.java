@@ -3,18 +3,13 @@ package io.mobula.journal;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.Journal;
-import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,7 +26,6 @@ import java.util.function.LongSupplier;
  */
 public final class ClusterJournal implements Journal, AutoCloseable {
     private static final long FLUSH_SECONDS = 2;
-    private static final SavedValue.File BEFORE_ALL_FILES = new SavedValue.File("", 0);
 
     private final LeaderConnection connection;
     private final BatchWriter writer;
@@ -113,32 +107,9 @@ public final class ClusterJournal implements Journal, AutoCloseable {
         };
     }
 
-    /**
-     * The files that streams keep; empty if a request was not answered within the limit. This never creates a journal.
-     *
-     * @param known an earlier result, which is not transferred again if it is still right
-     */
-    public Optional<Set<SavedValue.File>> keptFiles(Set<SavedValue.File> known, Duration limit) {
-        long fingerprint = known.stream().mapToLong(StreamIndex::fingerprint).sum();
-        var files = new ArrayList<SavedValue.File>();
-        while (true) {
-            SavedValue.File after = files.isEmpty() ? BEFORE_ALL_FILES : files.getLast();
-            ByteBuffer in;
-            try {
-                in = connection
-                        .ask(Protocol.KEPT_FILES, out -> {
-                            out.putLong(fingerprint);
-                            out.putFile(after);
-                        })
-                        .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
-                        .join();
-            } catch (CompletionException noAnswer) {
-                return Optional.empty();
-            }
-            boolean unchanged = in.get() != 0;
-            if (unchanged) return Optional.of(known);
-            if (!files.addAll(Encoder.getList(in, Encoder::getFile))) return Optional.of(new HashSet<>(files));
-        }
+    /** A new reader of the files that streams keep, which waits this long for each answer. */
+    public KeptFiles keptFiles(Duration limit) {
+        return new KeptFiles(connection, limit);
     }
 
     private static ByteBuffer await(CompletableFuture<ByteBuffer> answer) {

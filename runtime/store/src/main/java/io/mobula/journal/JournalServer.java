@@ -39,13 +39,19 @@ public final class JournalServer implements AutoCloseable {
 
     private final Supplier<Optional<JournalLog>> logs;
     private final BooleanSupplier diskIsNearlyFull;
+    private final FileShares shares;
     private final Set<MessageChannel> connections = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    /** @param logs empty while this node keeps no replica of the control log */
-    public JournalServer(Supplier<Optional<JournalLog>> logs, BooleanSupplier diskIsNearlyFull) {
+    /**
+     * @param logs empty while this node keeps no replica of the control log
+     * @param keepers makes an empty table
+     */
+    public JournalServer(
+            Supplier<Optional<JournalLog>> logs, BooleanSupplier diskIsNearlyFull, Supplier<FileKeepers> keepers) {
         this.logs = logs;
         this.diskIsNearlyFull = diskIsNearlyFull;
+        this.shares = new FileShares(keepers);
     }
 
     /** Serves a client until its connection ends. */
@@ -102,6 +108,9 @@ public final class JournalServer implements AutoCloseable {
                 read(log, in.getLong(), changes(Encoder.getText(in), Encoder.getText(in), in.getLong()));
             case Protocol.READ -> read(log, in.getLong(), records(Encoder.getText(in), in.getLong()));
             case Protocol.KEPT_FILES -> read(log, Protocol.NEWEST, keptFiles(in.getLong(), Encoder.getFile(in)));
+            case Protocol.KEPT_SHARE ->
+                read(log, Protocol.NEWEST, keptShare(Encoder.getText(in), in.getLong(), Encoder.getFile(in)));
+            case Protocol.KEPT_AMONG -> read(log, Protocol.NEWEST, keptAmong(Encoder.getList(in, Encoder::getText)));
             default -> throw new IllegalArgumentException("unknown kind of request " + request.kind());
         };
     }
@@ -156,6 +165,25 @@ public final class JournalServer implements AutoCloseable {
             out.putByte(unchanged ? 1 : 0);
             if (!unchanged)
                 out.putList(store.map(open -> open.keptFilesAfter(after)).orElse(List.of()), out::putFile);
+        };
+    }
+
+    private Result keptShare(String node, long fingerprint, SavedValue.File after) {
+        return (store, out) -> {
+            Optional<List<SavedValue.File>> page =
+                    store.isEmpty() ? Optional.of(List.of()) : shares.page(store.get(), node, fingerprint, after);
+            out.putByte(page.isEmpty() ? 1 : 0);
+            page.ifPresent(files -> out.putList(files, out::putFile));
+        };
+    }
+
+    private static Result keptAmong(List<String> hashes) {
+        if (hashes.size() > StreamIndex.PAGE_ITEMS)
+            throw new IllegalArgumentException(
+                    "it names " + hashes.size() + " files, and the limit is " + StreamIndex.PAGE_ITEMS);
+        return (store, out) -> {
+            out.putList(store.map(open -> open.keptFilesAmong(hashes)).orElse(List.of()), out::putFile);
+            out.putLong(store.map(SegmentStore::releaseStamp).orElse(0L));
         };
     }
 

@@ -1,6 +1,7 @@
 package io.mobula.journal;
 
 import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.SavedValue;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -23,6 +24,13 @@ final class Protocol {
     static final int KEPT_FILES = 8;
 
     static final int CHANGES = 9;
+    /** Like KEPT_FILES, but only the files that one node must store. Since protocol version 4. */
+    static final int KEPT_SHARE = 10;
+    /** The kept files among some hashes, and the journal's release stamp. Since protocol version 4. */
+    static final int KEPT_AMONG = 11;
+
+    /** Asks for the first page of files. */
+    static final SavedValue.File BEFORE_ALL_FILES = new SavedValue.File("", 0);
 
     /**
      * FIND, LIST, READ and CHANGES begin with the number of a transaction that the answer must reflect. This value asks for the

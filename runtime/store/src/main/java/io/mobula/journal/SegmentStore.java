@@ -338,6 +338,22 @@ final class SegmentStore implements Closeable {
         return index.keptFilesAfter(after);
     }
 
+    synchronized List<SavedValue.File> keptFilesAmong(List<String> hashes) {
+        return index.keptFilesAmong(hashes);
+    }
+
+    synchronized List<SavedValue.File> trackKeptFiles() {
+        return index.trackKeptFiles();
+    }
+
+    synchronized Map<SavedValue.File, Boolean> takeKeptChanges() {
+        return index.takeKeptChanges();
+    }
+
+    synchronized long releaseStamp() {
+        return index.releaseStamp();
+    }
+
     synchronized long keptFingerprint() {
         return index.keptFingerprint();
     }

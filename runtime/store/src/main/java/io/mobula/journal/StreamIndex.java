@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The streams of a journal, with the positions of their items. It is the sum of all frames. Not thread-safe. */
@@ -61,6 +64,12 @@ final class StreamIndex {
 
     private long keptFingerprint;
 
+    /** Starts at a random number, so that two indexes have different stamps. */
+    private long releaseStamp = ThreadLocalRandom.current().nextLong();
+
+    /** The next result of {@link #takeKeptChanges}. Null if nobody tracks the kept files. */
+    private @Nullable Map<SavedValue.File, Boolean> keptChanges;
+
     private long liveBytes;
 
     void apply(String name, long version, Item item, long position) {
@@ -86,7 +95,7 @@ final class StreamIndex {
             case Item.KeptFile(SavedValue.File file) -> {
                 if (entry.filePositions == null) entry.filePositions = new FilePositions();
                 if (entry.filePositions.put(shared(file), position)) {
-                    if (streamsOfFile.merge(file, 1, Integer::sum) == 1) keptFingerprint += fingerprint(file);
+                    if (streamsOfFile.merge(file, 1, Integer::sum) == 1) keptChanged(file, true);
                     entry.sizeBytes += file.sizeBytes();
                     grow(entry, overhead(name) + file.sha256().length());
                 }
@@ -107,7 +116,14 @@ final class StreamIndex {
 
     private void release(SavedValue.File file) {
         if (streamsOfFile.computeIfPresent(file, (_, count) -> count == 1 ? null : count - 1) == null)
-            keptFingerprint -= fingerprint(file);
+            keptChanged(file, false);
+    }
+
+    private void keptChanged(SavedValue.File file, boolean kept) {
+        keptFingerprint += kept ? fingerprint(file) : -fingerprint(file);
+        if (!kept) releaseStamp++;
+        // Two changes of a file cancel each other, so the map stays bounded if nobody takes it any more.
+        if (keptChanges != null && keptChanges.remove(file) == null) keptChanges.put(file, kept);
     }
 
     private static int overhead(String name) {
@@ -195,8 +211,17 @@ final class StreamIndex {
         return keptFingerprint;
     }
 
+    /** A number that changes whenever a file is no longer kept. */
+    long releaseStamp() {
+        return releaseStamp;
+    }
+
+    static long fingerprint(Stream<SavedValue.File> files) {
+        return files.mapToLong(StreamIndex::fingerprint).sum();
+    }
+
     /** A 64-bit hash that is the same in every process. */
-    static long fingerprint(SavedValue.File file) {
+    private static long fingerprint(SavedValue.File file) {
         long hash = file.sizeBytes();
         for (int i = 0; i < file.sha256().length(); i++)
             hash = Long.rotateLeft(hash * 0x9e3779b97f4a7c15L, 29)
@@ -211,6 +236,28 @@ final class StreamIndex {
                 file != null && page.size() < PAGE_ITEMS;
                 file = streamsOfFile.higherKey(file)) page.add(file);
         return page;
+    }
+
+    List<SavedValue.File> keptFilesAmong(List<String> hashes) {
+        var kept = new ArrayList<SavedValue.File>();
+        for (String sha256 : hashes) {
+            SavedValue.File file = streamsOfFile.ceilingKey(new SavedValue.File(sha256, Long.MIN_VALUE));
+            if (file != null && file.sha256().equals(sha256)) kept.add(file);
+        }
+        return kept;
+    }
+
+    /** Returns all kept files, and records their changes from now on. */
+    List<SavedValue.File> trackKeptFiles() {
+        keptChanges = new HashMap<>();
+        return new ArrayList<>(streamsOfFile.keySet());
+    }
+
+    /** The files that were added (true) or released (false) since this method or {@link #trackKeptFiles} was last called. */
+    Map<SavedValue.File, Boolean> takeKeptChanges() {
+        Map<SavedValue.File, Boolean> taken = keptChanges == null ? Map.of() : keptChanges;
+        keptChanges = new HashMap<>();
+        return taken;
     }
 
     Set<SavedValue.File> keptFiles() {

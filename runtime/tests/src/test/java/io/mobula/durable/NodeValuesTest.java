@@ -101,19 +101,19 @@ class NodeValuesTest {
         NodeValues own = NodeValues.open(
                 settings,
                 new NodeValues.Place(network, id, "n" + number, _ -> Optional.empty()),
-                copies -> logAnswers ? Optional.of(named(id, copies)) : Optional.empty(),
-                () -> keptByRuns);
+                copies -> logAnswers ? Optional.of(answer(named, id, copies)) : Optional.empty(),
+                copies -> keptByRuns.map(kept -> answer(kept, id, copies)));
         open.add(own);
         ProcessValues node = ProcessValues.ofNode(network, id, own);
         nodes.put(id, node);
         return node;
     }
 
-    /** As little as the leader answers. */
-    private List<DurableValue> named(ProcessId node, Set<String> copies) {
+    /** As little as a leader answers. */
+    private List<DurableValue> answer(List<DurableValue> all, ProcessId node, Set<String> copies) {
         List<String> names =
                 nodes.keySet().stream().map(id -> "n" + id.number()).toList();
-        return named.stream()
+        return all.stream()
                 .filter(value -> copies.contains(value.sha256())
                         || CopyRules.keepers(value, names).contains("n" + node.number()))
                 .toList();
@@ -263,14 +263,31 @@ class NodeValuesTest {
         assertEquals(0, files(value).size());
     }
 
-    @Test
-    void aCopyStaysUntilTheLogSaysThatItIsNotNamedAlsoOnANodeThatIsNoKeeper() throws IOException {
-        unclaimed = Duration.ZERO;
+    /** Saves a value on the only node, and adds the two nodes that must keep it. */
+    private DurableValue saveOnANodeThatIsNoKeeper() throws IOException {
         DurableValue value = new DurableValue(Sha256.of(bytes(1)), bytes(1).length);
         String last = CopyRules.ranked(value, List.of("n1", "n2", "n3")).getLast();
         node(Integer.parseInt(last.substring(1)), 100 * MIB);
-        named.add(driver().save(blob(bytes(1))));
+        assertEquals(value, driver().save(blob(bytes(1))));
         for (int i = 1; i <= 3; i++) if (!last.equals("n" + i)) node(i, 100 * MIB);
+        return value;
+    }
+
+    @Test
+    void aCopyOfARunsFileStaysAlsoOnANodeThatIsNoKeeper() throws IOException {
+        unclaimed = Duration.ZERO;
+        keptByRuns = Optional.empty();
+        DurableValue value = saveOnANodeThatIsNoKeeper();
+        keptByRuns = Optional.of(List.of(value));
+        open.forEach(NodeValues::check);
+        assertEquals(3, files(value).size());
+    }
+
+    @Test
+    void aCopyStaysUntilTheLogSaysThatItIsNotNamedAlsoOnANodeThatIsNoKeeper() throws IOException {
+        unclaimed = Duration.ZERO;
+        DurableValue value = saveOnANodeThatIsNoKeeper();
+        named.add(value);
         open.forEach(NodeValues::check);
         assertEquals(3, files(value).size());
 

@@ -90,9 +90,9 @@ class ClusterJournalTest extends JournalContract {
         replica = JournalReplica.open(folder, Optional.empty());
         believed = replica;
         Optional<JournalLog> log = Optional.of(new FailingLog());
-        server = new JournalServer(() -> log, nearlyFull::get);
-        var nodes =
-                new LoopbackNodes(Map.of("node-1", new JournalServer(Optional::empty, () -> false), "node-2", server));
+        server = new JournalServer(() -> log, nearlyFull::get, LoopbackNodes::noKeepers);
+        var nodes = new LoopbackNodes(Map.of(
+                "node-1", new JournalServer(Optional::empty, () -> false, LoopbackNodes::noKeepers), "node-2", server));
         journal = new ClusterJournal(nodes);
         other = new ClusterJournal(nodes);
     }
@@ -150,14 +150,15 @@ class ClusterJournalTest extends JournalContract {
     void keptFilesComeInPagesAndAreUnknownWithoutALeader() {
         var files = numbers(4_500).stream().map(n -> new SavedValue.File(n, 1)).collect(Collectors.toSet());
         journal.write(new Transaction().keep("a", files)).join();
-        assertEquals(Optional.of(files), other.keptFiles(Set.of(), LIMIT));
-        assertEquals(Optional.of(files), other.keptFiles(files, LIMIT));
+        KeptFiles kept = other.keptFiles(LIMIT);
+        assertEquals(Optional.of(files), kept.all());
+        assertEquals(Optional.of(files), kept.all());
 
         journal.write(new Transaction().delete("a")).join();
-        assertEquals(Optional.of(Set.of()), other.keptFiles(files, LIMIT));
+        assertEquals(Optional.of(Set.of()), kept.all());
 
         server.close();
-        assertEquals(Optional.empty(), other.keptFiles(files, Duration.ofMillis(50)));
+        assertEquals(Optional.empty(), other.keptFiles(Duration.ofMillis(50)).all());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.mobula.journal;
 
+import io.mobula.core.control.ClusterView;
+import io.mobula.node.ViewFileKeepers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -11,6 +13,11 @@ import java.util.Map;
 
 /** Connects clients to servers in this JVM, without a handshake. */
 public record LoopbackNodes(Map<String, JournalServer> servers) implements JournalNodes {
+    /** The table for a server whose shares of files do not matter. */
+    public static FileKeepers noKeepers() {
+        return new ViewFileKeepers(() -> ClusterView.EMPTY);
+    }
+
     @Override
     public List<String> names() {
         return servers.keySet().stream().sorted().toList();

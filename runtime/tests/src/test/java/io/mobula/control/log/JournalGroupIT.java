@@ -16,6 +16,7 @@ import io.mobula.core.control.ControlState;
 import io.mobula.core.control.Replica;
 import io.mobula.journal.ClusterJournal;
 import io.mobula.journal.JournalServer;
+import io.mobula.journal.KeptFiles;
 import io.mobula.journal.LoopbackNodes;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -62,7 +63,9 @@ class JournalGroupIT {
                     StorageFolder.create(settings.folder(), cluster, name).replica(),
                     settings.address(),
                     settings.contact());
-            servers.put(name, new JournalServer(() -> log.flatMap(RatisLog::journal), () -> false));
+            servers.put(
+                    name,
+                    new JournalServer(() -> log.flatMap(RatisLog::journal), () -> false, LoopbackNodes::noKeepers));
             nodes.add(this);
             open();
         }
@@ -132,7 +135,9 @@ class JournalGroupIT {
     void theFirstWriteCreatesAJournalThatTheControlLogDoesNotNeed() throws Exception {
         var node = new Node(0);
         assertEquals(List.of(), journal.list("", ""));
-        assertEquals(Optional.of(Set.of()), journal.keptFiles(Set.of(), Duration.ofSeconds(60)));
+        KeptFiles kept = journal.keptFiles(Duration.ofSeconds(60));
+        assertEquals(Optional.of(Set.of()), kept.all());
+        assertEquals(Optional.of(Set.of()), kept.concerning("node-0", Set.of("a copy")));
         controlLeader()
                 .submit(new ControlEntry.ClusterCreated(cluster))
                 .toCompletableFuture()
