@@ -303,9 +303,8 @@ final class JobExecutors implements AutoCloseable {
     /** Polls the control log until the job is gone or resumed. The executor may host a detached actor that this node does not know of yet. */
     private synchronized void dismissOnceGone(ProcessId job) {
         if (closed || restarts.containsKey(job) || handles.stream().noneMatch(handle -> handle.job.equals(job))) return;
-        var _ = control.jobs().whenComplete((jobs, unanswered) -> {
-            if (unanswered == null
-                    && jobs.stream().noneMatch(each -> each.driver().equals(job))) dismiss(job);
+        var _ = control.hasJob(job).whenComplete((logged, unanswered) -> {
+            if (unanswered == null && !logged) dismiss(job);
             else later(ASK_AGAIN_AFTER, () -> dismissOnceGone(job));
         });
     }

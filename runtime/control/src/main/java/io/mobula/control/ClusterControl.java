@@ -138,6 +138,15 @@ final class ClusterControl extends BaseControlClient {
     }
 
     @Override
+    public CompletionStage<Boolean> hasJob(ProcessId driver) {
+        return ask(new ToLeader.Ask.FindJob(driver), requestLimit).thenApply(answer -> {
+            if (answer instanceof ToAgent.Answer.Found) return true;
+            if (answer instanceof ToAgent.Answer.NoSuchJob) return false;
+            throw unexpected(answer);
+        });
+    }
+
+    @Override
     public void follow(ProcessId process) {
         if (follows.add(process, published())) agent.tell(new AgentCommand.Follow(process));
     }

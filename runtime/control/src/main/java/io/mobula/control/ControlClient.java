@@ -82,6 +82,11 @@ public interface ControlClient extends AutoCloseable {
     /** All jobs in the log, including those that only have detached actors left. */
     CompletionStage<List<ListedJob>> jobs();
 
+    /** Whether {@link #jobs} would list the job of this driver. Never answered from a cache. */
+    default CompletionStage<Boolean> hasJob(ProcessId driver) {
+        return jobs().thenApply(all -> all.stream().anyMatch(job -> job.driver().equals(driver)));
+    }
+
     /** Sends a request to the directory of actors and placement groups. Changes are in the log before the answer arrives. */
     CompletionStage<DirectoryReply> ask(DirectoryRequest request);
 

@@ -1,6 +1,7 @@
 package io.mobula.control;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -107,11 +108,13 @@ class DirectoryClusterIT extends ControlClusterFixture {
         await(a.control.driverDied(driver, Cause.LEFT, "done"));
         a.awaitDeath(1);
         assertEquals(job(A), await(a.control.job(driver)));
+        assertTrue(await(a.control.hasJob(driver)));
         assertEquals(
                 List.of(new ListedJob(driver, "job", A, ListedJob.State.LINGERING, JobShare.USUAL)),
                 await(a.control.jobs()));
         await(a.control.ask(new DirectoryRequest.EndActor(Sample.actor(1), ActorEnd.KILLED, "by test")));
         assertThrows(ExecutionException.class, () -> await(a.control.job(driver)));
+        assertFalse(await(a.control.hasJob(driver)));
     }
 
     @Test
