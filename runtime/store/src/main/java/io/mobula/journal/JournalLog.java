@@ -1,5 +1,6 @@
 package io.mobula.journal;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -22,6 +23,9 @@ public interface JournalLog {
 
     /** Logs an entry, and returns the answer of {@link JournalReplica#apply}. After a failure it may still be applied. */
     CompletionStage<byte[]> append(byte[] entry);
+
+    /** The names of the nodes that have a replica, as far as this node knows; empty if it cannot name them all. */
+    List<String> replicaNodes();
 
     /** The folder of this node's replica, with the remedy for damage in it. */
     String remedyForDamage();

@@ -76,8 +76,8 @@ public final class JournalServer implements AutoCloseable {
         }
         try {
             var _ = begin(request, log.get())
-                    .whenComplete((ready, failure) -> connection.send(
-                            () -> failure == null ? answer(id, ready, log.get()) : askAnotherNode(id, failure)));
+                    .whenComplete((ready, failure) -> connection.send(() ->
+                            failure == null ? answer(id, ready, log.get()) : askAnotherNode(id, failure, log.get())));
         } catch (IllegalArgumentException | BufferUnderflowException e) {
             connection.send(() -> refusal(id, Protocol.INVALID, e.toString()));
         }
@@ -203,14 +203,17 @@ public final class JournalServer implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             return refusal(id, Protocol.INVALID, e.toString());
         } catch (IOException | SessionException e) {
-            return askAnotherNode(id, e);
+            return askAnotherNode(id, e, log);
         }
     }
 
-    private static Message askAnotherNode(long id, Throwable failure) {
+    private static Message askAnotherNode(long id, Throwable failure, JournalLog log) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return refusal(id, Protocol.ASK_ELSEWHERE, Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+        return Message.of(id, Protocol.ASK_ELSEWHERE, out -> {
+            out.putText(Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+            out.putList(log.replicaNodes(), out::putText);
+        });
     }
 
     private static Message refusal(long id, int kind, String reason) {

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -34,6 +35,21 @@ final class LeaderConnection implements AutoCloseable {
     private static final Duration WARN_AFTER = Duration.ofSeconds(10);
     private static final Duration WARN_EVERY = Duration.ofMinutes(1);
     private static final int REASONS_SHOWN = 5;
+
+    /** For this time, a search asks only the nodes that are said to have a replica. Then it asks all, in case that is outdated. */
+    private static final Duration TRUST_REPLICA_NAMES = Duration.ofSeconds(10);
+
+    /**
+     * The reason why a node cannot be used.
+     *
+     * @param replicaNodes the nodes that have a replica according to this node; empty if it has named none
+     */
+    private record Refusal(String reason, List<String> replicaNodes) {
+        static Refusal decode(ByteBuffer in) {
+            return new Refusal(
+                    Encoder.getText(in), in.hasRemaining() ? Encoder.getList(in, Encoder::getText) : List.of());
+        }
+    }
 
     private record Request(
             int kind, Supplier<Message> message, long sinceNanos, CompletableFuture<ByteBuffer> answer) {}
@@ -100,17 +116,25 @@ final class LeaderConnection implements AutoCloseable {
 
     private void run() {
         String first = leader;
+        var replicaNodes = new HashSet<String>();
+        long searchNanos = System.nanoTime();
         do {
             var names = new ArrayList<>(nodes.names());
             if (names.contains(first)) Collections.rotate(names, -names.indexOf(first));
             var reasons = new ArrayList<String>();
             for (int i = 0; i < names.size(); i++) {
                 if (endIfIdle()) return;
+                if (System.nanoTime() - searchNanos > TRUST_REPLICA_NAMES.toNanos()) replicaNodes.clear();
+                if (!replicaNodes.isEmpty() && !replicaNodes.contains(names.get(i))) continue;
                 long before = answers.get();
-                reasons.add(names.get(i) + ": " + use(names.get(i)));
+                Refusal refusal = use(names.get(i));
+                reasons.add(names.get(i) + ": " + refusal.reason());
+                replicaNodes.addAll(refusal.replicaNodes());
                 if (answers.get() == before) continue;
                 // The node was the leader for a while. The search begins again, and asks this node last.
                 first = names.get((i + 1) % names.size());
+                replicaNodes.retainAll(refusal.replicaNodes());
+                searchNanos = System.nanoTime();
                 break;
             }
             warnIfLate(reasons);
@@ -128,7 +152,7 @@ final class LeaderConnection implements AutoCloseable {
     }
 
     /** Receives the node's answers for as long as it leads. Returns the reason why it cannot be used any more. */
-    private String use(String node) {
+    private Refusal use(String node) {
         try (var channel = new MessageChannel(nodes.dial(node))) {
             Thread monitor = Thread.ofVirtual()
                     .inheritInheritableThreadLocals(false)
@@ -138,7 +162,7 @@ final class LeaderConnection implements AutoCloseable {
                 probe(channel);
                 while (true) {
                     Message answer = channel.receive();
-                    if (answer.kind() == Protocol.ASK_ELSEWHERE) return Encoder.getText(ByteBuffer.wrap(answer.body()));
+                    if (answer.kind() == Protocol.ASK_ELSEWHERE) return Refusal.decode(ByteBuffer.wrap(answer.body()));
                     answers.incrementAndGet();
                     leader = node;
                     deliver(answer);
@@ -151,7 +175,7 @@ final class LeaderConnection implements AutoCloseable {
                 }
             }
         } catch (IOException | RuntimeException e) {
-            return Objects.requireNonNullElse(e.getMessage(), "it does not answer");
+            return new Refusal(Objects.requireNonNullElse(e.getMessage(), "it does not answer"), List.of());
         }
     }
 

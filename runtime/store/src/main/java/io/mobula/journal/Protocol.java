@@ -40,7 +40,7 @@ final class Protocol {
 
     /** The request has succeeded. Followed by the result, and the number of the journal's last transaction. */
     static final int DONE = 64;
-    /** The client must send all its open requests to another node. Followed by the reason. */
+    /** The client must send all its open requests to another node. Followed by the reason, and possibly by the names of the nodes with replicas. */
     static final int ASK_ELSEWHERE = 65;
     /** The journal is damaged. Followed by the error message. */
     static final int DAMAGED = 66;

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -74,6 +75,11 @@ class ClusterJournalTest extends JournalContract {
             } catch (IOException e) {
                 return CompletableFuture.failedFuture(e);
             }
+        }
+
+        @Override
+        public List<String> replicaNodes() {
+            return List.of();
         }
 
         @Override

@@ -92,6 +92,11 @@ class KeptFilesTest {
         }
 
         @Override
+        public List<String> replicaNodes() {
+            return List.of();
+        }
+
+        @Override
         public String remedyForDamage() {
             return "";
         }

@@ -10,6 +10,7 @@ import io.mobula.journal.JournalReplica;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -164,6 +165,15 @@ final class JournalGroup implements JournalLog {
     @Override
     public CompletionStage<byte[]> append(byte[] entry) {
         return writer.append(entry);
+    }
+
+    /** Names the replicas of the control log, which the journal's group follows (JRN-8) and which exist before it. */
+    @Override
+    public List<String> replicaNodes() {
+        List<Replica> group = control.log().status().group();
+        List<String> names =
+                group.stream().flatMap(replica -> replica.node().stream()).toList();
+        return names.size() == group.size() ? names : List.of();
     }
 
     GroupWriter writer() {

@@ -15,6 +15,7 @@ import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlState;
 import io.mobula.core.control.Replica;
 import io.mobula.journal.ClusterJournal;
+import io.mobula.journal.JournalLog;
 import io.mobula.journal.JournalServer;
 import io.mobula.journal.KeptFiles;
 import io.mobula.journal.LoopbackNodes;
@@ -32,6 +33,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.apache.ratis.util.FileUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -154,6 +157,26 @@ class JournalGroupIT {
         node.open();
         controlLeader().submit(ControlEntry.NOTHING).toCompletableFuture().get();
         assertEquals(0, count(journal, "a"));
+    }
+
+    @Test
+    void theSearchForALeaderSkipsNodesThatHaveNoReplica() throws Exception {
+        var node = new Node(0);
+        var probes = new AtomicInteger();
+        Supplier<Optional<JournalLog>> noReplica = () -> {
+            probes.incrementAndGet();
+            return Optional.empty();
+        };
+        servers.put("worker", new JournalServer(noReplica, () -> false, LoopbackNodes::noKeepers));
+        controlLeader();
+
+        // The node refuses the first write, because it must create the journal and then win its election.
+        count(journal, "a");
+
+        assertEquals(0, probes.get());
+        assertEquals(
+                List.of("node-0"),
+                node.log.flatMap(RatisLog::journal).orElseThrow().replicaNodes());
     }
 
     @Test
