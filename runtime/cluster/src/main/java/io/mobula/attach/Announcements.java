@@ -1,52 +1,26 @@
 package io.mobula.attach;
 
-import io.mobula.core.control.PublishedState;
-import io.mobula.core.control.PublishedState.Progress;
-import io.mobula.core.id.ProcessId;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The latest control events known to this node. Threads that push events to drivers read them here. Nothing is queued
- * for a slow driver: it gets what it lacks when it can receive it.
+ * Wakes the threads that push control events to drivers and executors. Nothing is queued for a slow driver: it gets
+ * what it lacks when it can receive it.
  */
 final class Announcements {
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition news = lock.newCondition();
-    private final Supplier<PublishedState> published;
+    private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
 
-    Announcements(Supplier<PublishedState> published) {
-        this.published = published;
-    }
-
-    /** Wakes the threads that wait for news. */
+    /** Called when the node's state has changed. */
     void changed() {
-        lock.lock();
-        try {
-            news.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        listeners.forEach(Runnable::run);
     }
 
-    PublishedState latest() {
-        return published.get();
+    /** @param listener must not block */
+    void add(Runnable listener) {
+        listeners.add(listener);
     }
 
-    boolean isDead(ProcessId process) {
-        return latest().deaths().contains(process);
-    }
-
-    /** Returns the latest events. Waits until they go beyond {@code known} or the time is over. */
-    PublishedState await(Progress known, long timeoutNanos) throws InterruptedException {
-        lock.lock();
-        try {
-            long left = timeoutNanos;
-            while (!latest().progress().isAheadOf(known) && left > 0) left = news.awaitNanos(left);
-            return latest();
-        } finally {
-            lock.unlock();
-        }
+    void remove(Runnable listener) {
+        listeners.remove(listener);
     }
 }

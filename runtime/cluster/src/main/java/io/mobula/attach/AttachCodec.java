@@ -174,7 +174,7 @@ final class AttachCodec {
 
     private static ToNodeProto.ResumeJob resumeJob(ToNode.ResumeJob resume) {
         Progress known = resume.known();
-        return ToNodeProto.ResumeJob.newBuilder()
+        var proto = ToNodeProto.ResumeJob.newBuilder()
                 .setDriver(CommonProtos.process(resume.driver()))
                 .setCapability(resume.capability())
                 .setName(resume.name())
@@ -182,8 +182,9 @@ final class AttachCodec {
                         .setView(known.view())
                         .setDeaths(known.deaths())
                         .setSettled(known.settled()))
-                .setConfirmed(resume.confirmed())
-                .build();
+                .setConfirmed(resume.confirmed());
+        if (!resume.followed().isEmpty()) proto.setFollowed(UpdateCodec.processes(resume.followed()));
+        return proto.build();
     }
 
     private static ToNode.ResumeJob resumeJob(ToNodeProto.ResumeJob proto) {
@@ -196,7 +197,7 @@ final class AttachCodec {
                 proto.getCapability(),
                 proto.getName(),
                 new Progress(known.getView(), known.getDeaths(), known.getSettled()),
-                proto.getConfirmed());
+                proto.getConfirmed(), UpdateCodec.processes(proto.getFollowed()));
     }
 
     static byte[] encode(long id, ToDriver message) {

@@ -1,6 +1,8 @@
 package io.mobula.attach;
 
 import io.mobula.core.control.StateUpdate;
+import io.mobula.core.id.ProcessId;
+import java.util.List;
 
 /** The encoded sizes in bytes of the messages about membership between a node and a driver, for the simulator. */
 public final class AttachMessageSizes {
@@ -8,6 +10,10 @@ public final class AttachMessageSizes {
 
     public static int update(StateUpdate update) {
         return AttachCodec.encode(AttachCodec.NO_ID, new ToDriver.Update(update)).length;
+    }
+
+    public static int followRequest(ProcessId process) {
+        return AttachCodec.encode(AttachCodec.NO_ID, new ToNode.Follow(List.of(process))).length;
     }
 
     public static int confirmation(long index) {

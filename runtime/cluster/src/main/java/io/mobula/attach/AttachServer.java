@@ -50,7 +50,7 @@ public final class AttachServer implements ConnectionConsumer, AutoCloseable {
             DriverLeases leases,
             Capabilities capabilities,
             AttachTiming timing) {
-        var announcements = new Announcements(control::published);
+        var announcements = new Announcements();
         ExecutorService answers = Executors.newVirtualThreadPerTaskExecutor();
         services = new SharedServices(
                 host, control, leases, capabilities, timing, announcements, answers, new HomeRelay(host, answers));

@@ -10,13 +10,12 @@ import io.mobula.call.ClusterGate;
 import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
 import io.mobula.call.VersionRange;
+import io.mobula.control.ControlClient;
 import io.mobula.control.EventFeed;
-import io.mobula.control.FollowRequests;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
-import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
@@ -45,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * <p>When the connection to the home breaks, the driver looks for another home within its grace period; the program
  * notices nothing. The attachment is lost only if no home is found or the cluster has declared the driver dead.
  *
- * <p>Delivery: control events exactly once, in the log's order, across all changes of home.
+ * <p>Delivery: control events exactly once, across all changes of home.
  *
  * <p>Thread safety: any thread. Listeners of events share one thread; listeners for the loss run on another.
  */
@@ -59,19 +58,12 @@ public final class Attachment implements AutoCloseable {
     private final Duration grace;
     private final ToDriver.Started started;
     private final HomeSearch homeSearch;
-    private final EventFeed feed;
+    private final DriverKnowledge knowledge;
     private final DirectoryRequests requests = new DirectoryRequests();
-    private final FollowRequests follows = new FollowRequests();
     private final CompletableFuture<String> lost = new CompletableFuture<>();
     private final CompletableFuture<Void> viewed = new CompletableFuture<>();
 
-    /** Guarded by this, like {@link #confirmed} and {@link #link}. */
-    private PublishedState known = PublishedState.NOTHING;
-
-    private long confirmed;
-    private Link link;
-
-    /** The latest link on which a node has accepted this driver. During a search, {@link #link} is a candidate. */
+    /** The latest link on which a node has accepted this driver. During a search, {@link #current} is a candidate. Guarded by this. */
     private Link accepted;
 
     private volatile boolean closed;
@@ -104,9 +96,8 @@ public final class Attachment implements AutoCloseable {
         this.job = job;
         this.timing = timing;
         this.started = started;
-        this.link = link;
         this.accepted = link;
-        this.feed = new EventFeed();
+        this.knowledge = new DriverKnowledge(started.driver(), link);
         this.grace = started.driverGrace();
         this.homeSearch = new HomeSearch(given, job.host().id(), grace);
     }
@@ -159,7 +150,7 @@ public final class Attachment implements AutoCloseable {
                     limits.toStart(),
                     ToDriver.Started.class);
             var attachment = new Attachment(access, job, timing, given, link, started);
-            inbox.reader.complete(attachment::learn);
+            inbox.reader.complete(update -> attachment.learn(link, update));
             link.awaitState(attachment.viewed, limits.left());
             attachment.watch(link);
             attachment.requests.setHome(link);
@@ -182,8 +173,8 @@ public final class Attachment implements AutoCloseable {
     }
 
     /** The node that represents this driver at present. */
-    public synchronized ProcessId home() {
-        return link.process();
+    public ProcessId home() {
+        return current().process();
     }
 
     /** Proves this driver's identity to any node. */
@@ -210,7 +201,7 @@ public final class Attachment implements AutoCloseable {
 
     /** The latest view from the control log. */
     public ClusterView view() {
-        return feed.view();
+        return knowledge.feed().view();
     }
 
     /** The hashes of the job's files that the first home node did not have. */
@@ -220,7 +211,7 @@ public final class Attachment implements AutoCloseable {
 
     /** Adds a listener for views, deaths and settlements, in the log's order; see {@link EventFeed#subscribe}. */
     public void subscribe(Consumer<ControlEvent> listener) {
-        feed.subscribe(listener);
+        knowledge.feed().subscribe(listener);
     }
 
     /**
@@ -261,19 +252,12 @@ public final class Attachment implements AutoCloseable {
 
     /** Reports that this driver has handled all deaths up to this index (REF-7). Repeated to each new home. */
     public void confirm(long index) {
-        Link current;
-        synchronized (this) {
-            if (index <= confirmed || !known.isWorthConfirming(index)) return;
-            confirmed = index;
-            current = link;
-        }
-        current.tell(new ToNode.Confirm(index));
+        knowledge.confirm(index);
     }
 
-    /** Makes this home, and each later one, follow the job of this driver or executor (CTL-20). */
-    public void follow(ProcessId process) {
-        if (!process.equals(driver()) && follows.add(process, feed.latest()))
-            current().tellSoon(new ToNode.Follow(List.of(process)));
+    /** Makes this home, and each later one, follow this driver or executor; see {@link ControlClient#follow}. */
+    public boolean follow(ProcessId process) {
+        return knowledge.follow(process);
     }
 
     /** Reports which tasks and actors of this driver wait for capacity, so that {@code mobula status} can show them. */
@@ -324,17 +308,10 @@ public final class Attachment implements AutoCloseable {
         });
     }
 
-    private void learn(StateUpdate update) {
-        PublishedState older;
-        PublishedState newer;
-        synchronized (this) {
-            older = known;
-            newer = known.learn(update);
-            known = newer;
-            feed.publish(newer);
-        }
-        if (newer.view().version() > 0) viewed.complete(null);
-        newer.deathOf(driver(), older).ifPresent(why -> lose("the cluster has declared it dead: " + why));
+    private void learn(Link from, StateUpdate update) {
+        Optional<String> death = knowledge.learn(from, update);
+        if (view().version() > 0) viewed.complete(null);
+        death.ifPresent(why -> lose("the cluster has declared it dead: " + why));
     }
 
     private void watch(Link watched) {
@@ -363,19 +340,15 @@ public final class Attachment implements AutoCloseable {
 
     private void settle(Link found) {
         LOG.info("{} is connected to the cluster again, through the node at {}.", driver(), found.node());
-        long handled;
         Function<Link, CompletableFuture<?>> subscribe;
         synchronized (this) {
-            handled = confirmed;
             accepted = found;
             subscribe = subscription;
         }
         if (subscribe != null) {
             var _ = subscribe.apply(found);
         }
-        // the new home may have dropped confirmations that were sent before it accepted the driver
-        found.tell(new ToNode.Confirm(handled));
-        found.tell(new ToNode.Follow(follows.all(feed.latest())));
+        knowledge.moved(found);
         if (!brokenPairs.get().isEmpty()) tellBrokenPairs(brokenPairs);
         watch(found);
         requests.setHome(found);
@@ -386,13 +359,10 @@ public final class Attachment implements AutoCloseable {
     private HomeSearch.Try resumeAt(Address node, Duration timeout) {
         Dialer dialer = dialer(cluster(), Optional.of(driver()), capability(), access, job);
         try {
-            Link candidate = Link.open(dialer, node, timeout, timing, this::learn);
-            ToNode.ResumeJob resume;
-            synchronized (this) {
-                link = candidate; // set it before asking, so that new confirmations go to this node
-                resume = new ToNode.ResumeJob(driver(), capability(), job.name(), known.progress(), confirmed);
-            }
-            ToDriver.Answer answer = candidate.ask(resume, timeout);
+            var inbox = new Inbox();
+            Link candidate = Link.open(dialer, node, timeout, timing, inbox);
+            inbox.reader.complete(update -> learn(candidate, update));
+            ToDriver.Answer answer = candidate.ask(knowledge.moveTo(candidate, capability(), job.name()), timeout);
             if (answer instanceof ToDriver.Done) return new HomeSearch.Try.Taken(candidate);
             candidate.close();
             return answer instanceof ToDriver.Failed failed
@@ -414,8 +384,8 @@ public final class Attachment implements AutoCloseable {
         current().close();
     }
 
-    private synchronized Link current() {
-        return link;
+    private Link current() {
+        return knowledge.home();
     }
 
     /** Leaves the cluster, which then counts the driver as dead. Waits at most two seconds for the node's answer. */
@@ -425,7 +395,7 @@ public final class Attachment implements AutoCloseable {
         closed = true;
         requests.close();
         goodbye(current());
-        feed.close();
+        knowledge.close();
     }
 
     private void goodbye(Link last) {

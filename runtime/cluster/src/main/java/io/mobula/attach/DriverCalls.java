@@ -81,6 +81,7 @@ public final class DriverCalls implements AutoCloseable {
 
     /** Repeats the call until the driver's home answers. Empty if the driver is dead or the call is no longer wanted. */
     Optional<Home> reach(ToNode.CallDriver call, BooleanSupplier wanted) {
+        control.follow(call.driver()); // only its death ends the calls
         Duration pause = FIRST_PAUSE;
         for (int tries = 0; isWanted(call.driver(), wanted); tries++) {
             Optional<ProcessId> known = knownHome(call.driver());

@@ -1,6 +1,5 @@
 package io.mobula.attach;
 
-import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.SessionException;
 import io.mobula.call.Address;
@@ -101,6 +100,7 @@ public final class ExecutorControl extends BaseControlClient {
         feed.publish(known);
         if (known.view().version() > 0) viewed.complete(null);
         for (ControlEvent.Died died : update.deaths()) jobs.remove(died.process());
+        for (ControlEvent.Died died : update.selection().late()) jobs.remove(died.process());
         known.deathOf(self, older).ifPresent(why -> ended(why, onEnd));
     }
 
@@ -138,8 +138,10 @@ public final class ExecutorControl extends BaseControlClient {
     }
 
     @Override
-    public void follow(ProcessId process) {
-        if (follows.add(process, published())) link.tellSoon(new ToNode.Follow(List.of(process)));
+    public boolean follow(ProcessId process) {
+        PublishedState latest = published();
+        if (follows.add(process, latest)) link.tellSoon(new ToNode.Follow(List.of(process)));
+        return latest.follows(process);
     }
 
     /** Borrows resources from the node. {@code borrower} is told what the node lends. */

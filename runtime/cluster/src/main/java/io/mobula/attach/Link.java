@@ -6,8 +6,10 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.attach.AttachCodec.Numbered;
 import io.mobula.call.Address;
+import io.mobula.call.Answer;
 import io.mobula.call.Dialer;
 import io.mobula.call.Purpose;
+import io.mobula.core.control.DeathSelection;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
@@ -32,6 +34,7 @@ import java.util.function.Consumer;
 final class Link implements AutoCloseable {
     private final Address node;
     private final ProcessId process;
+    private final int protocol;
     private final Connection connection;
     private final Consumer<StateUpdate> events;
     private volatile Consumer<ToDriver.Relayed> relayed = _ -> {};
@@ -48,8 +51,9 @@ final class Link implements AutoCloseable {
         public void wantedBack(Demand units) {}
     };
 
-    private Link(Address node, ProcessId process, Connection connection, Consumer<StateUpdate> events) {
-        this.process = process;
+    private Link(Address node, Answer.Welcome welcome, Connection connection, Consumer<StateUpdate> events) {
+        this.process = welcome.self();
+        this.protocol = welcome.version();
         this.node = node;
         this.connection = connection;
         this.events = events;
@@ -62,7 +66,7 @@ final class Link implements AutoCloseable {
 
     /** Uses a connection after its handshake. */
     static Link over(Dialer.Dialed dialed, Address node, AttachTiming timing, Consumer<StateUpdate> events) {
-        var link = new Link(node, dialed.welcome().self(), new Connection(dialed.channel(), timing), events);
+        var link = new Link(node, dialed.welcome(), new Connection(dialed.channel(), timing), events);
         link.connection.startPings(AttachCodec.encode(AttachCodec.NO_ID, new ToNode.Ping()));
         Thread.ofVirtual()
                 .inheritInheritableThreadLocals(false)
@@ -98,6 +102,11 @@ final class Link implements AutoCloseable {
     /** The node at the other end. */
     ProcessId process() {
         return process;
+    }
+
+    /** Whether the node may leave deaths out. One of an earlier release sends them all, and does not answer {@link ToNode.Follow}. */
+    boolean selectsDeaths() {
+        return protocol >= DeathSelection.SINCE_PROTOCOL;
     }
 
     private void read() {

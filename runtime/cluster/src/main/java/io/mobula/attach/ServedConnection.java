@@ -53,7 +53,7 @@ final class ServedConnection {
     /** The node or executor at the other end; empty for all others. */
     private final Optional<ProcessId> member;
 
-    private Optional<Thread> pusher = Optional.empty();
+    private Optional<UpdatePusher> pusher = Optional.empty();
     /** The process that this node represents while it is heard on this connection. */
     private Optional<Attached> attached = Optional.empty();
 
@@ -93,7 +93,7 @@ final class ServedConnection {
             LOG.debug("An attached connection of pid {} on {} has ended: {}", peer.pid(), peer.id(), reason);
         } finally {
             connection.close();
-            pusher.ifPresent(Thread::interrupt);
+            pusher.ifPresent(UpdatePusher::stop);
             attached.ifPresent(who -> services.relay().connectionLost(who.process()));
             attached.ifPresent(Attached::connectionLost);
         }
@@ -106,15 +106,15 @@ final class ServedConnection {
             case ToNode.Confirm confirm -> attached.ifPresent(who -> who.confirm(confirm.index()));
             case ToNode.StartJob start -> {
                 answer(message.id(), start(start));
-                pushFrom(Progress.NONE);
+                pushFrom(Progress.NONE, List.of());
             }
             case ToNode.ResumeJob resume -> {
                 answer(message.id(), resume(resume));
-                pushFrom(resume.known());
+                pushFrom(resume.known(), resume.followed());
             }
             case ToNode.Enlist(ExecutorRegistration who) -> {
                 answer(message.id(), enlist(who));
-                pushFrom(Progress.NONE);
+                pushFrom(Progress.NONE, List.of());
             }
             case ToNode.Queued(var tasks) -> attached.ifPresent(who -> who.queued(tasks));
             case ToNode.BrokenPairs(var pairs) -> attached.ifPresent(who -> who.brokenPairs(pairs));
@@ -134,7 +134,7 @@ final class ServedConnection {
             case ToNode.Status _ ->
                 answer(message.id(), status(services.control().view()));
             case ToNode.WholeStatus _ -> answer(message.id(), status(DirectoryService.wholeView(services.control())));
-            case ToNode.Follow(var processes) -> attached.ifPresent(_ -> processes.forEach(services.control()::follow));
+            case ToNode.Follow(var processes) -> pusher.ifPresent(updates -> updates.follow(processes));
             case ToNode.Memory(int top) -> answer(message.id(), memory(top));
             case ToNode.Submitted(SubmitAsk ask) -> answer(message.id(), submitted(ask));
             case ToNode.Watch(WatchAsk ask) -> answerLater(message.id(), watch(ask));
@@ -282,7 +282,7 @@ final class ServedConnection {
                     refused + "the capability is not this driver's in this cluster. Start a new session.");
         DriverLeases.Lease taken =
                 services.leases().take(leasedDriver(ask.driver(), ask.name()), ask.confirmed(), this::close);
-        if (services.announcements().isDead(ask.driver())) {
+        if (services.control().published().deaths().contains(ask.driver())) {
             services.leases().died(ask.driver());
             return new ToDriver.Failed(
                     ErrorCode.CONNECTION_REFUSED.name(), refused + "it has been declared dead. Start a new session.");
@@ -416,8 +416,9 @@ final class ServedConnection {
     /**
      * Starts to send events. Called after the answer, so that a driver knows its identity before it learns of deaths.
      */
-    private void pushFrom(Progress known) {
-        pusher =
-                attached.map(who -> new UpdatePusher(services.announcements(), connection).start(who.process(), known));
+    private void pushFrom(Progress known, List<ProcessId> followed) {
+        pusher = attached.map(who -> new UpdatePusher.Receiver(who.process(), peerProtocol, known, followed))
+                .map(receiver -> new UpdatePusher(services.control(), services.announcements(), connection, receiver));
+        pusher.ifPresent(UpdatePusher::start);
     }
 }

@@ -36,8 +36,9 @@ sealed interface ToNode {
      * known}.
      *
      * @param confirmed the last death that the driver has handled
+     * @param followed the drivers and executors whose deaths it must not miss (CTL-22)
      */
-    record ResumeJob(ProcessId driver, ByteString capability, String name, Progress known, long confirmed)
+    record ResumeJob(ProcessId driver, ByteString capability, String name, Progress known, long confirmed, List<ProcessId> followed)
             implements ToNode {}
 
     /** Registers an executor. Answered by {@link ToDriver.Enlisted}, followed by all events from the first death on. */
@@ -77,7 +78,7 @@ sealed interface ToNode {
     /** Like {@link Status}, but the view in the answer has the executors of all jobs, if the leader tells them in time. */
     record WholeStatus() implements ToNode {}
 
-    /** Asks the node to follow the jobs of these drivers and executors (CTL-20). There is no answer. */
+    /** Asks the node to follow the jobs of these drivers and executors (CTL-20). An update answers for each of them (CTL-22). */
     record Follow(List<ProcessId> processes) implements ToNode {
         public Follow {
             processes = List.copyOf(processes);

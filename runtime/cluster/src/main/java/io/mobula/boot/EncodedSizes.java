@@ -5,7 +5,7 @@ import io.mobula.attach.AttachMessageSizes;
 import io.mobula.control.ControlMessageSizes;
 import io.mobula.control.codec.EntryCodec;
 import io.mobula.core.control.ControlEntry;
-import io.mobula.core.control.JobProgress;
+import io.mobula.core.control.FollowReport;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
@@ -37,7 +37,7 @@ final class EncodedSizes implements MessageSizes {
 
     @Override
     public int heartbeat(
-            ProcessId node, Progress progress, Map<ProcessId, JobProgress> jobs, Map<ProcessId, Long> confirmations) {
+            ProcessId node, Progress progress, FollowReport jobs, Map<ProcessId, Long> confirmations) {
         return ControlMessageSizes.heartbeat(node, progress, jobs, confirmations);
     }
 
@@ -49,6 +49,11 @@ final class EncodedSizes implements MessageSizes {
     @Override
     public int updateOfDriver(StateUpdate update) {
         return AttachMessageSizes.update(update);
+    }
+
+    @Override
+    public int followRequest(ProcessId process) {
+        return AttachMessageSizes.followRequest(process);
     }
 
     @Override

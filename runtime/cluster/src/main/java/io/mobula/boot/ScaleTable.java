@@ -58,7 +58,7 @@ final class ScaleTable {
                 In a busy second, one driver in a hundred ends; as many start, each with ten tasks and an actor.
                 The seconds include the regular heartbeats. The other events are costs beyond those.
                 At most %,d deaths waited for their settlement. Of %,d deaths, the log keeps %,d and %,d ranges of ids.
-                The unused node keeps %,d records of executors and actors.
+                The unused node keeps %,d records of other jobs.
                 """,
                 report.mostUnsettled(),
                 deaths.last(),

@@ -242,7 +242,7 @@ public final class ClusterDriver implements AutoCloseable {
                 bulk.died(died.process());
                 store.freeAllOf(died.process());
             }
-            case ControlEvent.Settled _, ControlEvent.Directed _ -> {}
+            case ControlEvent.HeardUpTo _, ControlEvent.Settled _, ControlEvent.Directed _ -> {}
         }
         session.process().handleControlEvent(event);
     }

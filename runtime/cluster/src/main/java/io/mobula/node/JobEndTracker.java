@@ -46,7 +46,7 @@ final class JobEndTracker {
             }
             case ControlEvent.Directed(DirectoryChange change) ->
                 change.actors().forEach(this::heard);
-            case ControlEvent.Viewed _, ControlEvent.Settled _ -> {}
+            case ControlEvent.Viewed _, ControlEvent.HeardUpTo _, ControlEvent.Settled _ -> {}
         }
     }
 

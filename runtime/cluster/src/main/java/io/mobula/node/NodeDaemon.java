@@ -196,7 +196,7 @@ public final class NodeDaemon implements AutoCloseable {
             case ControlEvent.Directed(var change) -> {
                 if (role.isObsolete(change, control.self())) drain.retire();
             }
-            case ControlEvent.Settled _, ControlEvent.EarlierDeaths _ -> {}
+            case ControlEvent.HeardUpTo _, ControlEvent.Settled _, ControlEvent.EarlierDeaths _ -> {}
         }
         if (!(event instanceof ControlEvent.Died died) || isWorthRecording(died)) records.heard(event);
         tasks.process().handleControlEvent(event instanceof ControlEvent.Viewed(var view) ? ofJob(view) : event);
@@ -207,8 +207,7 @@ public final class NodeDaemon implements AutoCloseable {
 
     /** The normal ends of drivers and executors are recorded only where the control log is kept, so that they do not fill the logs of all nodes. */
     private boolean isWorthRecording(ControlEvent.Died died) {
-        boolean ofNode = died.process().isNode() && !died.process().isExecutor();
-        return ofNode
+        return died.process().isNodeItself()
                 || died.cause() != ControlEvent.Cause.LEFT
                 || control.journal().isPresent();
     }

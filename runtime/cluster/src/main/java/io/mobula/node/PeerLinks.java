@@ -127,7 +127,7 @@ final class PeerLinks implements AutoCloseable {
                 bulk.died(died.process());
                 drivers.died(died.process());
             }
-            case ControlEvent.Directed _, ControlEvent.Settled _ -> {}
+            case ControlEvent.Directed _, ControlEvent.HeardUpTo _, ControlEvent.Settled _ -> {}
         }
     }
 

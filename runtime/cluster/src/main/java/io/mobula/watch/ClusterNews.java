@@ -73,7 +73,7 @@ public final class ClusterNews {
                 change.groups().forEach(group -> group(group, news));
                 change.actors().forEach(actor -> actor(actor, news));
             }
-            case ControlEvent.Settled _, ControlEvent.EarlierDeaths _ -> {}
+            case ControlEvent.HeardUpTo _, ControlEvent.Settled _, ControlEvent.EarlierDeaths _ -> {}
         }
         return live ? news : List.of();
     }

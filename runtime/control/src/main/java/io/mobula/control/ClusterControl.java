@@ -10,6 +10,7 @@ import io.mobula.core.control.JobProgress;
 import io.mobula.core.control.NamedValues;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
+import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.ValueQuestion;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
@@ -80,6 +81,7 @@ final class ClusterControl extends BaseControlClient {
         feed.subscribe(event -> {
             if (event instanceof ControlEvent.Died died) jobs.remove(died.process());
         });
+        plane.onFirstReplica(this::hearAllDeaths); // control nodes record the ends of all jobs as events
     }
 
     @Override
@@ -112,6 +114,7 @@ final class ClusterControl extends BaseControlClient {
     public CompletionStage<JobSpec> job(ProcessId driver) {
         JobSpec cached = jobs.get(driver);
         if (cached != null) return CompletableFuture.completedFuture(cached);
+        follow(driver); // its death removes it from the cache
         return ask(new ToLeader.Ask.FindJob(driver), requestLimit).thenApply(answer -> switch (answer) {
             case ToAgent.Answer.Found found -> {
                 JobSpec spec = JobSpec.of(found.job());
@@ -147,8 +150,16 @@ final class ClusterControl extends BaseControlClient {
     }
 
     @Override
-    public void follow(ProcessId process) {
-        if (follows.add(process, published())) agent.tell(new AgentCommand.Follow(process));
+    public boolean follow(ProcessId process) {
+        PublishedState known = published();
+        if (follows.add(process, known)) agent.tell(new AgentCommand.Follow(process));
+        return known.follows(process);
+    }
+
+    @Override
+    public Runnable hearAllDeaths() {
+        agent.tell(new AgentCommand.NeedAllDeaths(true));
+        return () -> agent.tell(new AgentCommand.NeedAllDeaths(false));
     }
 
     @Override

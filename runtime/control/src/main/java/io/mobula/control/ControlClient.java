@@ -37,8 +37,20 @@ public interface ControlClient extends AutoCloseable {
      */
     void subscribe(Consumer<ControlEvent> listener);
 
-    /** Makes sure that this process hears of the executors, actors and groups of the job of this driver or executor (CTL-20). Does not block, and is cheap if it hears of them already. */
-    default void follow(ProcessId process) {}
+    /**
+     * Makes sure that this process hears of the death of this driver or executor (CTL-22), and of the executors, actors and groups of its job (CTL-20). Does not block, and is cheap if it hears
+     * of them already.
+     *
+     * @return whether it follows that process by now. If not, an event comes when it does, or when that process is known to be dead
+     */
+    default boolean follow(ProcessId process) {
+        return true;
+    }
+
+    /** Makes this node hear the deaths of all jobs, until the result is run. */
+    default Runnable hearAllDeaths() {
+        return () -> {};
+    }
 
     /** The view with the executors of all jobs. Asks the leader unless this process follows all jobs. */
     default CompletionStage<ClusterView> wholeView() {

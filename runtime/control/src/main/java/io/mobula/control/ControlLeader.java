@@ -385,7 +385,7 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
                 leadership.updates.heartbeat(
                         beat.process(),
                         beat.progress(),
-                        beat.jobs(),
+                        beat.follows(),
                         beat.confirmations().keySet()));
         if (beat.pekko() == ToLeader.PekkoMembership.NOT_JOINED) {
             leadership.pekkoJoin.notInPekko(

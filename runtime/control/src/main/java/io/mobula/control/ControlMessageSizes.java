@@ -1,6 +1,6 @@
 package io.mobula.control;
 
-import io.mobula.core.control.JobProgress;
+import io.mobula.core.control.FollowReport;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
@@ -20,9 +20,9 @@ public final class ControlMessageSizes {
     private ControlMessageSizes() {}
 
     public static int heartbeat(
-            ProcessId node, Progress progress, Map<ProcessId, JobProgress> jobs, Map<ProcessId, Long> confirmations) {
+            ProcessId node, Progress progress, FollowReport follows, Map<ProcessId, Long> confirmations) {
         var beat =
-                new ToLeader.Heartbeat(node, CLUSTER, ToLeader.PekkoMembership.JOINED, progress, jobs, confirmations);
+                new ToLeader.Heartbeat(node, CLUSTER, ToLeader.PekkoMembership.JOINED, progress, follows, confirmations);
         return MessageCodec.encode(beat)
                 .setTerm(LEAD.term())
                 .setAgent(AGENT)

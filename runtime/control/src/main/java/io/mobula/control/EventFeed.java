@@ -6,6 +6,7 @@ import io.mobula.core.control.PublishedState;
 import io.mobula.core.id.ProcessId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -88,25 +89,35 @@ public final class EventFeed implements AutoCloseable {
         return latest.deaths().contains(process);
     }
 
-    /** Publishes a newer state to all listeners. Call it from one thread at a time, with increasing states. */
-    public void publish(PublishedState newer) {
+    /** Publishes a newer state to all listeners. Call it with increasing states. */
+    @SuppressWarnings("ReferenceEquality") // whether this very state is still the latest
+    public synchronized void publish(PublishedState newer) {
+        // A late death may be settled already, so a later state may have forgotten it.
+        boolean hasLate = newer.deaths().lateCount() > latest.deaths().lateCount();
         latest = newer;
         run(() -> {
-            PublishedState now = latest;
-            for (Listener listener : listeners) listener.tell(now);
+            if (hasLate || newer == latest) for (Listener listener : listeners) listener.tell(newer);
         });
     }
 
     /** Adds a listener. It gets {@link ControlEvent.EarlierDeaths} on the calling thread, before this returns, and all other events on the feed's thread. */
     public void subscribe(Consumer<ControlEvent> consumer) {
         var listener = new Listener(consumer);
-        PublishedState atStart = latest;
-        listener.tell(atStart.beginning());
-        run(() -> {
-            listeners.add(listener);
-            listener.tell(atStart); // the latest state may have forgotten some of its deaths
-            listener.tell(latest);
-        });
+        var begun = new CompletableFuture<Void>();
+        PublishedState atStart;
+        synchronized (this) { // so the listener gets exactly the states that are published after this one
+            atStart = latest;
+            run(() -> {
+                begun.join();
+                listeners.add(listener);
+                listener.tell(atStart);
+            });
+        }
+        try {
+            listener.tell(atStart.beginning());
+        } finally {
+            begun.complete(null);
+        }
     }
 
     /** Runs the work on the feed's thread, between two events. Does nothing after the feed was closed. */

@@ -2,35 +2,38 @@ package io.mobula.control;
 
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.id.ProcessId;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 
 /**
- * The jobs that a process has lately asked to follow, so that it asks for each only once (CTL-20).
+ * The drivers and executors that a process has lately asked to follow, so that it asks for each only once (CTL-20, CTL-22).
  *
  * <p>Thread safety: any thread.
  */
 public final class FollowRequests {
-    private static final int REMEMBERED = 1_024;
+    private static final int REMEMBERED = 4_096;
 
-    /** Drivers and executors, oldest first. Guarded by this. */
-    private final LinkedHashSet<ProcessId> asked = new LinkedHashSet<>();
+    /** Oldest first, each with the forgettings of deaths until then: an answer may have been forgotten with them. Guarded by this. */
+    private final LinkedHashMap<ProcessId, Integer> asked = new LinkedHashMap<>();
 
-    /** Notes that the job of this driver or executor is needed. Returns whether the process has to ask for it. */
+    /** Notes that this process and its job are needed. Returns whether the node or the leader has to be asked. */
     public boolean add(ProcessId process, PublishedState known) {
-        if (known.jobs().knows(process)) return false;
+        if (known.follows(process)) return false;
+        boolean hasRecords = process.isExecutor() || known.jobs().knows(process);
+        if (hasRecords && known.deaths().contains(process)) return false;
         synchronized (this) {
-            if (!asked.add(process)) return false;
-            if (asked.size() > REMEMBERED) asked.removeFirst();
-            return true;
+            int forgettings = known.deaths().forgettings();
+            Integer before = asked.put(process, forgettings);
+            if (asked.size() > REMEMBERED) asked.pollFirstEntry();
+            return before == null || before != forgettings;
         }
     }
 
     /** All that a driver's new home must follow: the requests, and the jobs that the driver has heard of and that may still change. */
     public synchronized List<ProcessId> all(PublishedState known) {
         Set<ProcessId> all = known.jobs().unfinished(known.deaths());
-        all.addAll(asked);
+        all.addAll(asked.keySet());
         return List.copyOf(all);
     }
 }

@@ -11,6 +11,7 @@ import io.mobula.control.proto.LeadProto;
 import io.mobula.control.proto.ToAgentProto;
 import io.mobula.control.proto.ToLeaderProto;
 import io.mobula.core.control.ControlEvent.Died;
+import io.mobula.core.control.FollowReport;
 import io.mobula.core.control.JobProgress;
 import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.PublishedState.Progress;
@@ -18,6 +19,7 @@ import io.mobula.core.control.ValueQuestion;
 import io.mobula.core.id.ProcessId;
 import io.mobula.wire.CommonProtos;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -47,10 +49,13 @@ final class MessageCodec {
                         .setView(beat.progress().view())
                         .setDeaths(beat.progress().deaths())
                         .setSettled(beat.progress().settled());
-                new TreeMap<>(beat.jobs()).forEach((job, known) -> {
+                beat.follows().jobs().forEach((job, known) -> {
                     if (job.isNode()) inner.addExecutors(CommonProtos.process(job));
                     else inner.addJobs(job.number()).addJobs(known.executors()).addJobs(known.directory());
                 });
+                if (!beat.follows().wanted().isEmpty()) inner.setWanted(UpdateCodec.processes(beat.follows().wanted()));
+                inner.setHasGaps(beat.follows().hasGaps());
+ beat.follows().allDeaths().ifPresent(inner::setAllDeaths);
                 new TreeMap<>(beat.confirmations())
                         .forEach((process, index) -> inner.addConfirmations(ToLeaderProto.Confirmation.newBuilder()
                                 .setProcess(CommonProtos.process(process))
@@ -127,7 +132,11 @@ final class MessageCodec {
                         CommonProtos.id(beat.getCluster()),
                         beat.getInside() ? ToLeader.PekkoMembership.JOINED : ToLeader.PekkoMembership.NOT_JOINED,
                         new Progress(beat.getView(), beat.getDeaths(), beat.getSettled()),
-                        jobs,
+                        new FollowReport(
+                                jobs,
+                                UpdateCodec.processes(beat.getWanted()),
+                                beat.getHasGaps(),
+                                beat.hasAllDeaths() ? OptionalLong.of(beat.getAllDeaths()) : OptionalLong.empty()),
                         confirmations);
             }
             case REQUEST -> {

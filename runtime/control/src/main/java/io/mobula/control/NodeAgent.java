@@ -6,6 +6,8 @@ import io.mobula.api.error.SessionException;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent.Cause;
+import io.mobula.core.control.DeathSelection;
+import io.mobula.core.control.FollowReport;
 import io.mobula.core.control.FollowedJobs;
 import io.mobula.core.control.NodeConfirmations;
 import io.mobula.core.control.NodeDescription;
@@ -52,6 +54,9 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
 
     private Phase phase = new Phase.Joining();
     private PublishedState known = PublishedState.NOTHING;
+
+    /** The number of parts of this node that need the deaths of all jobs. */
+    private int needsOfAllDeaths;
 
     /**
      * The services and settings with which a node's agent starts.
@@ -126,7 +131,11 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
             case AgentCommand.Beat _ -> beat();
             case AgentCommand.Confirm confirm -> confirmations.confirmed(confirm.process(), confirm.index());
             case AgentCommand.Release release -> confirmations.remove(release.process());
-            case AgentCommand.Follow(ProcessId process) -> jobs.follow(process);
+            case AgentCommand.Follow(ProcessId process) -> publish(jobs.follow(known, process), false);
+            case AgentCommand.NeedAllDeaths(boolean begins) -> {
+                needsOfAllDeaths += begins ? 1 : -1;
+                publish(jobs.needAllDeaths(known, needsOfAllDeaths > 0), false);
+            }
             case AgentCommand.Submit submit -> submit(submit.pending());
             case AgentCommand.Quarantined quarantined -> {
                 boolean byControl = setup.contacts().all().stream()
@@ -204,7 +213,9 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
                 && one.ask() instanceof ToLeader.Ask.StartJob start
                 && start.job().home().equals(alive.self());
         boolean own = atHome || one.ask() instanceof ToLeader.Ask.StartExecutor;
-        if (own) confirmations.add(started.process());
+        if (!own) return;
+        confirmations.add(started.process());
+        publish(jobs.expect(known, started.process()), false);
     }
 
     private void reject(ToAgent.Rejected rejected) {
@@ -226,13 +237,19 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
     }
 
     private void learn(ToAgent.Update update) {
-        PublishedState newer = jobs.learn(known, update.changes());
         setup.feed().setHasAllJobs(update.allJobs());
         setup.feed().raiseProtocol(update.protocol());
-        if (newer.progress().equals(known.progress())) return;
+        publish(jobs.learn(known, update.changes()), update.prompt());
+    }
+
+    @SuppressWarnings("ReferenceEquality") // every change makes a new object
+    private void publish(PublishedState newer, boolean prompt) {
+        if (newer.progress().equals(known.progress())
+                && newer.following() == known.following()
+                && newer.deaths() == known.deaths()) return;
         PublishedState older = known;
         known = newer;
-        confirmations.learned(newer, update.prompt());
+        confirmations.learned(newer, prompt);
         setup.feed().publish(newer);
         if (phase instanceof Phase.Alive alive)
             newer.deathOf(alive.self(), older).ifPresent(this::die);
@@ -305,10 +322,15 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
                         alive.cluster(),
                         pekkoMembership(),
                         known.progress(),
-                        jobs.report(),
+                        followReport(),
                         confirmations.report()));
             case Phase.Leaving _, Phase.Over _ -> {}
         }
+    }
+
+    private FollowReport followReport() {
+        FollowReport report = jobs.report(known);
+        return setup.feed().protocol() >= DeathSelection.SINCE_PROTOCOL ? report : FollowReport.of(report.jobs());
     }
 
     /** Sends the requests that were not sent yet. Does nothing until the node is registered. */

@@ -3,9 +3,9 @@ package io.mobula.control;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent.Cause;
+import io.mobula.core.control.FollowReport;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.JobProgress;
-import io.mobula.core.control.NamedValues;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.Operation;
@@ -47,7 +47,6 @@ sealed interface ToLeader {
      * Says that a node is alive, which events it has received, and which deaths its processes have handled.
      *
      * @param pekko whether the node is a member of the Pekko cluster
-     * @param jobs the progress of the jobs that the node follows or asks for (CTL-20)
      * @param confirmations the last death handled by each process that the node reports for (REF-7), including the node itself
      */
     record Heartbeat(
@@ -55,11 +54,10 @@ sealed interface ToLeader {
             UUID cluster,
             PekkoMembership pekko,
             Progress progress,
-            Map<ProcessId, JobProgress> jobs,
+            FollowReport follows,
             Map<ProcessId, Long> confirmations)
             implements ToLeader {
         public Heartbeat {
-            jobs = Map.copyOf(jobs);
             confirmations = Map.copyOf(confirmations);
         }
     }

@@ -71,6 +71,7 @@ public final class BulkLinks implements AutoCloseable {
 
     public BulkPeer peer(ProcessId id) {
         if (dead.contains(id)) return gone(id);
+        if (!peers.containsKey(id)) addresses.follow(id);
         return peers.computeIfAbsent(id, peer -> new BulkPeer(peer, host, this::down, BulkPeer.RESUME_GRACE));
     }
 
@@ -219,7 +220,7 @@ public final class BulkLinks implements AutoCloseable {
         }
     }
 
-    /** Sets the processes that died before this one started. */
+    /** Replaces the processes that are known to be dead. */
     public void diedEarlier(ProcessSet processes) {
         dead.startWith(processes);
     }

@@ -49,6 +49,11 @@ public final class Reachability implements PeerAddresses {
         return addresses.of(peer);
     }
 
+    /** Makes sure that this process hears of the peer's death, which ends all waits for it and frees what is kept for it (CTL-22). */
+    void follow(ProcessId peer) {
+        addresses.follow(peer);
+    }
+
     /** Offers no detour to a process on this machine, because no network lies between. */
     @Override
     public List<Detour> detours(ProcessId peer) {

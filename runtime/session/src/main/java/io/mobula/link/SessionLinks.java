@@ -126,6 +126,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
 
     /** Keeps a message for a driver, and asks the driver to dial. */
     private void keep(ProcessId driver, Message message) {
+        reachability.follow(driver);
         ArrayDeque<Message> queue = waiting.computeIfAbsent(driver, _ -> new ArrayDeque<>());
         synchronized (queue) {
             MessageChannel channel = accepted.get(driver);
@@ -141,6 +142,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
     }
 
     private MessageChannel accept(Session session) {
+        reachability.follow(session.peer());
         var channel = new MessageChannel(self, session, message -> heard(session.peer(), message));
         open.put(session, channel);
         ArrayDeque<Message> queue = waiting.computeIfAbsent(session.peer(), _ -> new ArrayDeque<>());
@@ -226,7 +228,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
         reachability.fetchRepeated(failed);
     }
 
-    /** Sets the processes that died before this one started. */
+    /** Replaces the processes that are known to be dead. */
     public void diedEarlier(ProcessSet processes) {
         dead.startWith(processes);
         sessions.diedEarlier(processes);

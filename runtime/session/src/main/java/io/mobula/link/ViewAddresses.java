@@ -18,16 +18,16 @@ public final class ViewAddresses implements PeerAddresses {
     private static final Logger LOG = LoggerFactory.getLogger(ViewAddresses.class);
 
     private final String host;
-    private final Consumer<ProcessId> onUnknownExecutor;
+    private final Consumer<ProcessId> follower;
     private volatile ClusterView view = ClusterView.EMPTY;
 
     /** Node names by node number. Names of nodes that have left are kept, because messages may still mention them. */
     private final Map<Integer, String> names = new ConcurrentHashMap<>();
 
-    /** @param onUnknownExecutor is told of executors whose address is wanted and not in the view */
-    public ViewAddresses(String host, Consumer<ProcessId> onUnknownExecutor) {
+    /** @param follower makes this process follow a driver or an executor that is not in the view, so that it hears its address or its death */
+    public ViewAddresses(String host, Consumer<ProcessId> follower) {
         this.host = host;
-        this.onUnknownExecutor = onUnknownExecutor;
+        this.follower = follower;
     }
 
     public void viewed(ClusterView newer) {
@@ -47,8 +47,12 @@ public final class ViewAddresses implements PeerAddresses {
     @Override
     public Optional<Address> of(ProcessId peer) {
         for (ClusterView.Node node : view.processes()) if (node.process().equals(peer)) return of(node);
-        if (peer.isExecutor()) onUnknownExecutor.accept(peer);
+        if (peer.isExecutor()) follower.accept(peer);
         return Optional.empty();
+    }
+
+    void follow(ProcessId peer) {
+        if (!peer.isNodeItself()) follower.accept(peer);
     }
 
     /** Returns no address if the node announced an invalid one, so that callers need not handle the exception. */

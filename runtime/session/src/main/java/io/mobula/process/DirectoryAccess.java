@@ -108,9 +108,9 @@ public final class DirectoryAccess {
         learn(new ActorRecord(spec, Long.MAX_VALUE, 1, new ActorRecord.Dead(cause, why, Opaque.EMPTY)));
     }
 
-    /** Makes sure that this process hears of the changes of the job's actors and groups. */
-    public void follow(ProcessId job) {
-        client.follow(job);
+    /** See {@link DirectoryClient#follow}. */
+    public boolean follow(ProcessId process) {
+        return client.follow(process);
     }
 
     /** Takes a record from an answer, and sees to it that later ones follow. */

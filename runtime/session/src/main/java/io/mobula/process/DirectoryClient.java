@@ -5,11 +5,12 @@ import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.process.ProcessEffects;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Sends requests to the directory of actors and groups. */
 @FunctionalInterface
@@ -22,8 +23,14 @@ public interface DirectoryClient {
      */
     CompletionStage<DirectoryReply> ask(DirectoryRequest request);
 
-    /** Makes sure that this process hears of the changes of the job's actors and groups (CTL-20). Cheap if it does already. */
-    default void follow(ProcessId job) {}
+    /**
+     * Makes sure that this process hears of the death of this driver or executor, and of the changes of its job's actors and groups. Cheap if it does already.
+     *
+     * @return see {@link ProcessEffects#follow}
+     */
+    default boolean follow(ProcessId process) {
+        return true;
+    }
 
     /** Asks for the cluster's protocol version. Empty if the directory is not replicated, so that no version limits its use. */
     default CompletionStage<OptionalInt> protocol() {
@@ -33,7 +40,7 @@ public interface DirectoryClient {
     /** A client of a cluster, where a process hears only of the jobs that it follows. */
     static DirectoryClient of(
             DirectoryClient requests,
-            Consumer<ProcessId> follower,
+            Predicate<ProcessId> follower,
             Function<Operation, CompletionStage<OperationAnswer>> operations) {
         return new DirectoryClient() {
             @Override
@@ -42,8 +49,8 @@ public interface DirectoryClient {
             }
 
             @Override
-            public void follow(ProcessId job) {
-                follower.accept(job);
+            public boolean follow(ProcessId process) {
+                return follower.test(process);
             }
 
             @Override

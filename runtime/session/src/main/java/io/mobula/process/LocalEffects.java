@@ -75,6 +75,11 @@ final class LocalEffects implements ProcessEffects {
     }
 
     @Override
+    public boolean follow(ProcessId other) {
+        return process.directory().follow(other);
+    }
+
+    @Override
     public void prepare(Runnable done) {
         preparation.accept(done);
     }

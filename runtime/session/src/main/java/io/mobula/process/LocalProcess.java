@@ -114,7 +114,7 @@ public final class LocalProcess implements AutoCloseable {
             case ControlEvent.Died died -> effects.hosted.callerDied(died.process());
             case ControlEvent.Viewed _ -> core.refs().accept(new RefEvent.ReplicaNodesChanged(replicaNodes.get()));
             case ControlEvent.EarlierDeaths earlier -> effects.hosted.diedEarlier(earlier.processes());
-            case ControlEvent.Settled _ -> {}
+            case ControlEvent.HeardUpTo _, ControlEvent.Settled _ -> {}
         }
     }
 

@@ -29,6 +29,8 @@ final class SimChecks {
     }
 
     void started(ProcessId host, HostedTask task) {
+        if (control.isSettled(task.owner) && !control.isDead(host))
+            throw new IllegalStateException("REF-14: " + host + " begins " + task + ", whose owner's death is settled");
         SimResult result = world.resultOf(task);
         result.starts++;
         if (!result.isCall() && !result.demand.fitsIn(SimResources.capacity(host)))

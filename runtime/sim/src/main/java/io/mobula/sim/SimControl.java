@@ -5,6 +5,7 @@ import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlState;
+import io.mobula.core.control.DeathList;
 import io.mobula.core.control.DirectoryLeader;
 import io.mobula.core.control.Draining;
 import io.mobula.core.control.EntryAnswer;
@@ -99,6 +100,12 @@ final class SimControl {
         return state.published().deaths().contains(id);
     }
 
+    /** Whether the process is dead, and its death is settled. */
+    boolean isSettled(ProcessId id) {
+        DeathList deaths = state.published().deaths();
+        return isDead(id) && deaths.after(deaths.settled()).stream().noneMatch(died -> died.process().equals(id));
+    }
+
     private boolean isMember(ProcessId node) {
         return state.members().containsKey(node);
     }
@@ -111,9 +118,9 @@ final class SimControl {
         updates.confirmed(process, index);
     }
 
-    /** Makes the process follow the job, as it does for each actor or group that it uses. */
-    void follow(ProcessId process, ProcessId job) {
-        updates.follow(process, job);
+    /** Makes the process follow the job, as it does for each peer, actor or group that it uses. Returns whether it does so by now. */
+    boolean follow(ProcessId process, ProcessId job) {
+        return updates.follow(process, job);
     }
 
     private void settle() {
@@ -178,20 +185,26 @@ final class SimControl {
     }
 
     void crashed(SimProcess process) {
-        process.kill();
         world.network().died(process.self());
-        int number = process.self().number();
         if (!process.self().isNode()) {
-            world.timeline()
-                    .after(
-                            NODE_TIMEOUT,
-                            "control declares " + process.self(),
-                            () -> log(new ControlEntry.DriverDown(process.self(), Cause.SESSION_LOST, "simulated")));
+            vanished(process);
             return;
         }
+        process.kill();
+        int number = process.self().number();
         if (random.nextBoolean()) declareLater(process.self());
         world.timeline()
                 .after(random.nextLong(100_000_000, 900_000_000), "node " + number + " restarts", () -> join(number));
+    }
+
+    /** Ends a driver. The messages that it has sent still arrive, unless the network was told of its death. */
+    void vanished(SimProcess driver) {
+        driver.kill();
+        world.timeline()
+                .after(
+                        NODE_TIMEOUT,
+                        "control declares " + driver.self(),
+                        () -> log(new ControlEntry.DriverDown(driver.self(), Cause.SESSION_LOST, "simulated")));
     }
 
     /** Drains a node. It restarts once it is empty; if the time limit comes first, the drain is cancelled. */

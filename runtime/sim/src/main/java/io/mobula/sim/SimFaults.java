@@ -1,9 +1,10 @@
 package io.mobula.sim;
 
+import io.mobula.core.id.ProcessId;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Injects random crashes, pauses, network partitions and drains. */
+/** Injects random crashes, pauses, network partitions, drains, and messages of dead drivers. */
 final class SimFaults {
     private final SimWorld world;
     private final SimControl control;
@@ -19,6 +20,17 @@ final class SimFaults {
         int faults = random.nextInt(10);
         for (int i = 0; i < faults; i++)
             world.timeline().at(random.nextLong(until * 3 / 4), "fault", this::injectFault);
+        if (random.nextInt(3) == 0) world.timeline().at(random.nextLong(until / 4), "a visit", this::visit);
+    }
+
+    /** Starts a driver that ends while its first messages are stuck in the network. They arrive later, often after its death is settled. */
+    private void visit() {
+        SimProcess driver = control.startDriver();
+        long stuckNanos = random.nextLong(100_000_000, 2_500_000_000L);
+        for (ProcessId other : world.processes().keySet()) world.network().partition(driver.self(), other, stuckNanos);
+        var user = new SimUser(driver, world, random.split());
+        for (int i = 0; i < 3; i++) driver.later(random.nextLong(1_000, 1_000_000), "submit", user::submit);
+        world.timeline().after(50_000_000, "the visit ends", () -> control.vanished(driver));
     }
 
     private void injectFault() {

@@ -30,6 +30,9 @@ public final class SimProbes {
     public static final String SETTLED_BEFORE_LATER_DEATH = "a death was settled before a later one";
     public static final String VIEW_IN_PARTS = "a view came in parts";
     public static final String JOB_ASKED_FOR = "a process asked for a job that it had not been told of";
+    public static final String DEATH_LEFT_OUT = "a process was not told of a death";
+    public static final String LATE_DEATH = "a process heard of a death only when it asked";
+    public static final String DEAD_FORGOTTEN = "a process forgot that another one is dead";
     public static final String EARLIER_DEATHS = "a new process was told of earlier deaths";
 
     private final TreeMap<String, Integer> reached = new TreeMap<>();

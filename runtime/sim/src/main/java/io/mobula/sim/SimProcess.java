@@ -150,7 +150,7 @@ final class SimProcess implements ProcessEffects {
                 case ControlEvent.Viewed(ClusterView view) ->
                     core.refs().accept(new RefEvent.ReplicaNodesChanged(SimControl.replicaNodes(view)));
                 case ControlEvent.EarlierDeaths earlier -> dead.startWith(earlier.processes());
-                case ControlEvent.Settled _ -> {}
+                case ControlEvent.HeardUpTo _, ControlEvent.Settled _ -> {}
             }
         });
     }
@@ -218,8 +218,14 @@ final class SimProcess implements ProcessEffects {
     }
 
     @Override
+    public boolean follow(ProcessId other) {
+        return world.control().follow(self, other);
+    }
+
+    @Override
     public boolean send(ProcessId to, Message message) {
         if (dead.contains(to)) return false;
+        follow(to);
         if (message instanceof Message.Push push) {
             SimResult result = tasks.results().get(push.task());
             if (result != null) result.hosts.add(to);

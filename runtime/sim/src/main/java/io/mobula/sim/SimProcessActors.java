@@ -48,7 +48,7 @@ final class SimProcessActors {
                     && random.nextInt(30) > 0) {
                 if (restorable != null) {
                     restorable.restore(creation);
-                    restorable.callersDied(dead::contains);
+                    restorable.callersDied(this::isDead);
                     restorables.add(restorable);
                 }
                 instance.made = true;
@@ -83,6 +83,12 @@ final class SimProcessActors {
                 process.core().calls().accept(new CallEvent.Forgotten(actor));
             }
         });
+    }
+
+    private boolean isDead(ProcessId caller) {
+        if (dead.contains(caller)) return true;
+        process.follow(caller);
+        return false;
     }
 
     void callerDied(ProcessId caller) {

@@ -2,8 +2,8 @@ package io.mobula.sim;
 
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlState;
+import io.mobula.core.control.FollowReport;
 import io.mobula.core.control.FollowedJobs;
-import io.mobula.core.control.JobProgress;
 import io.mobula.core.control.NodeConfirmations;
 import io.mobula.core.control.NodeUpdates;
 import io.mobula.core.control.NodeUpdates.Delivery;
@@ -60,8 +60,8 @@ final class SimUpdates {
         agents.put(process.self(), agent);
         agent.confirmations.add(process.self());
         if (!process.self().isNode())
-            agent.jobs.follow(process.self()); // a real driver has a home, which follows its job
-        List<Delivery> first = updates.heartbeat(process.self(), Progress.NONE, Map.of(), List.of(process.self()));
+            agent.known = agent.jobs.follow(agent.known, process.self()); // a real driver has a home, which follows its job
+        List<Delivery> first = updates.heartbeat(process.self(), Progress.NONE, agent.jobs.report(agent.known), List.of(process.self()));
         first.forEach(part -> learn(agent, part));
         send(first); // a slow start asks twice
     }
@@ -81,13 +81,18 @@ final class SimUpdates {
         if (agent.confirmations.isDue()) heartbeat(agent);
     }
 
-    void follow(ProcessId process, ProcessId job) {
+    boolean follow(ProcessId process, ProcessId job) {
         Agent agent = agents.get(process);
-        if (agent == null || agent.known.jobs().knows(job)) return;
-        agent.jobs.follow(job);
-        if (!agent.jobs.isDue()) return;
-        world.reached(SimProbes.JOB_ASKED_FOR);
-        heartbeat(agent);
+        if (agent == null) return false;
+        if (agent.known.follows(job)) return true;
+        world.timeline().after(random.nextLong(1_000, 200_000), process + " asks for " + job, () -> {
+            if (!agent.process.isAlive()) return;
+            publish(agent, agent.jobs.follow(agent.known, job), false);
+            if (!agent.jobs.isDue()) return;
+            world.reached(SimProbes.JOB_ASKED_FOR);
+            heartbeat(agent);
+        });
+        return false;
     }
 
     void heartbeats() {
@@ -98,13 +103,13 @@ final class SimUpdates {
     boolean allAreUpToDate() {
         return agents.values().stream()
                 .allMatch(agent -> !agent.process.isAlive()
-                        || updates.isUpToDate(agent.process.self(), agent.known.progress(), agent.jobs.report()));
+                        || updates.isUpToDate(agent.process.self(), agent.known.progress(), agent.jobs.report(agent.known)));
     }
 
     private void heartbeat(Agent agent) {
         ProcessId from = agent.process.self();
         Progress progress = agent.known.progress();
-        Map<ProcessId, JobProgress> jobs = agent.jobs.report();
+        FollowReport jobs = agent.jobs.report(agent.known);
         Map<ProcessId, Long> confirmations = new TreeMap<>(agent.confirmations.report());
         carry(from + " reports " + progress, () -> {
             if (!agents.containsKey(from)) return;
@@ -124,13 +129,32 @@ final class SimUpdates {
 
     private void learn(Agent agent, Delivery delivery) {
         if (!agent.process.isAlive()) return;
+        PublishedState newer = agent.jobs.learn(agent.known, delivery.update());
+        if (delivery.update().lastDeath() > newer.deaths().last()) world.reached(SimProbes.UPDATE_AFTER_GAP);
+        if (newer.view().version() < newer.membership().version()) world.reached(SimProbes.VIEW_IN_PARTS);
+        if (newer.deaths().lateCount() > agent.known.deaths().lateCount()) world.reached(SimProbes.LATE_DEATH);
+        if (newer.deaths().last() - agent.known.deaths().last() > delivery.update().deaths().size()
+                && delivery.update().earlier().isEmpty()) world.reached(SimProbes.DEATH_LEFT_OUT);
+        publish(agent, newer, delivery.prompt());
+        if (!world.isHealed() && random.nextInt(4) == 0) forget(agent);
+    }
+
+    /** Forgets at once what a real process forgets after hundreds of deaths. */
+    private void forget(Agent agent) {
+        PublishedState fewer = agent.known.forgetting(0);
+        for (ProcessId process : world.processes().keySet())
+            if (agent.known.deaths().contains(process) && !fewer.deaths().contains(process))
+                world.reached(SimProbes.DEAD_FORGOTTEN);
+        publish(agent, fewer, false);
+    }
+
+    private void publish(Agent agent, PublishedState newer, boolean prompt) {
         PublishedState older = agent.known;
-        agent.known = agent.jobs.learn(older, delivery.update());
-        if (delivery.update().lastDeath() > agent.known.deaths().last()) world.reached(SimProbes.UPDATE_AFTER_GAP);
-        if (agent.known.view().version() < agent.known.membership().version()) world.reached(SimProbes.VIEW_IN_PARTS);
-        agent.confirmations.learned(agent.known, delivery.prompt());
-        for (ControlEvent event : agent.known.eventsAfter(older)) {
-            if (event instanceof ControlEvent.EarlierDeaths) world.reached(SimProbes.EARLIER_DEATHS);
+        agent.known = newer;
+        agent.confirmations.learned(newer, prompt);
+        for (ControlEvent event : newer.eventsAfter(older)) {
+            if (event instanceof ControlEvent.EarlierDeaths && older.progress().isNew())
+                world.reached(SimProbes.EARLIER_DEATHS);
             agent.process.control(event);
         }
     }

@@ -49,7 +49,7 @@ final class SimUser {
         }
     }
 
-    private void submit() {
+    void submit() {
         var arguments = new ArrayList<SimResult>();
         for (int n = random.nextInt(4); n > 1 && !mine.isEmpty(); n--) {
             SimResult argument = mine.get(random.nextInt(mine.size()));

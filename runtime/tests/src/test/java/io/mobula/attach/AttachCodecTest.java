@@ -71,7 +71,7 @@ class AttachCodecTest {
         for (ToNode message : List.of(
                 new ToNode.StartJob("job", MANIFEST, new ClassVersion("com/acme/Main.class", 69, 65_535)),
                 new ToNode.StartJob("job", MANIFEST, ClassVersion.NONE),
-                new ToNode.ResumeJob(DRIVER, CAPABILITY, "job", new Progress(4, 9, 8), 9),
+                new ToNode.ResumeJob(DRIVER, CAPABILITY, "job", new Progress(4, 9, 8), 9, List.of(DRIVER)),
                 new ToNode.Follow(List.of(DRIVER, NODE)),
                 new ToNode.WholeStatus(),
                 new ToNode.Confirm(5),
@@ -140,7 +140,7 @@ class AttachCodecTest {
 
     @Test
     void theEncodingIsStable() {
-        var resume = new ToNode.ResumeJob(DRIVER, CAPABILITY, "job", new Progress(4, 9, 8), 9);
+        var resume = new ToNode.ResumeJob(DRIVER, CAPABILITY, "job", new Progress(4, 9, 8), 9, List.of(DRIVER));
         String hex = HexFormat.of().formatHex(AttachCodec.encode(3, resume));
         assertEquals(
                 "0803" + "1a29" + "0a06080110072001" + "121030313233343536373839616263646566" + "1a036a6f62"
@@ -153,7 +153,7 @@ class AttachCodecTest {
         assertThrows(AttachProtocolException.class, () -> AttachCodec.toNode(new byte[] {8, 1}));
         assertThrows(AttachProtocolException.class, () -> AttachCodec.toDriver(new byte[] {8, 1}));
         assertThrows(AttachProtocolException.class, () -> AttachCodec.toNode(new byte[] {-1, -1, 3}));
-        byte[] ahead = AttachCodec.encode(1, new ToNode.ResumeJob(DRIVER, CAPABILITY, "", Progress.NONE, 1));
+        byte[] ahead = AttachCodec.encode(1, new ToNode.ResumeJob(DRIVER, CAPABILITY, "", Progress.NONE, 1, List.of()));
         AttachProtocolException e = assertThrows(AttachProtocolException.class, () -> AttachCodec.toNode(ahead));
         assertTrue(e.getMessage().contains("heard 0 deaths and confirms 1"), e.getMessage());
     }

@@ -164,7 +164,7 @@ class DriverLivesTest {
                 ByteString guess = ByteString.copyFromUtf8("0123456789abcdef");
                 var answer = assertInstanceOf(
                         ToDriver.Failed.class,
-                        thief.ask(new ToNode.ResumeJob(driver.driver(), guess, "x", Progress.NONE, 0), PATIENCE));
+                        thief.ask(new ToNode.ResumeJob(driver.driver(), guess, "x", Progress.NONE, 0, List.of()), PATIENCE));
                 assertTrue(answer.text().contains("the capability is not this driver's"), answer.text());
                 List<Died> heard = deathsHeardBy(driver);
                 nodes.addDeath();
@@ -181,7 +181,7 @@ class DriverLivesTest {
                     Link after = nodes.link(node, HERE)) {
                 ProcessId driver = nodes.startOver(before);
                 ByteString capability = new Capabilities(CLUSTER, TOKEN).of(driver);
-                after.ask(new ToNode.ResumeJob(driver, capability, "job", Progress.NONE, 0), PATIENCE);
+                after.ask(new ToNode.ResumeJob(driver, capability, "job", Progress.NONE, 0, List.of()), PATIENCE);
                 before.broken()
                         .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                         .join();
@@ -218,7 +218,7 @@ class DriverLivesTest {
                 ByteString capability = new Capabilities(CLUSTER, TOKEN).of(dead);
                 var answer = assertInstanceOf(
                         ToDriver.Failed.class,
-                        link.ask(new ToNode.ResumeJob(dead, capability, "job", Progress.NONE, 0), PATIENCE));
+                        link.ask(new ToNode.ResumeJob(dead, capability, "job", Progress.NONE, 0, List.of()), PATIENCE));
                 assertTrue(answer.text().contains("declared dead"), answer.text());
             }
         }

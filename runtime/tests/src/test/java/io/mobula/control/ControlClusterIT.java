@@ -13,6 +13,7 @@ import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.ControlEvent.Settled;
+import io.mobula.core.control.FollowReport;
 import io.mobula.core.control.Membership;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.StateUpdate;
@@ -109,7 +110,7 @@ class ControlClusterIT extends ControlClusterFixture {
                             Props.empty());
             var impossible = new PublishedState.Progress(0, -5, 0);
             for (ToLeader message : List.of(
-                    new ToLeader.Heartbeat(A, cluster, ToLeader.PekkoMembership.JOINED, impossible, Map.of(), Map.of()),
+                    new ToLeader.Heartbeat(A, cluster, ToLeader.PekkoMembership.JOINED, impossible, FollowReport.NOTHING, Map.of()),
                     new ToLeader.QueryKeeper(cluster, TOKEN)))
                 other.leaderAt("127.0.0.1:" + port).tell(new LeaderCommand.FromAgent(self, 0, message));
             assertInstanceOf(ToAgent.KeeperState.class, await(answered));

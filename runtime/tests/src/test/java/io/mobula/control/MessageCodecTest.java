@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mobula.api.error.ErrorCode;
+import io.mobula.control.codec.UpdateCodec;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlEvent.Died;
+import io.mobula.core.control.DeathSelection;
 import io.mobula.core.control.Draining;
 import io.mobula.core.control.ExecutorChange;
+import io.mobula.core.control.FollowReport;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.JobChange;
 import io.mobula.core.control.JobProgress;
@@ -36,6 +39,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -55,13 +59,31 @@ class MessageCodecTest {
             "m#1",
             new Release("0.2.0", 2, 3));
 
+    private static final ProcessId EXECUTOR = new ProcessId(ProcessId.Kind.NODE, 2, 8, 3);
     private static final ToLeader.Heartbeat BEAT = new ToLeader.Heartbeat(
             NODE,
             ID,
             ToLeader.PekkoMembership.JOINED,
             new Progress(4, 5, 6),
-            Map.of(DRIVER, new JobProgress(2, 7)),
+            FollowReport.of(Map.of(DRIVER, new JobProgress(2, 7))),
             Map.of(NODE, 1L, DRIVER, 0L));
+
+    @Test
+    void decodesAnUpdateThatLeavesDeathsOut() {
+        var first = new ControlEvent.Died(7, DRIVER, Cause.LEFT, "goodbye");
+        var second = new ControlEvent.Died(300, EXECUTOR, Cause.CRASHED, "exit code 1");
+        var earlier = new ControlEvent.EarlierDeaths(6, ProcessSet.EMPTY.with(NODE));
+        var selection = new DeathSelection(
+                OptionalLong.of(0),
+                List.of(DRIVER, EXECUTOR),
+                List.of(EXECUTOR),
+                List.of(second),
+                Optional.of(new DeathSelection.Backlog(Optional.of(earlier), List.of(first))));
+        var update = new StateUpdate(
+                Optional.empty(), List.of(first, second), 301, 5, Optional.empty(), List.of(), selection);
+
+        assertEquals(update, UpdateCodec.decode(UpdateCodec.encode(update)));
+    }
 
     @Test
     void decodesEveryMessageToTheLeader() throws Exception {
@@ -75,7 +97,7 @@ class MessageCodecTest {
                         ID,
                         BEAT.pekko(),
                         Progress.NONE,
-                        Map.of(new ProcessId(ProcessId.Kind.NODE, 2, 8, 3), JobProgress.NONE),
+                        new FollowReport(Map.of(EXECUTOR, JobProgress.NONE), List.of(DRIVER, EXECUTOR), true, OptionalLong.of(0)),
                         Map.of()),
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.StartJob(JOB)),
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.FindJob(DRIVER)),

@@ -9,14 +9,14 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 
-/** Converts the deaths of an update to and from Protobuf. Every process gets every death, so one with a common reason takes only a few bytes. */
+/** Converts the deaths of an update to and from Protobuf. Many processes get the same deaths, so one with a common reason takes only a few bytes. */
 final class DeathsCodec {
     /** Stands for the process in a reason. */
     private static final ProcessId ANYBODY = ProcessId.driver(0);
 
     private DeathsCodec() {}
 
-    /** @param deaths at least one, with consecutive indexes */
+    /** @param deaths at least one, in the order of the log */
     static StateUpdateProto.Deaths encode(List<Died> deaths) {
         var proto =
                 StateUpdateProto.Deaths.newBuilder().setFirst(deaths.getFirst().index());
@@ -31,6 +31,9 @@ final class DeathsCodec {
             proto.addNumbers(2 * position + (process.isNode() ? 1 : 0)).addNumbers(process.number());
             if (process.isNode()) proto.addNumbers(process.executor()).addNumbers(process.incarnation());
         }
+        if (deaths.getLast().index() - deaths.getFirst().index() >= deaths.size())
+            for (int i = 0; i < deaths.size(); i++)
+                proto.addGaps(i == 0 ? 0 : deaths.get(i).index() - deaths.get(i - 1).index() - 1);
         return proto.build();
     }
 
@@ -41,6 +44,7 @@ final class DeathsCodec {
                         .build()))
                 .toList();
         var deaths = new ArrayList<Died>();
+        long index = proto.getFirst();
         for (Iterator<Integer> numbers = proto.getNumbersList().iterator(); numbers.hasNext(); ) {
             int first = numbers.next();
             if (first < 0 || first / 2 >= reasons.size()) throw new IllegalArgumentException("a death has no reason");
@@ -48,8 +52,8 @@ final class DeathsCodec {
                     ? ProcessId.driver(next(numbers))
                     : new ProcessId(ProcessId.Kind.NODE, next(numbers), next(numbers), next(numbers));
             Died reason = reasons.get(first / 2);
-            deaths.add(
-                    new Died(proto.getFirst() + deaths.size(), process, reason.cause(), reason.detail(), reason.ran()));
+            if (deaths.size() < proto.getGapsCount()) index += proto.getGaps(deaths.size());
+            deaths.add(new Died(index++, process, reason.cause(), reason.detail(), reason.ran()));
         }
         return deaths;
     }

@@ -7,6 +7,7 @@ import io.mobula.core.control.ControlState.Member;
 import io.mobula.core.control.ControlState.NodeIdentity;
 import io.mobula.core.control.DeathList;
 import io.mobula.core.control.ExecutorTable;
+import io.mobula.core.control.Following;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.JobRecords;
 import io.mobula.core.control.Membership;
@@ -18,7 +19,6 @@ import io.mobula.wire.CommonProtos;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.pcollections.TreePVector;
 
 /** Converts the whole {@link ControlState} to and from a snapshot. */
 public final class SnapshotCodec {
@@ -88,16 +88,14 @@ public final class SnapshotCodec {
                         lingering.put(CommonProtos.process(driver.getProcess()), RecordCodec.job(driver.getJob())));
         Directory directory = DirectorySnapshotCodec.decode(proto.getDirectory());
         ClusterView view = RecordCodec.view(proto.getView());
-        var deaths = new DeathList(
+        var deaths = DeathList.of(
                 UpdateCodec.decode(proto.getEarlierDeaths()),
-                TreePVector.from(
-                        proto.getDeathsList().stream().map(RecordCodec::death).toList()),
-                0);
+                proto.getDeathsList().stream().map(RecordCodec::death).toList());
         var published = new PublishedState(
                 view,
                 membership(view, proto),
                 deaths.settledUpTo(proto.getSettled()),
-                new JobRecords(ExecutorTable.of(view.executors(), proto.getLastExecutor()), directory.view()));
+                new JobRecords(ExecutorTable.of(view.executors(), proto.getLastExecutor()), directory.view()), Following.NOBODY);
         var requests = RecentRequests.NONE;
         for (ControlSnapshotProto.Request request : proto.getRequestsList())
             requests = requests.with(CommonProtos.id(request.getRequest()), CommonProtos.process(request.getAnswer()));

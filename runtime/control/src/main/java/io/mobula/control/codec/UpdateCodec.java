@@ -3,18 +3,24 @@ package io.mobula.control.codec;
 import io.mobula.control.proto.EarlierDeathsProto;
 import io.mobula.control.proto.JobChangeProto;
 import io.mobula.control.proto.JobProgressProto;
+import io.mobula.control.proto.ProcessesProto;
 import io.mobula.control.proto.StateUpdateProto;
 import io.mobula.core.control.ControlEvent.EarlierDeaths;
+import io.mobula.core.control.DeathSelection;
 import io.mobula.core.control.ExecutorChange;
 import io.mobula.core.control.JobChange;
 import io.mobula.core.control.JobProgress;
 import io.mobula.core.control.Membership;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.control.StateUpdate.ViewChange;
+import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.ProcessSet;
 import io.mobula.wire.CommonProtos;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Converts updates of the published state to and from Protobuf, for messages to nodes, drivers and executors. */
 public final class UpdateCodec {
@@ -27,6 +33,7 @@ public final class UpdateCodec {
         if (!update.deaths().isEmpty()) proto.setDeaths(DeathsCodec.encode(update.deaths()));
         update.view().ifPresent(change -> proto.setView(encode(change)));
         update.jobs().forEach(change -> proto.addJobs(encode(change)));
+        if (!update.selection().isEmpty()) proto.setSelection(encode(update.selection()));
         return proto.build();
     }
 
@@ -37,7 +44,46 @@ public final class UpdateCodec {
                 proto.getLastDeath(),
                 proto.getSettled(),
                 proto.hasView() ? Optional.of(decode(proto.getView())) : Optional.empty(),
-                proto.getJobsList().stream().map(UpdateCodec::decode).toList());
+                proto.getJobsList().stream().map(UpdateCodec::decode).toList(),
+                proto.hasSelection() ? decode(proto.getSelection()) : DeathSelection.NONE);
+    }
+
+    private static StateUpdateProto.Selection encode(DeathSelection selection) {
+        var proto = StateUpdateProto.Selection.newBuilder();
+        selection.after().ifPresent(proto::setAfter);
+        if (!selection.covered().isEmpty()) proto.setCovered(processes(selection.covered()));
+        if (!selection.followed().isEmpty()) proto.setFollowed(processes(selection.followed()));
+        selection.late().forEach(died -> proto.addLate(RecordCodec.death(died)));
+        selection.backlog().ifPresent(backlog -> proto.setBacklog(
+                encode(new StateUpdate(backlog.earlier(), backlog.deaths(), 0, 0, Optional.empty(), List.of()))));
+        return proto.build();
+    }
+
+    private static DeathSelection decode(StateUpdateProto.Selection proto) {
+        Optional<StateUpdate> backlog = proto.hasBacklog() ? Optional.of(decode(proto.getBacklog())) : Optional.empty();
+        return new DeathSelection(
+                proto.hasAfter() ? OptionalLong.of(proto.getAfter()) : OptionalLong.empty(),
+                processes(proto.getCovered()),
+                processes(proto.getFollowed()),
+                proto.getLateList().stream().map(RecordCodec::death).toList(),
+                backlog.map(part -> new DeathSelection.Backlog(part.earlier(), part.deaths())));
+    }
+
+    /** The drivers come first. */
+    public static ProcessesProto processes(List<ProcessId> processes) {
+        var proto = ProcessesProto.newBuilder();
+        for (ProcessId process : processes) {
+            if (process.isNode()) proto.addOthers(CommonProtos.process(process));
+            else proto.addDrivers(process.number());
+        }
+        return proto.build();
+    }
+
+    public static List<ProcessId> processes(ProcessesProto proto) {
+        return Stream.concat(
+                        proto.getDriversList().stream().map(ProcessId::driver),
+                        proto.getOthersList().stream().map(CommonProtos::process))
+                .toList();
     }
 
     public static JobChangeProto encode(JobChange change) {

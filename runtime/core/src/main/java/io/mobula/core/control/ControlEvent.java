@@ -6,14 +6,14 @@ import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.PushId;
 import java.util.List;
 
-/** An event that the control log sends to the processes. All get the deaths, in the order of the log. */
+/** An event that the control log sends to the processes. Each gets the deaths of the processes that it follows (CTL-22). */
 public sealed interface ControlEvent {
     record Viewed(ClusterView view) implements ControlEvent {}
 
     /**
      * A process has died (REF-6, TASK-6).
      *
-     * @param index number of the death, starting at 1 without gaps
+     * @param index number of the death in the log. Deaths come in this order, except one that had happened before the listener followed the process
      * @param ran for an executor that did not stop normally: pushes whose bodies may have caused the death
      */
     record Died(long index, ProcessId process, Cause cause, String detail, List<PushId> ran) implements ControlEvent {
@@ -24,16 +24,25 @@ public sealed interface ControlEvent {
         public Died(long index, ProcessId process, Cause cause, String detail) {
             this(index, process, cause, detail, List.of());
         }
+
+        /** About the most bytes that it takes in a message. */
+        long bytes() {
+            return 32 + 3L * detail.length() + 40L * ran.size();
+        }
     }
 
     /**
-     * The processes that died before the listener's process started, or so long ago that only their ids are kept. It is the first event, and comes before the process sends or receives any message.
+     * The processes that are known to be dead, and whose deaths need no handling. It is the first event, and comes before the process sends or receives any message. It comes again when the process
+     * forgets old deaths (CTL-17), and then replaces all that were known.
      *
      * @param last number of the last of these deaths
      */
     record EarlierDeaths(long last, ProcessSet processes) implements ControlEvent {
         public static final EarlierDeaths NONE = new EarlierDeaths(0, ProcessSet.EMPTY);
     }
+
+    /** The listener has got all deaths up to this number that concern it. Also comes when the process has begun to follow another one. */
+    record HeardUpTo(long index) implements ControlEvent {}
 
     /** The deaths up to this one are settled (REF-8). */
     record Settled(long index) implements ControlEvent {}

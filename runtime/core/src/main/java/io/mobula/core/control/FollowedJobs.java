@@ -1,15 +1,23 @@
 package io.mobula.core.control;
 
+import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.id.ProcessId;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** The jobs that a node follows, and how far it has heard each (CTL-20). It follows a job from its first change, or from the request of a process, until the leader says that the job is over. */
+/**
+ * The jobs that a node follows, and how far it has heard each (CTL-20). It follows a job from the leader's first word of it, or from the request of a process, until the leader says that the job is
+ * over. Also sees to it that the node misses no death of these jobs (CTL-22).
+ */
 public final class FollowedJobs {
-    /** The most requests that wait for their first change. Beyond that the oldest is dropped, so that no process can make the node's heartbeats too large. */
+    /** The most requests that wait for their answer. Beyond that the oldest is dropped, so that no process can make the node's heartbeats too large. */
     static final int MOST_WANTED = 4_096;
 
     private final Map<ProcessId, JobProgress> followed = new TreeMap<>();
@@ -17,51 +25,123 @@ public final class FollowedJobs {
     /** Drivers and executors whose jobs were asked for, oldest first. */
     private final LinkedHashSet<ProcessId> wanted = new LinkedHashSet<>();
 
+    private boolean needsAllDeaths;
     private boolean unreported;
 
-    /** Starts to follow the job of a driver or an executor. */
-    public void follow(ProcessId process) {
-        if (followed.containsKey(process) || !wanted.add(process)) return;
-        if (wanted.size() > MOST_WANTED) wanted.removeFirst();
-        unreported = true;
+    /** Starts to follow the job of a driver or an executor. Returns the node's state, which may follow the process already. */
+    public PublishedState follow(PublishedState known, ProcessId process) {
+        unreported |= !isAnswered(known, process) && !wanted.contains(process);
+        return expect(known, process);
+    }
+
+    /** Like {@link #follow}, for a process of this node or a driver of this home. It needs no early heartbeat: the leader tells the node of its job anyway. */
+    public PublishedState expect(PublishedState known, ProcessId process) {
+        if (isAnswered(known, process) || !wanted.add(process)) return known;
+        PublishedState now = wanted.size() > MOST_WANTED ? known.notFollowing(wanted.removeFirst()) : known;
+        return withoutWaiting(now, process);
+    }
+
+    private boolean isAnswered(PublishedState known, ProcessId process) {
+        if (process.isExecutor()) return known.jobs().knows(process) || known.deaths().contains(process);
+        return followed.containsKey(process) && (known.follows(process) || known.deaths().contains(process));
+    }
+
+    /** A node that has all deaths knows at once whether a process is dead. It accepts no later update that leaves this process out. */
+    private static PublishedState withoutWaiting(PublishedState known, ProcessId process) {
+        return known.deaths().hasGaps() || known.progress().isNew() ? known : known.following(process);
+    }
+
+    /** Says whether something at this node needs the deaths of all jobs, and returns the node's state. */
+    public PublishedState needAllDeaths(PublishedState known, boolean needed) {
+        unreported |= needed && !needsAllDeaths && known.deaths().hasGaps();
+        needsAllDeaths = needed;
+        return withAllDeaths(known, StateUpdate.NOTHING);
     }
 
     /** Applies an update of the leader to the node's state. */
     public PublishedState learn(PublishedState known, StateUpdate update) {
-        PublishedState now = known.learn(update);
-        if (now.isReadyForJobsOf(update)) now = now.with(merge(now.jobs(), update.jobs(), now.deaths()));
+        if (leavesOutFollowed(known, update)) return known;
+        PublishedState now = withAllDeaths(known.learn(update), update);
+        if (known.progress().isNew()) for (ProcessId process : wanted) now = withoutWaiting(now, process);
+        // An older update may lack the death of a process that it lists, and a list with gaps may never get it.
+        if (now.deaths().hasGaps() && update.lastDeath() != now.deaths().last()) return now;
+        for (ProcessId process : update.selection().followed()) {
+            if (process.isExecutor()) continue;
+            now = now.following(process);
+            followed.putIfAbsent(process, JobProgress.NONE);
+            wanted.remove(process);
+        }
+        if (now.isReadyForJobsOf(update)) now = merge(now, update.jobs());
+        for (Iterator<ProcessId> each = wanted.iterator(); each.hasNext(); ) {
+            ProcessId process = each.next();
+            if (process.isExecutor() && isAnswered(now, process)) each.remove();
+        }
         return now;
     }
 
-    /** Adds the changes that leave no gap to the records. The next heartbeat asks for the others again. */
-    public JobRecords merge(JobRecords known, List<JobChange> changes, DeathList deaths) {
-        JobRecords now = known;
+    /** Whether the update was made before the leader knew all that this node follows. The next heartbeat tells it. */
+    private boolean leavesOutFollowed(PublishedState known, StateUpdate update) {
+        if (update.selection().after().isEmpty() || update.lastDeath() <= known.deaths().last()) return false;
+        var covered = new HashSet<>(update.selection().covered());
+        return !covered.containsAll(followed.keySet())
+                || wanted.stream().anyMatch(process -> known.follows(process) && !covered.contains(process));
+    }
+
+    /** Adds the changes that leave no gap. The next heartbeat asks for the others again. */
+    private PublishedState merge(PublishedState known, List<JobChange> changes) {
+        PublishedState now = known;
+        JobRecords records = known.jobs();
         for (JobChange change : changes) {
             ProcessId job = change.job().orElseThrow();
             JobProgress progress = followed.getOrDefault(job, JobProgress.NONE);
-            if (change.since().isAheadOf(progress)) continue;
-            now = now.merge(change, deaths);
-            wanted.remove(job);
+            boolean isNew = !followed.containsKey(job);
+            if (change.since().isAheadOf(progress) || (isNew && known.deaths().hasGaps())) continue;
+            if (isNew) now = now.following(job);
+            records = records.merge(change, known.deaths());
+            if (!known.deaths().hasGaps()) wanted.remove(job);
             if (change.over()) followed.remove(job);
             else followed.put(job, progress.after(change));
         }
-        for (Iterator<ProcessId> each = wanted.iterator(); each.hasNext(); ) {
-            ProcessId process = each.next();
-            if (process.isExecutor() && (now.knows(process) || deaths.contains(process))) each.remove();
-        }
-        return now;
+        return changes.isEmpty() ? known : now.with(records);
     }
 
-    /** Whether a heartbeat should be sent now, because a process waits for a job that the leader has not been asked for. */
+    /** Keeps a second list of deaths without gaps, while it is needed. */
+    private PublishedState withAllDeaths(PublishedState known, StateUpdate update) {
+        Optional<DeathList> before = known.following().allDeaths();
+        if (!needsAllDeaths || !known.deaths().hasGaps())
+            return before.isEmpty() ? known : known.with(known.following().with(Optional.empty()));
+        DeathList all = before.orElse(DeathList.EMPTY);
+        var deaths = new ArrayList<Died>();
+        if (update.selection().backlog().isPresent()) {
+            DeathSelection.Backlog backlog = update.selection().backlog().get();
+            ControlEvent.EarlierDeaths earlier = backlog.earlier().orElse(ControlEvent.EarlierDeaths.NONE);
+            if (earlier.last() > all.last()) all = DeathList.of(earlier, List.of());
+            deaths.addAll(backlog.deaths());
+        }
+        deaths.addAll(update.deaths());
+        for (Died died : deaths) if (died.index() == all.last() + 1) all = all.with(died);
+        all = all.settledUpTo(Math.min(known.deaths().settled(), all.last()));
+        boolean same = before.isPresent()
+                && before.get().last() == all.last()
+                && before.get().settled() == all.settled();
+        return same ? known : known.with(known.following().with(Optional.of(all)));
+    }
+
+    /** Whether a heartbeat should be sent now, because a process waits for something that the leader has not been asked for. */
     public boolean isDue() {
         return unreported;
     }
 
-    /** The progress by job, for a heartbeat that is being sent. An executor stands for its job, which only the leader knows. */
-    public Map<ProcessId, JobProgress> report() {
+    /** The report for a heartbeat that is being sent. */
+    public FollowReport report(PublishedState known) {
         unreported = false;
         var all = new TreeMap<>(followed);
         for (ProcessId process : wanted) all.put(process, JobProgress.NONE);
-        return all;
+        long complete = known.following().allDeaths().orElse(known.deaths()).last();
+        return new FollowReport(
+                all,
+                List.copyOf(wanted),
+                known.deaths().hasGaps(),
+                needsAllDeaths ? OptionalLong.of(complete) : OptionalLong.empty());
     }
 }

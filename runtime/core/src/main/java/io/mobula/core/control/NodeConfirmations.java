@@ -39,6 +39,7 @@ public final class NodeConfirmations {
      */
     public void learned(PublishedState known, boolean prompt) {
         for (ControlEvent.Died died : known.deaths().after(deaths.last())) processes.remove(died.process());
+        for (ControlEvent.Died died : known.deaths().lateAfter(deaths)) processes.remove(died.process());
         awaited |= prompt && known.deaths().last() > deaths.last();
         deaths = known.deaths();
     }

@@ -8,14 +8,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides what the leader of the control log sends to which nodes, and when (CTL-18, CTL-20).
+ * Decides what the leader of the control log sends to which nodes, and when (CTL-18, CTL-20, CTL-22).
  *
- * <p>Every node is told of nodes and deaths, and of the jobs that it follows. It gets a change at once while a budget of messages lasts. Otherwise only the nodes that wait for the change do, and
+ * <p>Every node is told of nodes, and of the jobs that it follows with their deaths. It gets a change at once while a budget of messages lasts. Otherwise only the nodes that wait for the change do, and
  * the others get it with the answer to their next heartbeat. The death of a node and a drain always go to all at once.
  */
 public final class NodeUpdates {
@@ -23,11 +24,12 @@ public final class NodeUpdates {
 
     private final Limits limits;
     private final JobAudience audience;
+    private final DeathSelector selector;
 
     /** For each node, the progress after all updates that were sent. Its next heartbeat says which have arrived. */
     private final Map<ProcessId, Told> told = new LinkedHashMap<>();
 
-    /** Updates of the present state, without jobs. Many nodes have the same progress. */
+    /** Updates of the present state, with all deaths and without jobs. Many nodes have the same progress. */
     private final Map<Progress, StateUpdate> prepared = new HashMap<>();
 
     /** The latest progress of living jobs, once it was looked up. Lets a heartbeat skip the jobs that have not changed. */
@@ -52,7 +54,7 @@ public final class NodeUpdates {
      * The limits of updates.
      *
      * @param processesPerSecond the budget: how many nodes, drivers and executors may be told of changes at once in a second
-     * @param commonJobs all nodes are told of all jobs while there are no more than these
+     * @param commonJobs all nodes are told of all jobs and deaths while there are no more than these
      */
     public record Limits(UpdateLimit size, long processesPerSecond, int commonJobs) {
         public static final Limits DEFAULT = new Limits(UpdateLimit.MESSAGE, 5_000, 32);
@@ -62,8 +64,21 @@ public final class NodeUpdates {
         Progress progress;
         final Map<ProcessId, JobProgress> jobs = new LinkedHashMap<>();
 
-        Told(Progress progress) {
+        /** The drivers and executors whose deaths the node is sent if it gets a selection. */
+        final Set<ProcessId> covered = new LinkedHashSet<>();
+
+        /** Those of them for which it waits for an answer. */
+        final Set<ProcessId> wanted = new LinkedHashSet<>();
+
+        final boolean needsAllDeaths;
+        boolean hasGaps;
+
+        Told(Progress progress, FollowReport report, boolean keepsLog) {
             this.progress = progress;
+            covered.addAll(report.jobs().keySet());
+            wanted.addAll(report.wanted());
+            needsAllDeaths = keepsLog || report.allDeaths().isPresent();
+            hasGaps = report.hasGaps();
         }
     }
 
@@ -71,6 +86,7 @@ public final class NodeUpdates {
         this.state = state;
         this.limits = limits;
         this.audience = new JobAudience(state, limits.commonJobs());
+        this.selector = new DeathSelector(state, limits.size());
         this.nodesVersion = state.published().view().version();
         this.refilledNanos = nowNanos;
     }
@@ -81,12 +97,13 @@ public final class NodeUpdates {
         state = newer;
         ControlChange change = ControlChange.between(older, newer);
         JobAudience.Concerned concerned = audience.applied(newer, change);
+        selector.applied(newer, change);
         concerned.jobs().forEach(complete::remove);
         if (newer.published().progress().equals(older.published().progress())) return List.of();
         prepared.clear();
         boolean urgent = isUrgent(change, older);
-        if (urgent || change.born().stream().anyMatch(NodeUpdates::isNodeItself))
-            nodesVersion = newer.published().view().version();
+        boolean ofNodes = urgent || change.born().stream().anyMatch(ProcessId::isNodeItself);
+        if (ofNodes) nodesVersion = newer.published().view().version();
 
         for (Died died : change.died()) told.remove(died.process());
 
@@ -98,7 +115,8 @@ public final class NodeUpdates {
             List<ProcessId> jobs = concerned.jobs().stream()
                     .filter(job -> has.jobs.containsKey(job) || audience.isFor(node, job))
                     .toList();
-            for (StateUpdate update : updates(node, has, jobs)) deliveries.add(new Delivery(node, update, toAll));
+            if (jobs.isEmpty() && !ofNodes && getsSelection(has)) continue;
+            for (StateUpdate update : sent(node, updates(has, jobs))) deliveries.add(new Delivery(node, update, toAll));
         }
         return deliveries;
     }
@@ -106,20 +124,14 @@ public final class NodeUpdates {
     /**
      * The answers to a heartbeat of a living node; at least one, which may be empty. If one is lost, the node ignores those after it, and its next heartbeat says from where to send again.
      *
-     * @param jobs see {@link FollowedJobs#report}
      * @param reported the processes that the node reports for
      */
     public List<Delivery> heartbeat(
-            ProcessId node, Progress progress, Map<ProcessId, JobProgress> jobs, Collection<ProcessId> reported) {
+            ProcessId node, Progress progress, FollowReport report, Collection<ProcessId> reported) {
         for (ProcessId process : reported) audience.reported(node, process);
-        prepare(progress); // refuses an impossible progress before it is stored
-        var has = new Told(progress);
-        jobs.forEach((process, known) -> {
-            if (!process.isNode()) has.jobs.put(process, known);
-            else state.executor(process).ifPresent(executor -> has.jobs.putIfAbsent(executor.job(), JobProgress.NONE));
-        });
+        Told has = toldAccordingTo(node, progress, report);
+        List<StateUpdate> updates = sent(node, answers(node, has, report)); // refuses an impossible progress
         told.put(node, has);
-        List<StateUpdate> updates = updates(node, has, allJobs(node, has.jobs));
         if (updates.isEmpty()) return List.of(new Delivery(node, StateUpdate.NOTHING, false));
         return updates.stream().map(update -> new Delivery(node, update, false)).toList();
     }
@@ -130,36 +142,92 @@ public final class NodeUpdates {
     }
 
     /** Whether a node that reports this would be sent nothing. */
-    public boolean isUpToDate(ProcessId node, Progress progress, Map<ProcessId, JobProgress> jobs) {
-        return prepare(progress).isEmpty() && changes(allJobs(node, jobs), jobs).isEmpty();
+    public boolean isUpToDate(ProcessId node, Progress progress, FollowReport report) {
+        return answers(node, toldAccordingTo(node, progress, report), report).isEmpty();
     }
 
-    private Set<ProcessId> allJobs(ProcessId node, Map<ProcessId, JobProgress> followed) {
+    private Told toldAccordingTo(ProcessId node, Progress progress, FollowReport report) {
+        ControlState.Member member = state.members().get(node);
+        var has = new Told(progress, report, member != null && member.node().control());
+        report.jobs().forEach((process, known) -> {
+            if (!process.isNode()) has.jobs.put(process, known);
+            else state.executor(process).ifPresent(executor -> has.jobs.putIfAbsent(executor.job(), JobProgress.NONE));
+        });
+        return has;
+    }
+
+    private List<StateUpdate> answers(ProcessId node, Told has, FollowReport report) {
+        var updates = new ArrayList<StateUpdate>();
+        long complete = report.allDeaths().orElse(Long.MAX_VALUE);
+        if (complete < has.progress.deaths())
+            for (DeathSelection.Backlog part : selector.backlog(complete))
+                updates.add(StateUpdate.NOTHING.with(DeathSelection.of(part)));
         Set<ProcessId> jobs = audience.jobsOf(node);
-        jobs.addAll(followed.keySet());
-        return jobs;
+        jobs.addAll(has.jobs.keySet());
+        updates.addAll(updates(has, jobs));
+        return updates;
+    }
+
+    /** Forgets the jobs whose ends these updates tell the node. */
+    private List<StateUpdate> sent(ProcessId node, List<StateUpdate> updates) {
+        for (StateUpdate update : updates)
+            for (JobChange change : update.jobs())
+                if (change.over()) audience.forget(node, change.job().orElseThrow());
+        return updates;
+    }
+
+    /** Whether the node is sent only the deaths of nodes and of its jobs. */
+    private boolean getsSelection(Told has) {
+        return !has.needsAllDeaths && !audience.isEverybody() && state.protocol() >= DeathSelection.SINCE_PROTOCOL;
     }
 
     /** All that the node lacks of nodes, of deaths and of these jobs. Notes that it is sent. */
-    private List<StateUpdate> updates(ProcessId node, Told has, Collection<ProcessId> jobs) {
+    private List<StateUpdate> updates(Told has, Collection<ProcessId> jobs) {
         if (state.published().isTooFarAheadOf(has.progress)) return List.of();
         var updates = new ArrayList<StateUpdate>();
-        for (StateUpdate next = prepare(has.progress); !next.isEmpty(); next = prepare(has.progress)) {
+        for (StateUpdate next = next(has); !next.isEmpty(); next = next(has)) {
             updates.add(next);
             has.progress = has.progress.after(next);
+            has.hasGaps |= next.selection().after().isPresent();
         }
-        List<JobChange> changes = changes(jobs, has.jobs);
+        if (has.hasGaps) answer(has, jobs, updates);
+        else has.covered.addAll(jobs);
+        List<JobChange> changes = changes(jobs.stream().filter(has.covered::contains).toList(), has.jobs);
         for (JobChange change : changes) {
             ProcessId job = change.job().orElseThrow();
             if (change.over()) {
                 has.jobs.remove(job);
-                audience.forget(node, job);
+                has.covered.remove(job);
             } else {
                 has.jobs.put(job, change.until());
             }
         }
         pack(changes, updates);
         return updates;
+    }
+
+    private StateUpdate next(Told has) {
+        Progress known = has.progress;
+        // A view that differs only in executors is no news.
+        Progress same = known.isNew() || known.view() < nodesVersion
+                ? known
+                : new Progress(state.published().view().version(), known.deaths(), known.settled());
+        if (getsSelection(has)) return selector.since(same, has.covered);
+        return prepared.computeIfAbsent(same, _ -> state.published().forNodeSince(same, limits.size()));
+    }
+
+    /** Adds what a node with gaps must know before it follows the processes that it has asked for, and these jobs. */
+    private void answer(Told has, Collection<ProcessId> jobs, List<StateUpdate> updates) {
+        var open = new LinkedHashSet<>(has.wanted);
+        for (ProcessId job : jobs) if (!has.covered.contains(job)) open.add(job);
+        for (DeathSelection part : selector.answers(open)) {
+            for (ProcessId process : part.followed()) {
+                has.covered.add(process);
+                has.wanted.remove(process);
+                if (!process.isExecutor()) has.jobs.putIfAbsent(process, JobProgress.NONE);
+            }
+            updates.add(StateUpdate.after(state.lastDeath()).with(part));
+        }
     }
 
     private List<JobChange> changes(Collection<ProcessId> jobs, Map<ProcessId, JobProgress> followed) {
@@ -200,25 +268,12 @@ public final class NodeUpdates {
         updates.add(next.with(part));
     }
 
-    private StateUpdate prepare(Progress known) {
-        long view = state.published().view().version();
-        // A view that differs only in executors is no news.
-        Progress same = known.isNew() || known.view() < nodesVersion
-                ? known
-                : new Progress(view, known.deaths(), known.settled());
-        return prepared.computeIfAbsent(same, _ -> state.published().forNodeSince(same, limits.size()));
-    }
-
     private boolean isUrgent(ControlChange change, ControlState older) {
-        for (Died died : change.died()) if (isNodeItself(died.process())) return true;
+        for (Died died : change.died()) if (died.process().isNodeItself()) return true;
         return !older.published()
                 .view()
                 .draining()
                 .equals(state.published().view().draining());
-    }
-
-    private static boolean isNodeItself(ProcessId process) {
-        return process.isNode() && !process.isExecutor();
     }
 
     /** Takes one message for each living process from the budget, if it has that many. */

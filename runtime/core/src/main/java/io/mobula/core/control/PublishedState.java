@@ -3,6 +3,7 @@ package io.mobula.core.control;
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.ControlEvent.Directed;
 import io.mobula.core.control.ControlEvent.EarlierDeaths;
+import io.mobula.core.control.ControlEvent.HeardUpTo;
 import io.mobula.core.control.ControlEvent.Settled;
 import io.mobula.core.control.ControlEvent.Viewed;
 import io.mobula.core.control.StateUpdate.ViewChange;
@@ -12,10 +13,13 @@ import io.mobula.core.id.ProcessSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.pcollections.TreePVector;
+import java.util.OptionalLong;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The part of the control log's state that processes are told: nodes and deaths, and the executors, actors and groups of the jobs that they follow (CTL-20).
+ * The part of the control log's state that processes are told: the nodes, and the deaths, executors, actors and groups of the jobs that they follow (CTL-20, CTL-22).
  *
  * <p>Each process reports its {@link Progress} and is sent what it lacks ({@link #since}, {@link #learn}). Because this is a state and not a queue, nothing is stored for each process, and lost or
  * repeated updates do no harm. Within a process, listeners get the changes as events ({@link #eventsAfter}).
@@ -23,9 +27,9 @@ import org.pcollections.TreePVector;
  * @param view the last complete view
  * @param membership ahead of the view while a large change arrives in parts
  */
-public record PublishedState(ClusterView view, Membership membership, DeathList deaths, JobRecords jobs) {
+public record PublishedState(ClusterView view, Membership membership, DeathList deaths, JobRecords jobs, Following following) {
     public static final PublishedState NOTHING =
-            new PublishedState(ClusterView.EMPTY, Membership.EMPTY, DeathList.EMPTY, JobRecords.EMPTY);
+            new PublishedState(ClusterView.EMPTY, Membership.EMPTY, DeathList.EMPTY, JobRecords.EMPTY, Following.NOBODY);
 
     /**
      * The latest versions and numbers that a process knows.
@@ -65,6 +69,18 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
     public record UpdateLimit(long bytes) {
         /** Limit for one message, far below the largest frame of all connections. */
         public static final UpdateLimit MESSAGE = new UpdateLimit(DirectoryView.BYTES_PER_CHANGE);
+
+        /** The first deaths that fit; at least one, if there is any. */
+        List<Died> first(List<Died> all) {
+            var first = new ArrayList<Died>();
+            long sum = 0;
+            for (Died died : all) {
+                sum += died.bytes();
+                if (sum > bytes && !first.isEmpty()) break;
+                first.add(died);
+            }
+            return first;
+        }
     }
 
     public Progress progress() {
@@ -75,18 +91,42 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
         return jobs.directory();
     }
 
-    /** Whether deaths that the process lacks are forgotten. Then it is dead or leaving, or its report is outdated: every other process has confirmed them. */
+    /** Whether this process is sure to hear of the death of that one, and has not done so yet. True for every node. */
+    public boolean follows(ProcessId process) {
+        return process.isNodeItself()
+                || following.processes().contains(process)
+                || (process.isExecutor() && jobs.knows(process));
+    }
+
+    /** The drivers and executors that this process {@link #follows}. */
+    public List<ProcessId> allFollowed() {
+        var all = new TreeSet<>(following.processes());
+        all.addAll(jobs.executors().versions().keySet());
+        return List.copyOf(all);
+    }
+
+    /** This state with the deaths of all jobs; empty while it lacks some. */
+    Optional<PublishedState> withAllDeaths() {
+        if (!deaths.hasGaps()) return Optional.of(this);
+        return following.allDeaths().filter(all -> all.last() == deaths.last()).map(this::with);
+    }
+
+    /** Whether the causes of deaths that the process lacks are forgotten. Then it is dead or leaving, or its report is outdated: every other process has confirmed them. */
     public boolean isTooFarAheadOf(Progress known) {
         return !known.isNew() && known.deaths() < deaths.earlier().last();
     }
 
     /**
      * The next update for a driver or an executor with this progress. A new one gets only the ids of the processes that have died so far. Jobs come only with the complete view, because they may
-     * name nodes that only this view contains.
+     * name nodes that only this view contains. Settled deaths may be left out: the process has confirmed that it has all of them that concern it.
      */
     public StateUpdate since(Progress known, UpdateLimit limit) {
-        StateUpdate update = since(known, limit, deaths.last());
-        if (progress().isNew() || isTooFarAheadOf(known) || update.lastDeath() < deaths.last()) return update;
+        if (progress().isNew()) return StateUpdate.NOTHING;
+        Optional<EarlierDeaths> earlier = summaryFor(known, deaths.last());
+        long after = earlier.map(EarlierDeaths::last).orElse(known.deaths());
+        StateUpdate update = next(known, limit, earlier, deaths.withLateAfter(after));
+        if (deaths.hasGaps() || isTooFarAheadOf(known)) update = withGaps(update, known, List.of());
+        if (update.lastDeath() < deaths.last()) return update;
         if (update.view().filter(part -> part.draining().isEmpty()).isPresent()) return update;
         JobChange change = jobs.since(known.jobs(), limit.bytes());
         return change.isEmpty() ? update : update.with(List.of(change));
@@ -94,35 +134,43 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
 
     /** The next update for a node, without jobs. A new one gets all unsettled deaths, because a driver that lacks them may make it its home. */
     public StateUpdate forNodeSince(Progress known, UpdateLimit limit) {
-        return since(known, limit, Math.max(deaths.settled(), deaths.earlier().last()));
+        if (!canUpdate(known)) return StateUpdate.NOTHING;
+        Optional<EarlierDeaths> earlier = summaryFor(known, deaths.settled());
+        return next(known, limit, earlier, deaths.after(earlier.map(EarlierDeaths::last).orElse(known.deaths())));
     }
 
-    /**
-     * The view comes only when the process has all deaths.
-     *
-     * @param summarized the last death of which a new process gets only the id
-     */
-    private StateUpdate since(Progress known, UpdateLimit limit, long summarized) {
+    /** The same with only some deaths, which must include those of all nodes and of the covered processes. */
+    StateUpdate forNodeSince(Progress known, UpdateLimit limit, List<ProcessId> covered, Predicate<Died> wanted) {
+        if (!canUpdate(known)) return StateUpdate.NOTHING;
+        Optional<EarlierDeaths> earlier = summaryFor(known, deaths.settled())
+                .map(all -> new EarlierDeaths(all.last(), all.processes().onlyNodes()));
+        List<Died> lacking = deaths.after(earlier.map(EarlierDeaths::last).orElse(known.deaths()));
+        return withGaps(next(known, limit, earlier, lacking.stream().filter(wanted).toList()), known, covered);
+    }
+
+    private boolean canUpdate(Progress known) {
         if (known.deaths() < 0) throw new IllegalArgumentException("impossible progress: " + known);
-        if (progress().isNew() || isTooFarAheadOf(known)) return StateUpdate.NOTHING;
-        Optional<EarlierDeaths> earlier =
-                known.isNew() && known.deaths() < summarized ? Optional.of(deaths.upTo(summarized)) : Optional.empty();
-        List<Died> news = limited(deaths.after(earlier.isPresent() ? summarized : known.deaths()), limit);
-        long last = news.isEmpty() ? deaths.last() : news.getLast().index();
+        return !progress().isNew() && !isTooFarAheadOf(known);
+    }
+
+    /** The ids of the deaths up to this one, if the process is new and lacks some. */
+    private Optional<EarlierDeaths> summaryFor(Progress known, long last) {
+        long index = Math.max(last, deaths.earlier().last());
+        return known.isNew() && known.deaths() < index ? Optional.of(deaths.upTo(index)) : Optional.empty();
+    }
+
+    /** The view comes only when the process has all deaths. */
+    private StateUpdate next(Progress known, UpdateLimit limit, Optional<EarlierDeaths> earlier, List<Died> lacking) {
+        List<Died> news = limit.first(lacking);
+        long last = news.size() == lacking.size() ? deaths.last() : news.getLast().index();
         long settled = deaths.settled() > known.settled() && deaths.settled() <= last ? deaths.settled() : 0;
         Optional<ViewChange> change = last == deaths.last() ? viewSince(known.view(), limit) : Optional.empty();
         return new StateUpdate(earlier, news, last, settled, change, List.of());
     }
 
-    private static List<Died> limited(List<Died> all, UpdateLimit limit) {
-        var first = new ArrayList<Died>();
-        long bytes = 0;
-        for (Died died : all) {
-            bytes += 32 + 3L * died.detail().length() + 40L * died.ran().size();
-            if (bytes > limit.bytes() && !first.isEmpty()) break;
-            first.add(died);
-        }
-        return first;
+    private static StateUpdate withGaps(StateUpdate update, Progress known, List<ProcessId> covered) {
+        if (update.lastDeath() <= known.deaths()) return update;
+        return update.with(DeathSelection.after(update.earlier().map(EarlierDeaths::last).orElse(known.deaths()), covered));
     }
 
     private Optional<ViewChange> viewSince(long known, UpdateLimit limit) {
@@ -138,13 +186,11 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
 
     /** Applies an update. Known parts change nothing. If something is missing before a part, that part and the rest are ignored. Changes of single jobs are left to {@link FollowedJobs}. */
     public PublishedState learn(StateUpdate update) {
-        var now = this;
-        EarlierDeaths earlier = update.earlier().orElse(EarlierDeaths.NONE);
-        if (progress().isNew() && earlier.last() > deaths.last())
-            now = with(new DeathList(earlier, TreePVector.empty(), 0));
-        for (Died died : update.deaths()) if (died.index() == now.deaths.last() + 1) now = now.withDeath(died);
+        PublishedState now = withDeathsOf(update);
         if (now.deaths.last() < update.lastDeath()) return now;
         if (update.settled() > now.deaths.settled()) now = now.with(now.deaths.settledUpTo(update.settled()));
+        if (now.deaths.isCrowded()) now = now.forgetting(DeathList.KEPT);
+        if (now.deaths.last() == update.lastDeath()) now = now.withAnswers(update.selection());
         if (update.view().isPresent()) {
             ViewChange change = update.view().get();
             if (change.since() > now.membership.version()) return now;
@@ -154,6 +200,50 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
         for (JobChange change : update.jobs())
             if (change.job().isEmpty()) now = now.with(now.jobs.merge(change, now.deaths));
         return now;
+    }
+
+    private PublishedState withDeathsOf(StateUpdate update) {
+        var now = this;
+        EarlierDeaths earlier = update.earlier().orElse(EarlierDeaths.NONE);
+        OptionalLong after = update.selection().after();
+        if (progress().isNew() && earlier.last() > deaths.last()) now = with(DeathList.of(earlier, List.of()));
+        if (after.isEmpty()) {
+            for (Died died : update.deaths()) if (died.index() == now.deaths.last() + 1) now = now.withDeath(died);
+            return now;
+        }
+        if (after.getAsLong() > now.deaths.last() || update.lastDeath() <= deaths.last()) return now;
+        now = now.with(now.deaths.skippingTo(after.getAsLong()));
+        for (Died died : update.deaths()) if (died.index() > now.deaths.last()) now = now.withDeath(died);
+        return now.with(now.deaths.skippingTo(update.lastDeath()));
+    }
+
+    private PublishedState withAnswers(DeathSelection selection) {
+        var now = this;
+        List<Died> late = selection.late().stream()
+                .filter(died -> !deaths.contains(died.process()))
+                .toList();
+        if (!late.isEmpty()) now = with(deaths.withLate(late));
+        for (Died died : late) now = now.without(died.process());
+        for (ProcessId process : selection.followed()) now = now.following(process);
+        return now;
+    }
+
+    /** Notes that the death of this process will be heard, unless it is known already. */
+    public PublishedState following(ProcessId process) {
+        return follows(process) || deaths.contains(process) ? this : with(following.with(process));
+    }
+
+    PublishedState notFollowing(ProcessId process) {
+        return with(following.without(process));
+    }
+
+    /**
+     * Forgets the drivers and executors of settled deaths, if this process can ask for them again (CTL-17). A driver stays dead while a known process, actor or group of its job lives.
+     *
+     * @param latest the number of latest deaths that stay
+     */
+    public PublishedState forgetting(int latest) {
+        return deaths.hasGaps() ? with(deaths.forgetting(latest, jobs.unfinished(deaths))) : this;
     }
 
     /** Whether this state has the deaths and a complete view, which come before the changes of jobs in the update. */
@@ -172,20 +262,28 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
         for (Membership.Entry entry : change.added()) if (!dead.contains(entry.process())) more = more.with(entry);
         ClusterView next =
                 change.draining().isPresent() ? more.view(change.draining().get(), view.executors()) : view;
-        return new PublishedState(next, more, deaths, jobs);
+        return new PublishedState(next, more, deaths, jobs, following);
     }
 
     /** The events for a listener that has heard the older state: deaths, their settlement, the view, the directory. */
-    @SuppressWarnings("ReferenceEquality") // every change makes a new view
+    @SuppressWarnings("ReferenceEquality") // every change makes a new view, or a new Following
     public List<ControlEvent> eventsAfter(PublishedState older) {
         var events = new ArrayList<ControlEvent>();
         if (older.deaths.last() < deaths.earlier().last()) events.add(deaths.earlier());
-        events.addAll(deaths.after(older.deaths.last()));
+        List<Died> late = deaths.lateAfter(older.deaths);
+        List<Died> next = deaths.after(older.deaths.last());
+        events.addAll(next);
+        long heard = next.isEmpty() ? Math.max(older.deaths.last(), deaths.earlier().last()) : next.getLast().index();
+        if (heard < deaths.last()) events.add(new HeardUpTo(deaths.last()));
+        events.addAll(late);
+        if (deaths.forgettings() != older.deaths.forgettings() || late.size() < deaths.lateCount() - older.deaths.lateCount())
+            events.add(deaths.summary());
         if (deaths.settled() > older.deaths.settled()) events.add(new Settled(deaths.settled()));
         if (view != older.view) events.add(new Viewed(view));
         directory()
                 .since(older.directory().version(), Long.MAX_VALUE)
                 .ifPresent(change -> events.add(new Directed(change)));
+        if (events.isEmpty() && following != older.following) events.add(new HeardUpTo(deaths.last()));
         return events;
     }
 
@@ -193,14 +291,15 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
     public Optional<String> deathOf(ProcessId process, PublishedState older) {
         if (older.progress().isNew() && deaths.earlier().processes().contains(process))
             return Optional.of("this happened during its start");
-        for (Died died : deaths.after(older.deaths.last()))
-            if (died.process().equals(process)) return Optional.of(died.detail());
-        return Optional.empty();
+        return Stream.concat(deaths.after(older.deaths.last()).stream(), deaths.lateAfter(older.deaths).stream())
+                .filter(died -> died.process().equals(process))
+                .map(Died::detail)
+                .findFirst();
     }
 
     /** A state with only the deaths whose causes this one does not have. */
     public PublishedState beginning() {
-        return NOTHING.with(new DeathList(deaths.earlier(), TreePVector.empty(), 0));
+        return NOTHING.with(DeathList.of(deaths.earlier(), List.of()));
     }
 
     /** Whether a process that has handled this death should report it now. After most deaths of a batch, the report of a later one follows at once. */
@@ -209,48 +308,55 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
     }
 
     PublishedState with(DeathList newer) {
-        return new PublishedState(view, membership, newer, jobs);
+        return new PublishedState(view, membership, newer, jobs, following);
+    }
+
+    PublishedState with(Following newer) {
+        return new PublishedState(view, membership, deaths, jobs, newer);
     }
 
     /** Replaces the records by those that have come from merging changes into them. */
     PublishedState with(JobRecords more) {
         boolean same = more.executors().version() == jobs.executors().version();
-        return new PublishedState(same ? view : view.with(more.executors().all()), membership, deaths, more);
+        return new PublishedState(same ? view : view.with(more.executors().all()), membership, deaths, more, following);
     }
 
     /** Records a death, and removes the process from the view. */
     PublishedState withDeath(Died died) {
-        ProcessId dead = died.process();
+        return with(deaths.with(died)).without(died.process());
+    }
+
+    private PublishedState without(ProcessId dead) {
         ClusterView rest = jobs.executors().find(dead).map(view::without).orElseGet(() -> view.withoutNode(dead));
-        return new PublishedState(rest, membership.without(dead), deaths.with(died), jobs.without(dead));
+        return new PublishedState(rest, membership.without(dead), deaths, jobs.without(dead), following.without(dead));
     }
 
     /** The next view, with one more node. */
     PublishedState withListed(ClusterView.Node node) {
         var entry = new Membership.Entry(view.version() + 1, node);
-        return new PublishedState(view, membership.with(entry), deaths, jobs).withDraining(view.draining());
+        return new PublishedState(view, membership.with(entry), deaths, jobs, following).withDraining(view.draining());
     }
 
     /** The next view, with one more executor. */
     PublishedState withListed(ClusterView.Executor executor) {
         var more = new JobRecords(
                 jobs.executors().with(executor, executor.process().executor()), directory());
-        return new PublishedState(view.with(executor), membership, deaths, more).withSameNodes();
+        return new PublishedState(view.with(executor), membership, deaths, more, following).withSameNodes();
     }
 
     /** The next view after a change of executors. The log counts these versions too, because replicas that replay it from different snapshots must agree. */
     PublishedState withSameNodes() {
         long next = view.version() + 1;
-        return new PublishedState(view.at(next), membership.at(next), deaths, jobs);
+        return new PublishedState(view.at(next), membership.at(next), deaths, jobs, following);
     }
 
     /** The next view, with the present nodes and these drains. */
     PublishedState withDraining(List<Draining> draining) {
         Membership next = membership.at(view.version() + 1);
-        return new PublishedState(next.view(draining, view.executors()), next, deaths, jobs);
+        return new PublishedState(next.view(draining, view.executors()), next, deaths, jobs, following);
     }
 
     PublishedState withDirectory(DirectoryView newer) {
-        return new PublishedState(view, membership, deaths, new JobRecords(jobs.executors(), newer));
+        return new PublishedState(view, membership, deaths, new JobRecords(jobs.executors(), newer), following);
     }
 }

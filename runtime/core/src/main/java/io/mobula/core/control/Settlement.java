@@ -43,7 +43,7 @@ public final class Settlement {
 
     /** The deaths that a new process certainly hears of before it does anything, and need not confirm. Drivers and executors hear of all that their node knows. */
     private long knownAtBirth(ProcessId process, ControlState newer) {
-        if (process.isNode() && !process.isExecutor()) return settled();
+        if (process.isNodeItself()) return settled();
         ProcessId source = newer.job(process).map(Job::home).orElse(process.node());
         return Math.min(state.lastDeath(), living.each().getOrDefault(source, settled()));
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
  * A message with the changes of the {@link PublishedState} that its receiver lacks.
  *
  * @param earlier the deaths that a new process need not handle one by one
- * @param lastDeath number of the last death that the receiver knows after this update. The other parts count only if it does
+ * @param lastDeath number of the death up to which the receiver knows all that concern it after this update. The other parts count only if it does
  * @param settled the last settled death, if that is news; otherwise 0
  */
 public record StateUpdate(
@@ -18,12 +18,24 @@ public record StateUpdate(
         long lastDeath,
         long settled,
         Optional<ViewChange> view,
-        List<JobChange> jobs) {
+        List<JobChange> jobs,
+        DeathSelection selection) {
     public static final StateUpdate NOTHING = after(0);
 
     public StateUpdate {
         deaths = List.copyOf(deaths);
         jobs = List.copyOf(jobs);
+    }
+
+    /** An update that leaves no death out. */
+    public StateUpdate(
+            Optional<EarlierDeaths> earlier,
+            List<Died> deaths,
+            long lastDeath,
+            long settled,
+            Optional<ViewChange> view,
+            List<JobChange> jobs) {
+        this(earlier, deaths, lastDeath, settled, view, jobs, DeathSelection.NONE);
     }
 
     /** An update without changes, for a receiver that has this death. */
@@ -32,7 +44,11 @@ public record StateUpdate(
     }
 
     StateUpdate with(List<JobChange> changes) {
-        return new StateUpdate(earlier, deaths, lastDeath, settled, view, changes);
+        return new StateUpdate(earlier, deaths, lastDeath, settled, view, changes, selection);
+    }
+
+    StateUpdate with(DeathSelection other) {
+        return new StateUpdate(earlier, deaths, lastDeath, settled, view, jobs, other);
     }
 
     /**
@@ -49,6 +65,6 @@ public record StateUpdate(
     }
 
     public boolean isEmpty() {
-        return earlier.isEmpty() && deaths.isEmpty() && settled == 0 && view.isEmpty() && jobs.isEmpty();
+        return earlier.isEmpty() && deaths.isEmpty() && settled == 0 && view.isEmpty() && jobs.isEmpty() && selection.isEmpty();
     }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The processes that a part of this process knows to be dead. None is ever removed (REF-6), but the memory does not grow with their number, see {@link ProcessSet}.
+ * The processes that a part of this process knows to be dead. The memory does not grow with their number: their ids form ranges ({@link ProcessSet}), or are forgotten (CTL-17).
  *
  * <p>Cost: an addition to a {@link ProcessSet} copies it, and it is large in a large cluster. So new deaths are collected in a small set first.
  *
@@ -20,7 +20,7 @@ public final class DeadProcesses {
     /** The members of the recent set. */
     private final List<ProcessId> added = new ArrayList<>();
 
-    /** Sets the processes that died before this one started. */
+    /** Replaces all processes by these. */
     public void startWith(ProcessSet earlier) {
         added.clear();
         sets = new Sets(earlier, ProcessSet.EMPTY);

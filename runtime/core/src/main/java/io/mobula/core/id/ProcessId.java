@@ -34,6 +34,11 @@ public record ProcessId(Kind kind, int number, int executor, int incarnation) im
         return kind == Kind.NODE;
     }
 
+    /** Whether it is a node's own process. */
+    public boolean isNodeItself() {
+        return isNode() && !isExecutor();
+    }
+
     /** Whether this is an executor process that a node has started. */
     public boolean isExecutor() {
         return executor > 0;

@@ -84,6 +84,13 @@ public final class ProcessSet {
         return new ProcessSet(Arrays.copyOf(merged, size));
     }
 
+    /** The set without its drivers and executors. */
+    public ProcessSet onlyNodes() {
+        int end = 0;
+        while (end < bounds.length && bounds[end] < EXECUTORS) end += 2;
+        return new ProcessSet(Arrays.copyOf(bounds, end));
+    }
+
     private static long key(ProcessId process) {
         if (!process.isNode()) return DRIVERS + process.number();
         if (process.isExecutor()) return EXECUTORS + process.executor();

@@ -4,15 +4,20 @@ import io.mobula.core.InvariantViolation;
 import io.mobula.core.id.DeadProcesses;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.ProcessSet;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** The process deaths that this process has handled (REF-6), their confirmation to the control log (REF-7), and their settlement (REF-8). */
 final class HandledDeaths {
-    /** All dead processes. None is removed, because messages and refs of a dead process may arrive at any time. */
     private final DeadProcesses dead = new DeadProcesses();
 
-    /** The processes of the last deaths, whose borrows and pins are still kept; oldest first. */
-    private final LinkedHashSet<ProcessId> unsettled = new LinkedHashSet<>();
+    /** The processes whose borrows and pins are still kept, with the numbers of their deaths. */
+    private final Map<ProcessId, Long> unsettled = new LinkedHashMap<>();
+
+    /** The lowest of these numbers. */
+    private long firstUnsettled = Long.MAX_VALUE;
 
     private long handled;
     private long confirmed;
@@ -33,24 +38,33 @@ final class HandledDeaths {
 
     /** Whether the process is dead, and nothing is kept for it any more. */
     boolean isSettled(ProcessId process) {
-        return dead.contains(process) && !unsettled.contains(process);
+        return dead.contains(process) && !unsettled.containsKey(process);
     }
 
-    /** Begins with deaths from before the start of this process. It has nothing of these processes, so nothing is left to settle. */
-    void startWith(long last, ProcessSet earlier) {
-        if (handled > 0)
+    /**
+     * Replaces the known deaths by these, of which this process has nothing left to handle.
+     *
+     * @param mentioned processes that the tables still name. Those that are dead stay dead
+     */
+    void replace(long last, ProcessSet processes, Collection<ProcessId> mentioned) {
+        if (handled > 0 && last > handled)
             throw new InvariantViolation("REF-6", "deaths " + (handled + 1) + " to " + last + " were skipped");
-        handled = last;
-        dead.startWith(earlier);
+        handled = Math.max(handled, last);
+        var kept = new ArrayList<>(unsettled.keySet());
+        for (ProcessId process : mentioned) if (dead.contains(process)) kept.add(process);
+        dead.startWith(processes.withAll(kept));
     }
 
+    /** Notes a death. It may come after later ones if this process had nothing to do with the dead one (CTL-22). */
     void handle(long index, ProcessId process) {
-        if (index != handled + 1) {
-            throw new InvariantViolation("REF-6", "death " + index + " of " + process + " came after death " + handled);
-        }
-        handled = index;
+        heardUpTo(index);
         dead.add(process);
-        unsettled.add(process);
+        unsettled.put(process, index);
+        firstUnsettled = Math.min(firstUnsettled, index);
+    }
+
+    void heardUpTo(long index) {
+        handled = Math.max(handled, index);
     }
 
     void handledUpTo(long lastNumber) {
@@ -76,9 +90,10 @@ final class HandledDeaths {
 
     /** Settles the deaths that are both announced and confirmed. Returns whether there were any. */
     boolean settle() {
-        long left = handled - Math.min(announced, confirmed);
-        if (unsettled.size() <= left) return false;
-        while (unsettled.size() > left) unsettled.removeFirst();
+        long last = Math.min(announced, confirmed);
+        if (firstUnsettled > last) return false;
+        unsettled.values().removeIf(index -> index <= last);
+        firstUnsettled = unsettled.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
         return true;
     }
 }

@@ -98,14 +98,17 @@ public sealed interface RefEvent {
 
     record AboutRefsArrived(ProcessId from, Message.AboutRefs message) implements RefEvent {}
 
-    /** The deaths up to number {@code last} happened before this process started. It is the first event. */
+    /** These processes are dead, and their deaths need no handling. It is the first event. A later one forgets the other dead (CTL-17). */
     record EarlierDeaths(long last, ProcessSet processes) implements RefEvent {}
 
     /** This process is about to leave the cluster, and has closed its connections to all other processes. */
     record Disconnected() implements RefEvent {}
 
-    /** The control log reports a death. All deaths are reported, in the order of the log (REF-6). */
+    /** The control log reports a death. Those of followed processes come in the order of the log (REF-6). */
     record Died(long index, ProcessId process) implements RefEvent {}
+
+    /** The other deaths up to this number do not concern this process (CTL-22). */
+    record HeardUpTo(long index) implements RefEvent {}
 
     /** The control log reports that all deaths up to this one are settled (REF-8). */
     record Settled(long index) implements RefEvent {}

@@ -6,6 +6,7 @@ import io.mobula.core.id.RefKey;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ final class RefTable {
     final Map<RefKey, DeadOwnerRef> deadOwnerRefs = new LinkedHashMap<>();
 
     final Origins origins = new Origins(owned.keySet());
+    /** The number of holds on the refs of each other owner, also the ignored ones. Their owner must not be forgotten, or their ends would not be ignored. */
+    private final Map<ProcessId, Integer> holds = new LinkedHashMap<>();
+
     private final ArrayDeque<Reviewable> toReview = new ArrayDeque<>();
 
     RefTable(ProcessId self) {
@@ -46,7 +50,12 @@ final class RefTable {
         return own;
     }
 
+    Set<ProcessId> heldOwners() {
+        return holds.keySet();
+    }
+
     void add(RefKey ref, Hold hold) {
+        if (!isOwn(ref)) holds.merge(ref.owner(), 1, Integer::sum);
         if (isOwn(ref)) {
             own(ref).add(hold);
         } else if (isDead(ref)) {
@@ -64,6 +73,7 @@ final class RefTable {
     }
 
     void drop(RefKey ref, Hold hold) {
+        if (!isOwn(ref)) holds.computeIfPresent(ref.owner(), (_, count) -> count == 1 ? null : count - 1);
         if (isOwn(ref)) {
             OwnedRef own = own(ref);
             own.drop(hold);

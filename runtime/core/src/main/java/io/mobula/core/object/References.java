@@ -6,7 +6,9 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Message;
 import io.mobula.core.message.Outcome;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Keeps track of all references of one process (REF-0 to REF-13): refs that it owns and has shared, refs that it holds of other owners, open messages that contain refs, and handled deaths.
@@ -87,6 +89,7 @@ public final class References {
         if (ended) return true;
         return table.owned.isEmpty()
                 && table.held.isEmpty()
+                && table.heldOwners().isEmpty()
                 && table.deadOwnerRefs.isEmpty()
                 && table.origins.counts().isEmpty()
                 && messages.outgoing.isEmpty()
@@ -163,8 +166,9 @@ public final class References {
             case RefEvent.Died died -> died(died, out);
             case RefEvent.EarlierDeaths(long last, var processes) -> {
                 ended = processes.contains(table.self);
-                if (!ended) table.deaths.startWith(last, processes);
+                if (!ended) table.deaths.replace(last, processes, mentioned());
             }
+            case RefEvent.HeardUpTo(long index) -> table.deaths.heardUpTo(index);
             case RefEvent.Settled settled -> table.deaths.announced(settled.index());
             case RefEvent.Disconnected _ -> {
                 // With all holds registered, no later death would leave anything to do (REF-8).
@@ -172,6 +176,14 @@ public final class References {
                     out.shell().confirm(ALL_DEATHS);
             }
         }
+    }
+
+    /** The processes for which the tables treat a ref or a message differently if they are dead. */
+    private Set<ProcessId> mentioned() {
+        var all = new LinkedHashSet<>(table.heldOwners());
+        for (RefKey ref : table.deadOwnerRefs.keySet()) all.add(ref.owner());
+        for (MessageKey key : messages.incoming.keySet()) all.add(key.peer());
+        return all;
     }
 
     private void settle() {
@@ -209,6 +221,7 @@ public final class References {
     }
 
     private void died(RefEvent.Died died, RefEffects out) {
+        if (isDead(died.process())) return; // the rest of this process had forgotten it
         table.deaths.handle(died.index(), died.process());
         ended = died.process().equals(table.self);
         if (ended) return;

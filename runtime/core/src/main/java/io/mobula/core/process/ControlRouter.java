@@ -39,6 +39,7 @@ record ControlRouter(ProcessCore core) {
                 change.groups().forEach(this::directed); // first: actors live in their bundles
                 change.actors().forEach(this::directed);
             }
+            case ControlEvent.HeardUpTo(long index) -> core.refs.accept(new RefEvent.HeardUpTo(index));
             case ControlEvent.Settled(long index) -> core.refs.accept(new RefEvent.Settled(index));
         }
     }

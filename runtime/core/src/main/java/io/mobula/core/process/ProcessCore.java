@@ -80,7 +80,7 @@ public final class ProcessCore {
     final Port<RefEvent> refs;
     final Port<LineageEvent> lineage;
 
-    private final MessageRouter messages;
+    private final MessageGate gate;
     private final ControlRouter control;
 
     public ProcessCore(Settings settings, Ports ports, ProcessEffects effects) {
@@ -102,7 +102,7 @@ public final class ProcessCore {
         refs = event -> references.accept(new RefInput.Fact(event));
         lineageState = new Lineage(settings.lineageBytes(), new LineageRouter(this, effects));
         lineage = ports.open(lineageState::handle);
-        messages = new MessageRouter(this, effects);
+        gate = new MessageGate(self, effects::follow, new MessageRouter(this, effects)::route);
         control = new ControlRouter(this);
     }
 
@@ -146,9 +146,9 @@ public final class ProcessCore {
         return true;
     }
 
-    /** Takes a message of {@code from}, which is alive as far as this process has heard. */
+    /** Takes a message of {@code from}, which is alive as far as this process has heard. It may have to wait (REF-14). */
     public void arrived(ProcessId from, Message message) {
-        messages.route(from, message);
+        gate.arrived(from, message);
     }
 
     /** Reports that no connection to a living process succeeds. */
@@ -166,6 +166,7 @@ public final class ProcessCore {
     /** Takes an event of the control log. The caller must pass all events, in the log's order. */
     public void handleControlEvent(ControlEvent event) {
         control.route(event);
+        gate.heard(event);
     }
 
     /** Takes the record of an actor that the directory has given in an answer. */
@@ -206,6 +207,7 @@ public final class ProcessCore {
     /** Whether every own task has ended, every hosted one is acknowledged, and nothing waits. Only for a single thread while no aggregate is busy. */
     public boolean isQuiet() {
         return tasks.open() == 0
+                && gate.isEmpty()
                 && hostState.open() == 0
                 && hostState.running() == 0
                 && placerState.waiting() == 0

@@ -59,6 +59,15 @@ public interface ProcessEffects extends TaskShell, PlaceShell, CallShell, HostSh
     /** Another process wants the task of this own ref cancelled; {@code alone} spares the tasks that its body has submitted. */
     void unwanted(RefKey ref, boolean alone);
 
+    /**
+     * Makes this process follow a driver or an executor (CTL-22). Must not block.
+     *
+     * @return whether it does so by now. If not, an event of the control log comes when it does, or when that process is known to be dead
+     */
+    default boolean follow(ProcessId process) {
+        return true;
+    }
+
     /** An owner has tasks of this job for this node. Only a node that gives each job an executor has to act. */
     default void startExecutor(ProcessId job) {}
 

@@ -95,9 +95,11 @@ public final class ActorHosting implements ActorHost {
         lives.values().forEach(life -> life.callerDied(process));
     }
 
-    /** Processes that have died and therefore make no more calls. */
-    DeadProcesses dead() {
-        return dead;
+    /** Whether this caller of an earlier life has died. If it is not known to, {@link #callerDied} tells of its death. */
+    boolean isDead(ProcessId caller) {
+        if (dead.contains(caller)) return true;
+        process.directory().follow(caller);
+        return false;
     }
 
     @Override

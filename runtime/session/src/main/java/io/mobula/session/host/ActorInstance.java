@@ -81,7 +81,7 @@ final class ActorInstance implements RunningTask.Actor {
                 if (made instanceof Restorable<?> restorable) {
                     Snapshots kept = restored(restorable, creation, running);
                     snapshots = kept;
-                    kept.callersDied(host.dead()::contains);
+                    kept.callersDied(host::isDead);
                 }
                 object = made;
                 return made;

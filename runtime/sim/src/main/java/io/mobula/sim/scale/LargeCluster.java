@@ -1,5 +1,6 @@
 package io.mobula.sim.scale;
 
+import io.mobula.core.control.AttachedUpdates;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
@@ -7,11 +8,9 @@ import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlState;
 import io.mobula.core.control.DirectoryLeader;
 import io.mobula.core.control.EntryAnswer;
-import io.mobula.core.control.FollowedJobs;
+import io.mobula.core.control.FollowReport;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.JobChange;
-import io.mobula.core.control.JobProgress;
-import io.mobula.core.control.JobRecords;
 import io.mobula.core.control.LeaderDecisions;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
@@ -39,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The leader, its nodes, and their drivers and executors. Time passes in steps, and messages arrive within their step.
@@ -63,14 +63,12 @@ final class LargeCluster {
     private final ArrayDeque<Runnable> underWay = new ArrayDeque<>();
     private final TaskTraffic tasks;
 
-    /** The shared states that nodes have reached in this step. */
-    private final Map<Progress, PublishedState> reached = new HashMap<>();
+    /** A state with each view that nodes have reached in this step. */
+    private final Map<Long, PublishedState> reached = new HashMap<>();
 
-    /** The node that no driver uses also has a state of its own, and a core that handles its events. */
+    /** The node that no driver uses also has a core that handles its events. */
     private final TaskProcess bystander;
 
-    private final FollowedJobs bystanderFollows = new FollowedJobs();
-    private PublishedState bystanderKnows = PublishedState.NOTHING;
 
     private ControlState state = ControlState.EMPTY;
     private CostMeter meter = CostMeter.off();
@@ -100,9 +98,9 @@ final class LargeCluster {
         return tasks;
     }
 
-    /** The executors, actors and groups that the unused node keeps. */
-    JobRecords recordsOfBystander() {
-        return bystanderKnows.jobs();
+    /** What the unused node keeps. */
+    PublishedState stateOfBystander() {
+        return nodes.get(CostMeter.BYSTANDER).known;
     }
 
     ClusterView viewOf(ProcessId driver) {
@@ -134,23 +132,39 @@ final class LargeCluster {
     void needExecutor(ProcessId id, ProcessId job) {
         LargeNode node = nodes.get(id);
         if (node.executors.containsKey(job) || !homes.containsKey(job)) return;
+        follow(node, job);
         var entry = new ControlEntry.ExecutorJoined(
                 request(), job, state.members().get(id).node());
         ProcessId executor = request(id, entry).process().orElseThrow();
         node.executors.put(job, executor);
         attach(node, executor, Progress.NONE);
+        if (meter.isOn()) meter.withAttached(2, sizes.followRequest(job) + sizes.updateOfDriver(answer(node, job)));
+    }
+
+    private void follow(LargeNode node, ProcessId job) {
+        node.known = node.followed.follow(node.known, job);
+        if (node.followed.isDue()) earlyHeartbeat(node);
+    }
+
+    /** The update that tells a new executor that it follows its driver. */
+    private static StateUpdate answer(LargeNode node, ProcessId job) {
+        var updates = AttachedUpdates.of(node.progress(), List.of(), UpdateLimit.MESSAGE);
+        updates.ask(job);
+        return updates.next(node.known, _ -> true);
     }
 
     /** Gives a driver a new home. It had heard as much of nodes and deaths as that one. */
     void move(ProcessId driver, ProcessId home) {
         homes.put(driver, home);
-        attach(nodes.get(home), driver, nodes.get(home).shared.progress());
+        follow(nodes.get(home), driver);
+        attach(nodes.get(home), driver, nodes.get(home).progress());
     }
 
     private void attach(LargeNode node, ProcessId process, Progress known) {
         passOn(node, known, 1);
         node.attached.add(process);
-        confirm(node, process, node.shared.deaths().last());
+        node.known = node.followed.expect(node.known, process);
+        confirm(node, process, node.progress().deaths());
     }
 
     void endDriver(ProcessId driver) {
@@ -234,13 +248,13 @@ final class LargeCluster {
                 && state.published().deaths().settled() == state.lastDeath()
                 && nodes.values().stream()
                         .allMatch(
-                                node -> updates.isUpToDate(node.self, node.shared.progress(), node.followed.report()));
+                                node -> updates.isUpToDate(node.self, node.progress(), node.report()));
     }
 
     private void heartbeat(LargeNode node) {
         Map<ProcessId, Long> report = node.confirmations.report();
-        Map<ProcessId, JobProgress> jobs = node.followed.report();
-        Progress progress = node.shared.progress();
+        FollowReport jobs = node.report();
+        Progress progress = node.progress();
         Optional<ControlEntry.SettledUpTo> settled = routine(() -> count(node, report));
         Supplier<List<Delivery>> answer = () -> updates.heartbeat(node.self, progress, jobs, report.keySet());
         boolean news = meter.isOn() && !meter.includesRoutine() && !updates.isUpToDate(node.self, progress, jobs);
@@ -255,8 +269,8 @@ final class LargeCluster {
 
     private void earlyHeartbeat(LargeNode node) {
         Map<ProcessId, Long> report = node.confirmations.report();
-        Map<ProcessId, JobProgress> jobs = node.followed.report();
-        Progress progress = node.shared.progress();
+        FollowReport jobs = node.report();
+        Progress progress = node.progress();
         if (meter.isOn()) meter.withLeader(node.self, 1, sizes.heartbeat(node.self, progress, jobs, report));
         Optional<ControlEntry.SettledUpTo> settled = meter.inLeader(() -> count(node, report));
         send(meter.inLeader(() -> updates.heartbeat(node.self, progress, jobs, report.keySet())));
@@ -292,30 +306,23 @@ final class LargeCluster {
         StateUpdate update = delivery.update();
         if (meter.isOn()) meter.withLeader(node.self, 1, sizes.updateOfNode(update));
         if (update.isEmpty()) return;
-        if (node.self.equals(CostMeter.BYSTANDER)) meter.inBystander(() -> tellBystander(update));
-
-        PublishedState older = node.known();
-        PublishedState shared = node.shared;
-        node.shared = reached.computeIfAbsent(shared.progress().after(update), _ -> shared.learn(update));
-        List<ControlEvent.Died> deaths =
-                node.shared.deaths().after(older.deaths().last());
-        for (ControlEvent.Died died : deaths) node.jobs = node.jobs.without(died.process());
-        node.jobs = node.followed.merge(node.jobs, update.jobs(), node.shared.deaths());
+        PublishedState older = node.known;
+        if (node.self.equals(CostMeter.BYSTANDER)) meter.inBystander(() -> tellBystander(node, update));
+        else node.learn(update, reached);
         passOn(node, older.progress(), node.attached.size());
-
-        if (node.jobs.executors().version() > older.jobs().executors().version())
+        if (node.progress().jobs().executors() > older.progress().jobs().executors())
             for (ProcessId process : node.attached) tasks.viewed(process, node::view);
         for (JobChange change : update.jobs()) startWhatIsPlaced(node, change.directory());
-        for (ControlEvent.Died died : deaths)
+        for (ControlEvent.Died died : Stream.concat(update.deaths().stream(), update.selection().late().stream()).toList())
             if (node.executors.containsKey(died.process())) later(() -> endExecutor(node.self, died.process()));
-        node.confirmations.learned(node.shared, delivery.prompt());
-        if (!deaths.isEmpty()) confirmAll(node);
+        node.confirmations.learned(node.known, delivery.prompt());
+        if (node.progress().deaths() > older.progress().deaths()) confirmAll(node);
     }
 
-    private void tellBystander(StateUpdate update) {
-        PublishedState older = bystanderKnows;
-        bystanderKnows = bystanderFollows.learn(older, update);
-        for (ControlEvent event : bystanderKnows.eventsAfter(older))
+    private void tellBystander(LargeNode node, StateUpdate update) {
+        PublishedState older = node.known;
+        node.known = node.followed.learn(older, update);
+        for (ControlEvent event : node.known.eventsAfter(older))
             bystander.execute(() -> bystander.heard(
                     event instanceof ControlEvent.Viewed(var view)
                             ? new ControlEvent.Viewed(view.of(CostMeter.BYSTANDER))
@@ -331,7 +338,7 @@ final class LargeCluster {
     }
 
     private void confirmAll(LargeNode node) {
-        long last = node.shared.deaths().last();
+        long last = node.progress().deaths();
         node.confirmations.confirmed(node.self, last);
         for (ProcessId process : node.attached) node.confirmations.confirmed(process, last);
         meter.withAttached(node.attached.size(), (long) node.attached.size() * sizes.confirmation(last));
@@ -341,7 +348,7 @@ final class LargeCluster {
     /** Counts the updates that bring this many drivers and executors from this progress to the state of their node. */
     private void passOn(LargeNode node, Progress from, long receivers) {
         if (!meter.isOn() || receivers == 0) return;
-        PublishedState source = node.known();
+        PublishedState source = node.known;
         for (Progress told = from; source.progress().isAheadOf(told); ) {
             StateUpdate next = source.since(told, UpdateLimit.MESSAGE);
             meter.withAttached(receivers, receivers * sizes.updateOfDriver(next));

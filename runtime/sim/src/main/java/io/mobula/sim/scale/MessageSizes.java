@@ -1,7 +1,7 @@
 package io.mobula.sim.scale;
 
 import io.mobula.core.control.ControlEntry;
-import io.mobula.core.control.JobProgress;
+import io.mobula.core.control.FollowReport;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
@@ -16,13 +16,15 @@ public interface MessageSizes {
     int entry(ControlEntry entry);
 
     int heartbeat(
-            ProcessId node, Progress progress, Map<ProcessId, JobProgress> jobs, Map<ProcessId, Long> confirmations);
+            ProcessId node, Progress progress, FollowReport jobs, Map<ProcessId, Long> confirmations);
 
     int updateOfNode(StateUpdate update);
 
     int updateOfDriver(StateUpdate update);
 
     int confirmation(long index);
+
+    int followRequest(ProcessId process);
 
     /** The sizes of the successive messages that a process sends over a new connection. */
     ToIntFunction<Message> connection(ProcessId from);

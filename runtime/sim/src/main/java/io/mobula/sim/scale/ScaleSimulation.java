@@ -3,14 +3,15 @@ package io.mobula.sim.scale;
 import io.mobula.core.control.DeathList;
 import io.mobula.core.control.ExecutorLabels;
 import io.mobula.core.control.Job;
-import io.mobula.core.control.JobRecords;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.NodeUpdates;
+import io.mobula.core.control.PublishedState;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Lifetime;
 import io.mobula.core.message.Opaque;
@@ -98,7 +99,7 @@ public final class ScaleSimulation {
      * @param costs the mean costs of one event
      * @param deaths the control log's deaths at the end
      * @param mostUnsettled the largest number of deaths that waited for their settlement in the busy seconds
-     * @param bystanderRecords the executors, actors and groups that the unused node keeps at the end, ended ones included
+     * @param bystanderRecords the executors, actors, groups and deaths of drivers and executors that the unused node keeps at the end
      */
     public record Report(Map<Event, Costs> costs, DeathList deaths, long mostUnsettled, int bystanderRecords) {}
 
@@ -162,9 +163,12 @@ public final class ScaleSimulation {
         rest();
         measure(Event.DETACHED_ACTOR_STARTS, _ -> startActor(any(drivers), Lifetime.DETACHED));
         cluster.state().validate();
-        JobRecords kept = cluster.recordsOfBystander();
-        int records = kept.executors().versions().size()
-                + kept.directory().byVersion().size();
+        PublishedState kept = cluster.stateOfBystander();
+        ProcessSet dead = kept.deaths().earlier().processes();
+        int records = kept.jobs().executors().versions().size()
+                + kept.directory().byVersion().size()
+                + (int) kept.deaths().recent().stream().filter(died -> !died.process().isNodeItself()).count()
+                + dead.ranges() - dead.onlyNodes().ranges();
         return new Report(costs, cluster.state().published().deaths(), mostUnsettled, records);
     }
 

@@ -50,7 +50,7 @@ class FollowedJobsPropertyTest {
 
     private final Set<ProcessId> driverAsked = new TreeSet<>();
     private final Map<ActorId, ActorRecord> driverHeard = new HashMap<>();
-    private Progress driverTold = Progress.NONE;
+    private AttachedUpdates toDriver;
     private Node home;
 
     private static final class Node {
@@ -83,6 +83,7 @@ class FollowedJobsPropertyTest {
         }
         log(SimRelease.RISE);
         home = usedNode();
+        toDriver = AttachedUpdates.of(Progress.NONE, List.of(), limits.size());
         for (int i = 0; i < STEPS; i++) {
             change();
             if (random.nextInt(3) == 0) heartbeat(any(nodes));
@@ -93,7 +94,7 @@ class FollowedJobsPropertyTest {
             nodes.forEach(this::heartbeat);
             while (!underWay.isEmpty()) underWay.removeFirst().run();
         }
-        while (home.known.progress().isAheadOf(driverTold)) tellDriver();
+        for (boolean more = true; more; ) more = tellDriver();
 
         state.validate();
         nodes.forEach(this::check);
@@ -146,26 +147,29 @@ class FollowedJobsPropertyTest {
         if (!driver.jobs().knows(process) && driverAsked.add(process)) homeFollows(process);
     }
 
-    private void homeFollows(ProcessId process) {
-        if (!home.known.jobs().knows(process)) home.jobs.follow(process);
+    private boolean homeFollows(ProcessId process) {
+        home.known = home.jobs.follow(home.known, process);
+        return home.known.follows(process);
     }
 
     private void moveDriver() {
         home = usedNode();
         Progress known = driver.progress();
-        driverTold = new Progress(known.view(), known.deaths(), known.settled());
+        var told = new Progress(known.view(), known.deaths(), known.settled());
+        toDriver = AttachedUpdates.of(told, driver.allFollowed(), limits.size());
+        driver.allFollowed().forEach(this::homeFollows);
         driver.jobs().unfinished(driver.deaths()).forEach(this::homeFollows);
         driverAsked.forEach(this::homeFollows);
     }
 
-    private void tellDriver() {
-        StateUpdate update = home.known.since(driverTold, limits.size());
-        driverTold = driverTold.after(update);
+    private boolean tellDriver() {
+        StateUpdate update = toDriver.next(home.known, this::homeFollows);
         PublishedState older = driver;
         driver = older.learn(update);
         for (ControlEvent event : driver.eventsAfter(older))
             if (event instanceof ControlEvent.Directed(var change))
                 change.actors().forEach(actor -> driverHeard.put(actor.id(), actor));
+        return !update.isEmpty();
     }
 
     private void ask(DirectoryRequest request) {
@@ -181,7 +185,7 @@ class FollowedJobsPropertyTest {
 
     private void heartbeat(Node node) {
         Progress progress = node.known.progress();
-        Map<ProcessId, JobProgress> jobs = node.jobs.report();
+        FollowReport jobs = node.jobs.report(node.known);
         List<ProcessId> drivers = state.jobs().keySet().stream()
                 .filter(job -> state.jobs().get(job).home().equals(node.self))
                 .toList();
@@ -212,7 +216,7 @@ class FollowedJobsPropertyTest {
             if (actor.state() instanceof ActorRecord.Waiting(String why)
                     && AwaitedHosts.nodesIn(why).contains(node.self))
                 assertKnows(node.known, actor.spec().job());
-        for (ProcessId job : node.jobs.report().keySet())
+        for (ProcessId job : node.jobs.report(node.known).jobs().keySet())
             assertTrue(
                     state.job(job).isPresent()
                             || state.published().jobs().executors().byJob().containsKey(job),
@@ -249,7 +253,8 @@ class FollowedJobsPropertyTest {
     @Test
     void aProcessCannotMakeTheHeartbeatsOfItsNodeLarge() {
         var jobs = new FollowedJobs();
-        for (int i = 1; i <= 2 * FollowedJobs.MOST_WANTED; i++) jobs.follow(ProcessId.driver(i));
-        assertEquals(FollowedJobs.MOST_WANTED, jobs.report().size());
+        PublishedState known = PublishedState.NOTHING;
+        for (int i = 1; i <= 2 * FollowedJobs.MOST_WANTED; i++) known = jobs.follow(known, ProcessId.driver(i));
+        assertEquals(FollowedJobs.MOST_WANTED, jobs.report(known).jobs().size());
     }
 }

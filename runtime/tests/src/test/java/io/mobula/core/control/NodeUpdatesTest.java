@@ -15,7 +15,6 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.object.References;
 import io.mobula.sim.SimRelease;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -37,9 +36,9 @@ class NodeUpdatesTest {
             state = state.apply(ControlStateTest.job(i)).state();
         updates = new NodeUpdates(state, new NodeUpdates.Limits(UpdateLimit.MESSAGE, 8, 4), 0);
         for (ProcessId node : List.of(A, B, C))
-            updates.heartbeat(node, state.published().progress(), Map.of(), List.of());
+            updates.heartbeat(node, state.published().progress(), FollowReport.NOTHING, List.of());
         updates.heartbeat(
-                A, state.published().progress(), Map.of(), state.jobs().keySet());
+                A, state.published().progress(), FollowReport.NOTHING, state.jobs().keySet());
     }
 
     private List<ProcessId> told(ControlEntry entry, long nowNanos) {
@@ -59,7 +58,7 @@ class NodeUpdatesTest {
         assertEquals(List.of(A, C), told(ControlStateTest.executor(ProcessId.driver(3), C, 9), 0));
 
         StateUpdate answer =
-                updates.heartbeat(B, afterFirst, Map.of(), List.of()).getFirst().update();
+                updates.heartbeat(B, afterFirst, FollowReport.NOTHING, List.of()).getFirst().update();
         assertEquals(1, answer.deaths().size());
         assertEquals(Optional.empty(), answer.view(), "the nodes are the same");
         assertEquals(1, answer.jobs().getFirst().executors().added().size());
@@ -102,7 +101,7 @@ class NodeUpdatesTest {
     }
 
     private int jobsForUnusedNode() {
-        return updates.heartbeat(ProcessId.node(3, 2), state.published().progress(), Map.of(), List.of())
+        return updates.heartbeat(ProcessId.node(3, 2), state.published().progress(), FollowReport.NOTHING, List.of())
                 .getFirst()
                 .update()
                 .jobs()
@@ -115,7 +114,7 @@ class NodeUpdatesTest {
             state = state.apply(ControlStateTest.joining("m" + i, 100 + i)).state();
         var small = new NodeUpdates(state, new NodeUpdates.Limits(new UpdateLimit(2_000), 8, 4), 0);
         PublishedState known = PublishedState.NOTHING;
-        for (Delivery part : small.heartbeat(C, Progress.NONE, Map.of(), List.of())) {
+        for (Delivery part : small.heartbeat(C, Progress.NONE, FollowReport.NOTHING, List.of())) {
             assertEquals(ClusterView.EMPTY, known.view(), "no listener sees a part of a view");
             assertTrue(part.update().view().orElseThrow().added().size() < 30);
             known = known.learn(part.update());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.core.InvariantViolation;
+import io.mobula.core.id.ProcessSet;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Dependency;
 import io.mobula.core.message.Message;
@@ -95,6 +96,38 @@ class ReferencesHolesTest {
         assertEquals(List.of(1L), b.confirmed);
         b.drop(r);
         assertTrue(b.references.isEmpty(), "the pin of the push to the dead has ended");
+    }
+
+    @Test
+    void aDeathThatComesLateIsSettledByItsOwnNumber() {
+        o.push(10, a, r);
+        o.drop(r);
+        o.tell(new RefEvent.HeardUpTo(9));
+        o.settles(4);
+        assertEquals(List.of(9L), o.confirmed);
+
+        o.hears(5, a);
+        assertEquals(List.of(), o.freed, "the dead may have passed the ref on");
+        o.settles(5);
+        assertEquals(List.of(r), o.freed);
+    }
+
+    @Test
+    void aDeadOwnerIsForgottenOnlyWhenNothingHoldsItsRefs() {
+        b.hears(1, o);
+        b.settles(1);
+        b.hold(r);
+
+        b.tell(new RefEvent.EarlierDeaths(1, ProcessSet.EMPTY));
+        assertTrue(b.references.isDead(o.id));
+
+        b.drop(r);
+        b.tell(new RefEvent.EarlierDeaths(1, ProcessSet.EMPTY));
+        assertFalse(b.references.isDead(o.id));
+
+        b.hold(r);
+        b.hears(1, o);
+        assertEquals(List.of(r, r), b.ownerDied, "the answer to its question says it again");
     }
 
     @Test
