@@ -40,6 +40,7 @@ final class AttachCodec {
                         .setAddress(who.address())
                         .setUnixSocket(who.unixSocket())
                         .setPid(who.pid()));
+            case ToNode.FindHome(var driver) -> proto.setFindHome(CommonProtos.process(driver));
             case ToNode.FindJob(var driver) -> proto.setFindJob(CommonProtos.process(driver));
             case ToNode.Borrow(var lacking) -> proto.setBorrow(amounts(lacking));
             case ToNode.GiveBack(var units) -> proto.setGiveBack(amounts(units));
@@ -84,6 +85,7 @@ final class AttachCodec {
                 case START_JOB -> startJob(proto.getStartJob());
                 case RESUME_JOB -> resumeJob(proto.getResumeJob());
                 case ENLIST -> enlist(proto.getEnlist());
+                case FIND_HOME -> new ToNode.FindHome(CommonProtos.process(proto.getFindHome()));
                 case FIND_JOB -> new ToNode.FindJob(CommonProtos.process(proto.getFindJob()));
                 case BORROW ->
                     new ToNode.Borrow(CommonProtos.demand(proto.getBorrow().getAmountsList()));
@@ -197,7 +199,8 @@ final class AttachCodec {
                 proto.getCapability(),
                 proto.getName(),
                 new Progress(known.getView(), known.getDeaths(), known.getSettled()),
-                proto.getConfirmed(), UpdateCodec.processes(proto.getFollowed()));
+                proto.getConfirmed(),
+                UpdateCodec.processes(proto.getFollowed()));
     }
 
     static byte[] encode(long id, ToDriver message) {
@@ -205,6 +208,8 @@ final class AttachCodec {
         switch (message) {
             case ToDriver.Started started -> proto.setStarted(started(started));
             case ToDriver.Enlisted(var self) -> proto.setEnlisted(CommonProtos.process(self));
+            case ToDriver.FoundHome(var node) ->
+                proto.setFoundHome(UpdateCodec.processes(node.stream().toList()));
             case ToDriver.FoundJob(var job) -> proto.setFoundJob(RecordCodec.job(job));
             case ToDriver.Lent(var units) -> proto.setLent(amounts(units));
             case ToDriver.WantedBack(var units) -> proto.setWantedBack(amounts(units));
@@ -239,6 +244,9 @@ final class AttachCodec {
             ToDriver message = switch (proto.getMessageCase()) {
                 case STARTED -> started(proto.getStarted());
                 case ENLISTED -> new ToDriver.Enlisted(CommonProtos.process(proto.getEnlisted()));
+                case FOUND_HOME ->
+                    new ToDriver.FoundHome(
+                            UpdateCodec.processes(proto.getFoundHome()).stream().findFirst());
                 case FOUND_JOB -> new ToDriver.FoundJob(RecordCodec.job(proto.getFoundJob()));
                 case LENT ->
                     new ToDriver.Lent(CommonProtos.demand(proto.getLent().getAmountsList()));

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -23,8 +24,8 @@ import java.util.function.Predicate;
 /**
  * Reaches drivers from a node or an executor, through their homes (ATT-7).
  *
- * <p>The control log knows only a driver's first home. If the driver has left that node, all nodes are asked, and the
- * one that answers is remembered.
+ * <p>The control log knows only a driver's first home. If the driver has left that node, the leader is asked for the next
+ * one. All nodes are asked only if it cannot tell. The home that answers is remembered.
  *
  * <p>Thread safety: any thread.
  */
@@ -86,7 +87,7 @@ public final class DriverCalls implements AutoCloseable {
         for (int tries = 0; isWanted(call.driver(), wanted); tries++) {
             Optional<ProcessId> known = knownHome(call.driver());
             Optional<Home> home =
-                    known.isPresent() && tries < TRIES_AT_KNOWN_HOME ? callAt(known.get(), call) : callEverywhere(call);
+                    known.isPresent() && tries < TRIES_AT_KNOWN_HOME ? callAt(known.get(), call) : search(call);
             if (home.isPresent()) {
                 homes.put(call.driver(), home.get().node());
                 if (isDead.test(call.driver())) homes.remove(call.driver());
@@ -105,20 +106,24 @@ public final class DriverCalls implements AutoCloseable {
     /** The latest home that this process knows of, if that node still lives. */
     private Optional<ProcessId> knownHome(ProcessId driver) {
         return Optional.ofNullable(homes.get(driver))
-                .or(() -> firstHome(driver))
+                .or(() -> inTime(control.job(driver).thenApply(JobSpec::home)))
                 .filter(nodes()::contains);
     }
 
-    private Optional<ProcessId> firstHome(ProcessId driver) {
+    private static <T> Optional<T> inTime(CompletionStage<T> lookup) {
         try {
-            return Optional.of(control.job(driver)
-                    .thenApply(JobSpec::home)
-                    .toCompletableFuture()
+            return Optional.of(lookup.toCompletableFuture()
                     .orTimeout(LOOKUP_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
                     .join());
         } catch (CompletionException unanswered) {
             return Optional.empty();
         }
+    }
+
+    private Optional<Home> search(ToNode.CallDriver call) {
+        Optional<ProcessId> named = inTime(control.homeOf(call.driver())).flatMap(home -> home);
+        if (named.isPresent()) return named.filter(nodes()::contains).flatMap(node -> callAt(node, call));
+        return isDead.test(call.driver()) ? Optional.empty() : callEverywhere(call);
     }
 
     private List<ProcessId> nodes() {

@@ -24,6 +24,7 @@ import io.mobula.process.NodeLender;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -125,6 +126,13 @@ public final class ExecutorControl extends BaseControlClient {
             jobs.put(driver, spec);
             return spec;
         });
+    }
+
+    @Override
+    public CompletionStage<Optional<ProcessId>> homeOf(ProcessId driver) {
+        return link.request(new ToNode.FindHome(driver))
+                .thenApply(answer -> Link.answer(ToDriver.FoundHome.class, answer, link.node())
+                        .node());
     }
 
     @Override

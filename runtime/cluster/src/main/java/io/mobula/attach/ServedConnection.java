@@ -120,6 +120,13 @@ final class ServedConnection {
             case ToNode.BrokenPairs(var pairs) -> attached.ifPresent(who -> who.brokenPairs(pairs));
             case ToNode.Waits(List<String> texts) -> attached.ifPresent(who -> who.waits(texts));
             case ToNode.FindJob(ProcessId driver) -> findJob(message.id(), driver);
+            case ToNode.FindHome(ProcessId driver) ->
+                answerLater(
+                        message.id(),
+                        services.control()
+                                .homeOf(driver)
+                                .<ToDriver.Answer>thenApply(ToDriver.FoundHome::new)
+                                .toCompletableFuture());
             case ToNode.Borrow(Demand lacking) -> attached.ifPresent(who -> who.borrows(lacking));
             case ToNode.GiveBack(Demand units) -> attached.ifPresent(who -> who.givesBack(units));
             case ToNode.Replace(String why) -> attached.ifPresent(who -> who.replace(why));

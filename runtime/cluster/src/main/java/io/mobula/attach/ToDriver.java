@@ -16,6 +16,7 @@ import io.mobula.watch.WatchAsk;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** A message from a node to a driver, an executor or the command line. */
@@ -55,6 +56,9 @@ sealed interface ToDriver {
     record Enlisted(ProcessId self) implements Answer {}
 
     record FoundJob(Job job) implements Answer {}
+
+    /** @param node empty if no leader can tell */
+    record FoundHome(Optional<ProcessId> node) implements Answer {}
 
     record Done() implements Answer {}
 

@@ -38,7 +38,13 @@ sealed interface ToNode {
      * @param confirmed the last death that the driver has handled
      * @param followed the drivers and executors whose deaths it must not miss (CTL-22)
      */
-    record ResumeJob(ProcessId driver, ByteString capability, String name, Progress known, long confirmed, List<ProcessId> followed)
+    record ResumeJob(
+            ProcessId driver,
+            ByteString capability,
+            String name,
+            Progress known,
+            long confirmed,
+            List<ProcessId> followed)
             implements ToNode {}
 
     /** Registers an executor. Answered by {@link ToDriver.Enlisted}, followed by all events from the first death on. */
@@ -46,6 +52,9 @@ sealed interface ToNode {
 
     /** Asks for a driver's job. Answered by {@link ToDriver.FoundJob}. */
     record FindJob(ProcessId driver) implements ToNode {}
+
+    /** An executor asks for a driver's present home. Answered by {@link ToDriver.FoundHome}. */
+    record FindHome(ProcessId driver) implements ToNode {}
 
     /**
      * An executor reports the resources that it still needs from its node. Each report replaces the one before. {@link

@@ -36,8 +36,7 @@ final class EncodedSizes implements MessageSizes {
     }
 
     @Override
-    public int heartbeat(
-            ProcessId node, Progress progress, FollowReport jobs, Map<ProcessId, Long> confirmations) {
+    public int heartbeat(ProcessId node, Progress progress, FollowReport jobs, Map<ProcessId, Long> confirmations) {
         return ControlMessageSizes.heartbeat(node, progress, jobs, confirmations);
     }
 

@@ -123,6 +123,7 @@ final class ClusterControl extends BaseControlClient {
             }
             case ToAgent.Answer.NoSuchJob _ -> throw noSuchJob(driver);
             case ToAgent.Answer.Started _,
+                    ToAgent.Answer.Home _,
                     ToAgent.Answer.Done _,
                     ToAgent.Answer.Replied _,
                     ToAgent.Answer.Operated _,
@@ -130,6 +131,14 @@ final class ClusterControl extends BaseControlClient {
                     ToAgent.Answer.Values _,
                     ToAgent.Answer.Jobs _ -> throw unexpected(answer);
         });
+    }
+
+    @Override
+    public CompletionStage<Optional<ProcessId>> homeOf(ProcessId driver) {
+        if (!hasProtocol(ToLeader.Ask.FindHome.SINCE_PROTOCOL)) return super.homeOf(driver);
+        return ask(new ToLeader.Ask.FindHome(driver), OPERATION_LIMIT)
+                .thenApply(answer ->
+                        answer instanceof ToAgent.Answer.Home(ProcessId node) ? Optional.of(node) : Optional.empty());
     }
 
     @Override

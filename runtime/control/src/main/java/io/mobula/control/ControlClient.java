@@ -91,6 +91,11 @@ public interface ControlClient extends AutoCloseable {
     /** The job of a driver, from the local cache or the log. The log keeps the job of a dead driver as long as one of its detached actors lives. */
     CompletionStage<JobSpec> job(ProcessId driver);
 
+    /** Asks the leader for the present home of a driver. Empty if the driver is dead, or if the cluster's protocol version has no such question. */
+    default CompletionStage<Optional<ProcessId>> homeOf(ProcessId driver) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
     /** All jobs in the log, including those that only have detached actors left. */
     CompletionStage<List<ListedJob>> jobs();
 

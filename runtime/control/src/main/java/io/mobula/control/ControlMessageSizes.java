@@ -21,8 +21,8 @@ public final class ControlMessageSizes {
 
     public static int heartbeat(
             ProcessId node, Progress progress, FollowReport follows, Map<ProcessId, Long> confirmations) {
-        var beat =
-                new ToLeader.Heartbeat(node, CLUSTER, ToLeader.PekkoMembership.JOINED, progress, follows, confirmations);
+        var beat = new ToLeader.Heartbeat(
+                node, CLUSTER, ToLeader.PekkoMembership.JOINED, progress, follows, confirmations);
         return MessageCodec.encode(beat)
                 .setTerm(LEAD.term())
                 .setAgent(AGENT)

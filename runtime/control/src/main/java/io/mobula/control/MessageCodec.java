@@ -53,9 +53,10 @@ final class MessageCodec {
                     if (job.isNode()) inner.addExecutors(CommonProtos.process(job));
                     else inner.addJobs(job.number()).addJobs(known.executors()).addJobs(known.directory());
                 });
-                if (!beat.follows().wanted().isEmpty()) inner.setWanted(UpdateCodec.processes(beat.follows().wanted()));
+                if (!beat.follows().wanted().isEmpty())
+                    inner.setWanted(UpdateCodec.processes(beat.follows().wanted()));
                 inner.setHasGaps(beat.follows().hasGaps());
- beat.follows().allDeaths().ifPresent(inner::setAllDeaths);
+                beat.follows().allDeaths().ifPresent(inner::setAllDeaths);
                 new TreeMap<>(beat.confirmations())
                         .forEach((process, index) -> inner.addConfirmations(ToLeaderProto.Confirmation.newBuilder()
                                 .setProcess(CommonProtos.process(process))
@@ -70,6 +71,7 @@ final class MessageCodec {
                 switch (request.ask()) {
                     case ToLeader.Ask.StartJob start -> inner.setStartJob(RecordCodec.job(start.job()));
                     case ToLeader.Ask.FindJob find -> inner.setFindJob(CommonProtos.process(find.driver()));
+                    case ToLeader.Ask.FindHome find -> inner.setFindHome(CommonProtos.process(find.driver()));
                     case ToLeader.Ask.EndDriver end ->
                         inner.setEndDriver(RecordCodec.death(new Died(0, end.driver(), end.cause(), end.detail())));
                     case ToLeader.Ask.StartExecutor(var executor) ->
@@ -163,6 +165,7 @@ final class MessageCodec {
     private static ToLeader.Ask ask(ToLeaderProto.Request request) throws InvalidProtocolBufferException {
         return switch (request.getAskCase()) {
             case START_JOB -> new ToLeader.Ask.StartJob(RecordCodec.job(request.getStartJob()));
+            case FIND_HOME -> new ToLeader.Ask.FindHome(CommonProtos.process(request.getFindHome()));
             case FIND_JOB -> new ToLeader.Ask.FindJob(CommonProtos.process(request.getFindJob()));
             case END_DRIVER -> {
                 Died died = RecordCodec.death(request.getEndDriver());
@@ -225,6 +228,7 @@ final class MessageCodec {
                     case ToAgent.Answer.Started started -> inner.setStarted(CommonProtos.process(started.process()));
                     case ToAgent.Answer.Found found -> inner.setFound(RecordCodec.job(found.job()));
                     case ToAgent.Answer.NoSuchJob _ -> inner.setNoSuchJob(true);
+                    case ToAgent.Answer.Home home -> inner.setHome(CommonProtos.process(home.node()));
                     case ToAgent.Answer.Done _ -> inner.setDone(true);
                     case ToAgent.Answer.Read(var change, boolean last) -> {
                         if (last) inner.setReadLast(UpdateCodec.encode(change));
@@ -301,6 +305,7 @@ final class MessageCodec {
             case STARTED -> new ToAgent.Answer.Started(CommonProtos.process(proto.getStarted()));
             case FOUND -> new ToAgent.Answer.Found(RecordCodec.job(proto.getFound()));
             case NO_SUCH_JOB -> new ToAgent.Answer.NoSuchJob();
+            case HOME -> new ToAgent.Answer.Home(CommonProtos.process(proto.getHome()));
             case DONE -> new ToAgent.Answer.Done();
             case READ -> new ToAgent.Answer.Read(UpdateCodec.decode(proto.getRead()), false);
             case READ_LAST -> new ToAgent.Answer.Read(UpdateCodec.decode(proto.getReadLast()), true);

@@ -12,6 +12,7 @@ import io.mobula.core.control.Replica;
 import io.mobula.core.control.ValueQuestion;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
+import io.mobula.core.id.ProcessId;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -46,6 +47,16 @@ final class RequestHandler {
                             job.<ToAgent.Answer>map(ToAgent.Answer.Found::new)
                                     .orElseGet(ToAgent.Answer.NoSuchJob::new));
                 });
+            // An outdated answer only costs the node a call in vain, so it needs no confirmation.
+            case ToLeader.Ask.FindHome(ProcessId driver) ->
+                answer(
+                        request,
+                        agent,
+                        leadership
+                                .updates
+                                .homeOf(driver)
+                                .<ToAgent.Answer>map(ToAgent.Answer.Home::new)
+                                .orElseGet(ToAgent.Answer.NoSuchJob::new));
             case ToLeader.Ask.AskDirectory ask -> ask(leadership, request, ask.request(), agent);
             case ToLeader.Ask.ListJobs _ ->
                 operators.confirmed(

@@ -88,6 +88,8 @@ sealed interface ToAgent extends AgentCommand {
 
         record Found(Job job) implements Answer {}
 
+        record Home(ProcessId node) implements Answer {}
+
         record NoSuchJob() implements Answer {}
 
         record Done() implements Answer {}

@@ -97,6 +97,11 @@ sealed interface ToLeader {
 
         record FindJob(ProcessId driver) implements Ask {}
 
+        /** Answered with {@link ToAgent.Answer.Home}, or with NoSuchJob if the driver is dead. */
+        record FindHome(ProcessId driver) implements Ask {
+            static final int SINCE_PROTOCOL = 4;
+        }
+
         record EndDriver(ProcessId driver, Cause cause, String detail) implements Ask {}
 
         /** Answered with {@link ToAgent.Answer.Started}, or with Done if the node or the job is dead. */

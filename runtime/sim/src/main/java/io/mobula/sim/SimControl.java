@@ -103,7 +103,9 @@ final class SimControl {
     /** Whether the process is dead, and its death is settled. */
     boolean isSettled(ProcessId id) {
         DeathList deaths = state.published().deaths();
-        return isDead(id) && deaths.after(deaths.settled()).stream().noneMatch(died -> died.process().equals(id));
+        return isDead(id)
+                && deaths.after(deaths.settled()).stream()
+                        .noneMatch(died -> died.process().equals(id));
     }
 
     private boolean isMember(ProcessId node) {

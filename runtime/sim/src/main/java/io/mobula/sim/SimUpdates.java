@@ -60,8 +60,10 @@ final class SimUpdates {
         agents.put(process.self(), agent);
         agent.confirmations.add(process.self());
         if (!process.self().isNode())
-            agent.known = agent.jobs.follow(agent.known, process.self()); // a real driver has a home, which follows its job
-        List<Delivery> first = updates.heartbeat(process.self(), Progress.NONE, agent.jobs.report(agent.known), List.of(process.self()));
+            agent.known =
+                    agent.jobs.follow(agent.known, process.self()); // a real driver has a home, which follows its job
+        List<Delivery> first = updates.heartbeat(
+                process.self(), Progress.NONE, agent.jobs.report(agent.known), List.of(process.self()));
         first.forEach(part -> learn(agent, part));
         send(first); // a slow start asks twice
     }
@@ -103,7 +105,8 @@ final class SimUpdates {
     boolean allAreUpToDate() {
         return agents.values().stream()
                 .allMatch(agent -> !agent.process.isAlive()
-                        || updates.isUpToDate(agent.process.self(), agent.known.progress(), agent.jobs.report(agent.known)));
+                        || updates.isUpToDate(
+                                agent.process.self(), agent.known.progress(), agent.jobs.report(agent.known)));
     }
 
     private void heartbeat(Agent agent) {
@@ -133,7 +136,8 @@ final class SimUpdates {
         if (delivery.update().lastDeath() > newer.deaths().last()) world.reached(SimProbes.UPDATE_AFTER_GAP);
         if (newer.view().version() < newer.membership().version()) world.reached(SimProbes.VIEW_IN_PARTS);
         if (newer.deaths().lateCount() > agent.known.deaths().lateCount()) world.reached(SimProbes.LATE_DEATH);
-        if (newer.deaths().last() - agent.known.deaths().last() > delivery.update().deaths().size()
+        if (newer.deaths().last() - agent.known.deaths().last()
+                        > delivery.update().deaths().size()
                 && delivery.update().earlier().isEmpty()) world.reached(SimProbes.DEATH_LEFT_OUT);
         publish(agent, newer, delivery.prompt());
         if (!world.isHealed() && random.nextInt(4) == 0) forget(agent);

@@ -164,7 +164,9 @@ class DriverLivesTest {
                 ByteString guess = ByteString.copyFromUtf8("0123456789abcdef");
                 var answer = assertInstanceOf(
                         ToDriver.Failed.class,
-                        thief.ask(new ToNode.ResumeJob(driver.driver(), guess, "x", Progress.NONE, 0, List.of()), PATIENCE));
+                        thief.ask(
+                                new ToNode.ResumeJob(driver.driver(), guess, "x", Progress.NONE, 0, List.of()),
+                                PATIENCE));
                 assertTrue(answer.text().contains("the capability is not this driver's"), answer.text());
                 List<Died> heard = deathsHeardBy(driver);
                 nodes.addDeath();

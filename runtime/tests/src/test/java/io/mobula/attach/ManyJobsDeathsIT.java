@@ -19,7 +19,6 @@ import io.mobula.core.control.DeathSelection;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -130,7 +129,11 @@ class ManyJobsDeathsIT {
 
     private Link oldLink(int node, Consumer<StateUpdate> updates) {
         var identity = new Identity(
-                ClusterGate.ANY, cluster.access.token(), Optional.empty(), ByteString.EMPTY, Identity.Host.here("test"));
+                ClusterGate.ANY,
+                cluster.access.token(),
+                Optional.empty(),
+                ByteString.EMPTY,
+                Identity.Host.here("test"));
         var versions = new VersionRange(2, DeathSelection.SINCE_PROTOCOL - 1);
         return Link.open(new Dialer(versions, identity), cluster.address(node), LIMIT, AttachTiming.DEFAULT, updates);
     }

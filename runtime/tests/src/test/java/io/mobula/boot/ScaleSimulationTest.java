@@ -23,8 +23,10 @@ class ScaleSimulationTest {
     private static final Report MORE_NODES = run(new Size(36, 20));
 
     /** More drivers and executors than the budget, so that no change of theirs goes to all nodes at once. */
-    private static final Report MORE_DRIVERS =
-            run(new Size(40, 700, new NodeUpdates.Limits(PublishedState.UpdateLimit.MESSAGE, 1_000, 0)));
+    private static final NodeUpdates.Limits MORE_DRIVERS_LIMITS =
+            new NodeUpdates.Limits(PublishedState.UpdateLimit.MESSAGE, 1_000, 0);
+
+    private static final Report MORE_DRIVERS = run(new Size(40, 700, MORE_DRIVERS_LIMITS));
 
     /** The deaths of a busy second there: 7 drivers with one or two executors each. */
     private static final int MOST_BUSY_DEATHS = 3 * 7;
@@ -63,10 +65,12 @@ class ScaleSimulationTest {
     }
 
     @Test
-    void aBusySecondCostsAnUnusedNodeAFewBytesForEachDeath() {
-        double more = ofUnusedNode(MORE_DRIVERS, Event.BUSY_SECOND).bytes()
-                - ofUnusedNode(MORE_DRIVERS, Event.IDLE_SECOND).bytes();
-        assertTrue(more < 150 + 8 * MOST_BUSY_DEATHS, more + " bytes, with two reasons in each of two updates");
+    void theDeathsOfOthersCostAnUnusedNodeOnlyTheNumberOfTheLastOne() {
+        for (Report report : List.of(MORE_DRIVERS, run(new Size(40, 2_100, MORE_DRIVERS_LIMITS)))) {
+            double more = ofUnusedNode(report, Event.BUSY_SECOND).bytes()
+                    - ofUnusedNode(report, Event.IDLE_SECOND).bytes();
+            assertTrue(more <= 2 * 20, more + " bytes in two answers");
+        }
     }
 
     @Test

@@ -115,5 +115,4 @@ public final class ManyJobsCluster implements AutoCloseable {
     Mobula connect(int home) {
         return Mobula.connect(ConnectOptions.to(nodes.get(home - 1).address()).withToken(TOKEN));
     }
-
 }

@@ -87,12 +87,19 @@ class ManyJobsClusterIT {
         try (Mobula user = cluster.connect(2)) {
             List<ObjectRef<byte[]>> hidden;
             try (Mobula owner = cluster.connect(1)) {
-                ActorHandle<Keeper> own = owner.actor().name("keeper").onNode("node-1").start(Keeper::new);
+                ActorHandle<Keeper> own =
+                        owner.actor().name("keeper").onNode("node-1").start(Keeper::new);
                 own.call(Keeper::keep).get(LocalCluster.LIMIT);
-                hidden = List.of(user.find(Keeper.class, "keeper").orElseThrow().call(Keeper::keep).get(LocalCluster.LIMIT));
+                hidden = List.of(user.find(Keeper.class, "keeper")
+                        .orElseThrow()
+                        .call(Keeper::keep)
+                        .get(LocalCluster.LIMIT));
             }
-            Until.holds("the owner has ended", LocalCluster.LIMIT, () -> cluster.view(1).executors().stream()
-                    .noneMatch(executor -> executor.host().name().equals("node-1")));
+            Until.holds(
+                    "the owner has ended",
+                    LocalCluster.LIMIT,
+                    () -> cluster.view(1).executors().stream()
+                            .noneMatch(executor -> executor.host().name().equals("node-1")));
 
             ObjectRef<Integer> length =
                     user.task().onNode("node-3").submit(() -> hidden.getFirst().get().length);

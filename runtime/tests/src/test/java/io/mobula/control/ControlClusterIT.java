@@ -110,7 +110,8 @@ class ControlClusterIT extends ControlClusterFixture {
                             Props.empty());
             var impossible = new PublishedState.Progress(0, -5, 0);
             for (ToLeader message : List.of(
-                    new ToLeader.Heartbeat(A, cluster, ToLeader.PekkoMembership.JOINED, impossible, FollowReport.NOTHING, Map.of()),
+                    new ToLeader.Heartbeat(
+                            A, cluster, ToLeader.PekkoMembership.JOINED, impossible, FollowReport.NOTHING, Map.of()),
                     new ToLeader.QueryKeeper(cluster, TOKEN)))
                 other.leaderAt("127.0.0.1:" + port).tell(new LeaderCommand.FromAgent(self, 0, message));
             assertInstanceOf(ToAgent.KeeperState.class, await(answered));

@@ -97,10 +97,15 @@ class MessageCodecTest {
                         ID,
                         BEAT.pekko(),
                         Progress.NONE,
-                        new FollowReport(Map.of(EXECUTOR, JobProgress.NONE), List.of(DRIVER, EXECUTOR), true, OptionalLong.of(0)),
+                        new FollowReport(
+                                Map.of(EXECUTOR, JobProgress.NONE),
+                                List.of(DRIVER, EXECUTOR),
+                                true,
+                                OptionalLong.of(0)),
                         Map.of()),
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.StartJob(JOB)),
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.FindJob(DRIVER)),
+                new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.FindHome(DRIVER)),
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.ReadJobs(new JobProgress(1, 2))),
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.EndDriver(DRIVER, Cause.LEFT, "x")),
                 new ToLeader.Request(
@@ -177,6 +182,7 @@ class MessageCodecTest {
                 new ToAgent.Answered(ID, new ToAgent.Answer.Read(change, false)),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Started(DRIVER)),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Found(JOB)),
+                new ToAgent.Answered(ID, new ToAgent.Answer.Home(NODE)),
                 new ToAgent.Answered(ID, new ToAgent.Answer.NoSuchJob()),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Replied(new DirectoryReply.Refused("x"))),
                 new ToAgent.Answered(

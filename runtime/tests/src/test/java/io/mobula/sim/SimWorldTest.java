@@ -55,9 +55,9 @@ class SimWorldTest {
             SimProbes.VIEW_IN_PARTS,
             SimProbes.JOB_ASKED_FOR,
             SimProbes.DEATH_LEFT_OUT,
- SimProbes.LATE_DEATH,
- SimProbes.DEAD_FORGOTTEN,
- SimProbes.EARLIER_DEATHS);
+            SimProbes.LATE_DEATH,
+            SimProbes.DEAD_FORGOTTEN,
+            SimProbes.EARLIER_DEATHS);
 
     /** The most seeds that are tried to reach a missing branch or transition. */
     private static final int MOST_SEEDS = 600;

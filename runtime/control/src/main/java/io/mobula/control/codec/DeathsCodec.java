@@ -33,7 +33,8 @@ final class DeathsCodec {
         }
         if (deaths.getLast().index() - deaths.getFirst().index() >= deaths.size())
             for (int i = 0; i < deaths.size(); i++)
-                proto.addGaps(i == 0 ? 0 : deaths.get(i).index() - deaths.get(i - 1).index() - 1);
+                proto.addGaps(
+                        i == 0 ? 0 : deaths.get(i).index() - deaths.get(i - 1).index() - 1);
         return proto.build();
     }
 

@@ -95,7 +95,8 @@ public final class SnapshotCodec {
                 view,
                 membership(view, proto),
                 deaths.settledUpTo(proto.getSettled()),
-                new JobRecords(ExecutorTable.of(view.executors(), proto.getLastExecutor()), directory.view()), Following.NOBODY);
+                new JobRecords(ExecutorTable.of(view.executors(), proto.getLastExecutor()), directory.view()),
+                Following.NOBODY);
         var requests = RecentRequests.NONE;
         for (ControlSnapshotProto.Request request : proto.getRequestsList())
             requests = requests.with(CommonProtos.id(request.getRequest()), CommonProtos.process(request.getAnswer()));

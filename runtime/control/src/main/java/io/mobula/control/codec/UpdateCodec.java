@@ -54,8 +54,10 @@ public final class UpdateCodec {
         if (!selection.covered().isEmpty()) proto.setCovered(processes(selection.covered()));
         if (!selection.followed().isEmpty()) proto.setFollowed(processes(selection.followed()));
         selection.late().forEach(died -> proto.addLate(RecordCodec.death(died)));
-        selection.backlog().ifPresent(backlog -> proto.setBacklog(
-                encode(new StateUpdate(backlog.earlier(), backlog.deaths(), 0, 0, Optional.empty(), List.of()))));
+        selection
+                .backlog()
+                .ifPresent(backlog -> proto.setBacklog(encode(
+                        new StateUpdate(backlog.earlier(), backlog.deaths(), 0, 0, Optional.empty(), List.of()))));
         return proto.build();
     }
 

@@ -67,7 +67,10 @@ public final class AttachedUpdates {
      */
     public StateUpdate next(PublishedState node, Predicate<ProcessId> follow) {
         StateUpdate update = needsAllDeaths
-                ? node.withAllDeaths().filter(all -> !all.isTooFarAheadOf(told)).map(all -> all.since(told, limit)).orElse(StateUpdate.NOTHING)
+                ? node.withAllDeaths()
+                        .filter(all -> !all.isTooFarAheadOf(told))
+                        .map(all -> all.since(told, limit))
+                        .orElse(StateUpdate.NOTHING)
                 : withAnswers(node, follow);
         told = told.after(update);
         return update;
@@ -85,7 +88,8 @@ public final class AttachedUpdates {
         long bytes = 0;
         for (Iterator<ProcessId> each = asked.iterator(); each.hasNext() && bytes <= limit.bytes(); ) {
             ProcessId process = each.next();
-            Optional<Died> death = node.follows(process) ? Optional.empty() : node.deaths().find(process);
+            Optional<Died> death =
+                    node.follows(process) ? Optional.empty() : node.deaths().find(process);
             if (death.isPresent()) late.add(death.get());
             else if (follow.test(process)) followed.add(process);
             else continue;

@@ -167,7 +167,11 @@ public record DeathList(EarlierDeaths earlier, TreePVector<Died> recent, long la
                 .withAll(needed.stream().filter(all.processes()::contains).toList());
         var fewer = new Gaps(TreePVector.from(late), lateCount(), forgettings() + 1, ids.ranges());
         return new DeathList(
-                new EarlierDeaths(all.last(), ids), recent.subList(old, recent.size()), last, settled, Optional.of(fewer));
+                new EarlierDeaths(all.last(), ids),
+                recent.subList(old, recent.size()),
+                last,
+                settled,
+                Optional.of(fewer));
     }
 
     /** All deaths, without their causes. */

@@ -56,12 +56,11 @@ final class DeathSelector {
         var late = new ArrayList<Died>();
         long bytes = 0;
         for (ProcessId process : processes) {
-            ControlState.ProcessStatus status = state.status(process);
-            if (status == ControlState.ProcessStatus.UNKNOWN) continue;
-            followed.add(process);
-            if (status == ControlState.ProcessStatus.ALIVE) continue;
-            late.add(deaths().find(process).orElseThrow());
-            bytes += late.getLast().bytes();
+            boolean alive = state.status(process) == ControlState.ProcessStatus.ALIVE;
+            Optional<Died> death = alive ? Optional.empty() : deaths().find(process);
+            if (alive || death.isPresent()) followed.add(process);
+            death.ifPresent(late::add);
+            bytes += death.map(Died::bytes).orElse(0L);
             if (bytes <= limit.bytes()) continue;
             parts.add(DeathSelection.NONE.withAnswers(followed, late));
             followed.clear();

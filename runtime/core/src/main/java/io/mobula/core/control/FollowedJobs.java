@@ -42,8 +42,10 @@ public final class FollowedJobs {
     }
 
     private boolean isAnswered(PublishedState known, ProcessId process) {
-        if (process.isExecutor()) return known.jobs().knows(process) || known.deaths().contains(process);
-        return followed.containsKey(process) && (known.follows(process) || known.deaths().contains(process));
+        if (process.isExecutor())
+            return known.jobs().knows(process) || known.deaths().contains(process);
+        return followed.containsKey(process)
+                && (known.follows(process) || known.deaths().contains(process));
     }
 
     /** A node that has all deaths knows at once whether a process is dead. It accepts no later update that leaves this process out. */
@@ -81,7 +83,8 @@ public final class FollowedJobs {
 
     /** Whether the update was made before the leader knew all that this node follows. The next heartbeat tells it. */
     private boolean leavesOutFollowed(PublishedState known, StateUpdate update) {
-        if (update.selection().after().isEmpty() || update.lastDeath() <= known.deaths().last()) return false;
+        if (update.selection().after().isEmpty()
+                || update.lastDeath() <= known.deaths().last()) return false;
         var covered = new HashSet<>(update.selection().covered());
         return !covered.containsAll(followed.keySet())
                 || wanted.stream().anyMatch(process -> known.follows(process) && !covered.contains(process));

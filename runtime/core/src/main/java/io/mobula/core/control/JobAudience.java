@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -78,6 +79,11 @@ final class JobAudience {
         if (process.isNode() || node.equals(homes.get(process)) || !state.jobs().containsKey(process)) return;
         homes.put(process, node);
         involve(node, process);
+    }
+
+    /** The node that last reported a living driver. */
+    Optional<ProcessId> homeOf(ProcessId driver) {
+        return Optional.ofNullable(state.jobs().get(driver)).map(job -> homes.getOrDefault(driver, job.home()));
     }
 
     /** Whether all nodes are told of all jobs. */

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -136,6 +137,11 @@ public final class NodeUpdates {
         return updates.stream().map(update -> new Delivery(node, update, false)).toList();
     }
 
+    /** The home of a living driver, as far as heartbeats have shown it. */
+    public Optional<ProcessId> homeOf(ProcessId driver) {
+        return audience.homeOf(driver);
+    }
+
     /** Whether all nodes are told of all jobs at present. */
     public boolean tellsAllJobs() {
         return audience.isEverybody();
@@ -192,7 +198,8 @@ public final class NodeUpdates {
         }
         if (has.hasGaps) answer(has, jobs, updates);
         else has.covered.addAll(jobs);
-        List<JobChange> changes = changes(jobs.stream().filter(has.covered::contains).toList(), has.jobs);
+        List<JobChange> changes =
+                changes(jobs.stream().filter(has.covered::contains).toList(), has.jobs);
         for (JobChange change : changes) {
             ProcessId job = change.job().orElseThrow();
             if (change.over()) {

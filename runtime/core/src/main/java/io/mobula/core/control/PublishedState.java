@@ -27,9 +27,10 @@ import java.util.stream.Stream;
  * @param view the last complete view
  * @param membership ahead of the view while a large change arrives in parts
  */
-public record PublishedState(ClusterView view, Membership membership, DeathList deaths, JobRecords jobs, Following following) {
-    public static final PublishedState NOTHING =
-            new PublishedState(ClusterView.EMPTY, Membership.EMPTY, DeathList.EMPTY, JobRecords.EMPTY, Following.NOBODY);
+public record PublishedState(
+        ClusterView view, Membership membership, DeathList deaths, JobRecords jobs, Following following) {
+    public static final PublishedState NOTHING = new PublishedState(
+            ClusterView.EMPTY, Membership.EMPTY, DeathList.EMPTY, JobRecords.EMPTY, Following.NOBODY);
 
     /**
      * The latest versions and numbers that a process knows.
@@ -136,7 +137,11 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
     public StateUpdate forNodeSince(Progress known, UpdateLimit limit) {
         if (!canUpdate(known)) return StateUpdate.NOTHING;
         Optional<EarlierDeaths> earlier = summaryFor(known, deaths.settled());
-        return next(known, limit, earlier, deaths.after(earlier.map(EarlierDeaths::last).orElse(known.deaths())));
+        return next(
+                known,
+                limit,
+                earlier,
+                deaths.after(earlier.map(EarlierDeaths::last).orElse(known.deaths())));
     }
 
     /** The same with only some deaths, which must include those of all nodes and of the covered processes. */
@@ -145,7 +150,8 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
         Optional<EarlierDeaths> earlier = summaryFor(known, deaths.settled())
                 .map(all -> new EarlierDeaths(all.last(), all.processes().onlyNodes()));
         List<Died> lacking = deaths.after(earlier.map(EarlierDeaths::last).orElse(known.deaths()));
-        return withGaps(next(known, limit, earlier, lacking.stream().filter(wanted).toList()), known, covered);
+        return withGaps(
+                next(known, limit, earlier, lacking.stream().filter(wanted).toList()), known, covered);
     }
 
     private boolean canUpdate(Progress known) {
@@ -162,7 +168,8 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
     /** The view comes only when the process has all deaths. */
     private StateUpdate next(Progress known, UpdateLimit limit, Optional<EarlierDeaths> earlier, List<Died> lacking) {
         List<Died> news = limit.first(lacking);
-        long last = news.size() == lacking.size() ? deaths.last() : news.getLast().index();
+        long last =
+                news.size() == lacking.size() ? deaths.last() : news.getLast().index();
         long settled = deaths.settled() > known.settled() && deaths.settled() <= last ? deaths.settled() : 0;
         Optional<ViewChange> change = last == deaths.last() ? viewSince(known.view(), limit) : Optional.empty();
         return new StateUpdate(earlier, news, last, settled, change, List.of());
@@ -170,7 +177,8 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
 
     private static StateUpdate withGaps(StateUpdate update, Progress known, List<ProcessId> covered) {
         if (update.lastDeath() <= known.deaths()) return update;
-        return update.with(DeathSelection.after(update.earlier().map(EarlierDeaths::last).orElse(known.deaths()), covered));
+        return update.with(
+                DeathSelection.after(update.earlier().map(EarlierDeaths::last).orElse(known.deaths()), covered));
     }
 
     private Optional<ViewChange> viewSince(long known, UpdateLimit limit) {
@@ -273,11 +281,13 @@ public record PublishedState(ClusterView view, Membership membership, DeathList 
         List<Died> late = deaths.lateAfter(older.deaths);
         List<Died> next = deaths.after(older.deaths.last());
         events.addAll(next);
-        long heard = next.isEmpty() ? Math.max(older.deaths.last(), deaths.earlier().last()) : next.getLast().index();
+        long heard = next.isEmpty()
+                ? Math.max(older.deaths.last(), deaths.earlier().last())
+                : next.getLast().index();
         if (heard < deaths.last()) events.add(new HeardUpTo(deaths.last()));
         events.addAll(late);
-        if (deaths.forgettings() != older.deaths.forgettings() || late.size() < deaths.lateCount() - older.deaths.lateCount())
-            events.add(deaths.summary());
+        if (deaths.forgettings() != older.deaths.forgettings()
+                || late.size() < deaths.lateCount() - older.deaths.lateCount()) events.add(deaths.summary());
         if (deaths.settled() > older.deaths.settled()) events.add(new Settled(deaths.settled()));
         if (view != older.view) events.add(new Viewed(view));
         directory()

@@ -65,6 +65,11 @@ public record StateUpdate(
     }
 
     public boolean isEmpty() {
-        return earlier.isEmpty() && deaths.isEmpty() && settled == 0 && view.isEmpty() && jobs.isEmpty() && selection.isEmpty();
+        return earlier.isEmpty()
+                && deaths.isEmpty()
+                && settled == 0
+                && view.isEmpty()
+                && jobs.isEmpty()
+                && selection.isEmpty();
     }
 }

@@ -74,7 +74,8 @@ final class MessageGate {
 
     private synchronized @Nullable Message next(ProcessId sender) {
         ArrayDeque<Message> queue = Objects.requireNonNull(held.get(sender));
-        if (!queue.isEmpty() && !dead.contains(sender)) return mayPass(sender, queue.getFirst()) ? queue.remove() : null;
+        if (!queue.isEmpty() && !dead.contains(sender))
+            return mayPass(sender, queue.getFirst()) ? queue.remove() : null;
         held.remove(sender);
         holdsAny = !held.isEmpty();
         return null;
@@ -93,7 +94,8 @@ final class MessageGate {
         boolean decided = isDecided(push.job(), ask);
         for (int i = 0; i < push.dependencies().size(); i++) {
             Dependency value = push.dependencies().get(i);
-            if (!value.outcome().refsInside().isEmpty()) decided &= isDecided(value.ref().owner(), ask);
+            if (!value.outcome().refsInside().isEmpty())
+                decided &= isDecided(value.ref().owner(), ask);
         }
         return decided;
     }

@@ -69,7 +69,6 @@ final class LargeCluster {
     /** The node that no driver uses also has a core that handles its events. */
     private final TaskProcess bystander;
 
-
     private ControlState state = ControlState.EMPTY;
     private CostMeter meter = CostMeter.off();
     private long steps;
@@ -247,8 +246,7 @@ final class LargeCluster {
         return tasks.isAtRest()
                 && state.published().deaths().settled() == state.lastDeath()
                 && nodes.values().stream()
-                        .allMatch(
-                                node -> updates.isUpToDate(node.self, node.progress(), node.report()));
+                        .allMatch(node -> updates.isUpToDate(node.self, node.progress(), node.report()));
     }
 
     private void heartbeat(LargeNode node) {
@@ -313,7 +311,8 @@ final class LargeCluster {
         if (node.progress().jobs().executors() > older.progress().jobs().executors())
             for (ProcessId process : node.attached) tasks.viewed(process, node::view);
         for (JobChange change : update.jobs()) startWhatIsPlaced(node, change.directory());
-        for (ControlEvent.Died died : Stream.concat(update.deaths().stream(), update.selection().late().stream()).toList())
+        for (ControlEvent.Died died : Stream.concat(update.deaths().stream(), update.selection().late().stream())
+                .toList())
             if (node.executors.containsKey(died.process())) later(() -> endExecutor(node.self, died.process()));
         node.confirmations.learned(node.known, delivery.prompt());
         if (node.progress().deaths() > older.progress().deaths()) confirmAll(node);

@@ -15,8 +15,7 @@ import java.util.function.ToIntFunction;
 public interface MessageSizes {
     int entry(ControlEntry entry);
 
-    int heartbeat(
-            ProcessId node, Progress progress, FollowReport jobs, Map<ProcessId, Long> confirmations);
+    int heartbeat(ProcessId node, Progress progress, FollowReport jobs, Map<ProcessId, Long> confirmations);
 
     int updateOfNode(StateUpdate update);
 

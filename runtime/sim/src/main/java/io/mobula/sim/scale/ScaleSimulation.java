@@ -167,8 +167,11 @@ public final class ScaleSimulation {
         ProcessSet dead = kept.deaths().earlier().processes();
         int records = kept.jobs().executors().versions().size()
                 + kept.directory().byVersion().size()
-                + (int) kept.deaths().recent().stream().filter(died -> !died.process().isNodeItself()).count()
-                + dead.ranges() - dead.onlyNodes().ranges();
+                + (int) kept.deaths().recent().stream()
+                        .filter(died -> !died.process().isNodeItself())
+                        .count()
+                + dead.ranges()
+                - dead.onlyNodes().ranges();
         return new Report(costs, cluster.state().published().deaths(), mostUnsettled, records);
     }
 

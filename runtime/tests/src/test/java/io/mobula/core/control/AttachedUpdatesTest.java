@@ -30,7 +30,8 @@ class AttachedUpdatesTest {
     }
 
     private AttachedUpdates movedAfter(long death, ProcessId... followed) {
-        return AttachedUpdates.of(new Progress(node.progress().view(), death, 0), List.of(followed), new UpdateLimit(0));
+        return AttachedUpdates.of(
+                new Progress(node.progress().view(), death, 0), List.of(followed), new UpdateLimit(0));
     }
 
     @Test

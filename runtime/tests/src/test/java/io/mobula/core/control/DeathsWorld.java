@@ -181,9 +181,10 @@ final class DeathsWorld {
 
     void end(ProcessId process) {
         String why = "the end of " + process;
-        log(process.isExecutor()
-                ? new ControlEntry.ExecutorDown(process, Cause.CRASHED, why, List.of(), Optional.empty())
-                : new ControlEntry.DriverDown(process, Cause.SESSION_LOST, why));
+        log(
+                process.isExecutor()
+                        ? new ControlEntry.ExecutorDown(process, Cause.CRASHED, why, List.of(), Optional.empty())
+                        : new ControlEntry.DriverDown(process, Cause.SESSION_LOST, why));
     }
 
     void kill(Node node, Supplier<Node> nextHome) {

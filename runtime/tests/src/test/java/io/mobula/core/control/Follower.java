@@ -65,7 +65,8 @@ final class Follower {
         assertEquals(newer.deaths().last(), handled);
         assertEquals(newer.deaths().summary().processes(), dead, "the listeners of " + self + " know what it knows");
         for (ClusterView.Executor executor : newer.view().executors()) met.add(executor.process());
-        for (ProcessId process : List.copyOf(awaited)) if (newer.follows(process) && awaited.remove(process)) met.add(process);
+        for (ProcessId process : List.copyOf(awaited))
+            if (newer.follows(process) && awaited.remove(process)) met.add(process);
         return deaths;
     }
 }

@@ -14,8 +14,11 @@ import io.mobula.core.directory.Sample;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.object.References;
 import io.mobula.sim.SimRelease;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** When the leader sends updates, and when a node confirms early. */
@@ -38,7 +41,10 @@ class NodeUpdatesTest {
         for (ProcessId node : List.of(A, B, C))
             updates.heartbeat(node, state.published().progress(), FollowReport.NOTHING, List.of());
         updates.heartbeat(
-                A, state.published().progress(), FollowReport.NOTHING, state.jobs().keySet());
+                A,
+                state.published().progress(),
+                FollowReport.NOTHING,
+                state.jobs().keySet());
     }
 
     private List<ProcessId> told(ControlEntry entry, long nowNanos) {
@@ -57,12 +63,34 @@ class NodeUpdatesTest {
         assertEquals(List.of(A), told(end(2), 0));
         assertEquals(List.of(A, C), told(ControlStateTest.executor(ProcessId.driver(3), C, 9), 0));
 
-        StateUpdate answer =
-                updates.heartbeat(B, afterFirst, FollowReport.NOTHING, List.of()).getFirst().update();
+        StateUpdate answer = updates.heartbeat(B, afterFirst, FollowReport.NOTHING, List.of())
+                .getFirst()
+                .update();
         assertEquals(1, answer.deaths().size());
         assertEquals(Optional.empty(), answer.view(), "the nodes are the same");
         assertEquals(1, answer.jobs().getFirst().executors().added().size());
         assertEquals(List.of(A, B, C), told(end(4), SECOND));
+    }
+
+    @Test
+    void theLeaderKnowsTheLatestHomeOfALivingDriver() {
+        ProcessId driver = ProcessId.driver(1);
+        assertEquals(Optional.of(A), updates.homeOf(driver));
+
+        updates.heartbeat(C, state.published().progress(), FollowReport.NOTHING, List.of(driver));
+        assertEquals(Optional.of(C), updates.homeOf(driver));
+
+        told(end(1), 0);
+        assertEquals(Optional.empty(), updates.homeOf(driver));
+    }
+
+    @Test
+    void anIdThatTheLogHasNeverGivenGetsNoAnswer() {
+        List<ProcessId> ids = List.of(ProcessId.driver(0), ProcessId.driver(99));
+        var report = new FollowReport(Map.of(), ids, true, OptionalLong.empty());
+
+        for (Delivery one : updates.heartbeat(B, state.published().progress(), report, List.of()))
+            assertTrue(Collections.disjoint(ids, one.update().selection().followed()));
     }
 
     @Test

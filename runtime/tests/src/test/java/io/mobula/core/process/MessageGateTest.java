@@ -119,7 +119,9 @@ class MessageGateTest {
         gate.arrived(NODE, push(DRIVER));
         gate.arrived(NODE, new Message.StartExecutor(OTHER));
         nowFollows(DRIVER);
-        assertEquals(List.of(push(DRIVER).getClass()), passed.stream().map(Object::getClass).toList());
+        assertEquals(
+                List.of(push(DRIVER).getClass()),
+                passed.stream().map(Object::getClass).toList());
 
         died(OTHER);
 
