@@ -10,7 +10,7 @@
  * confined to the lock of its {@link io.mobula.attach.DriverLeases}.
  *
  * <ol>
- *   <li>ATT-1 A driver hears every death once, in the log's order, however often it changes its home: its progress travels with it.
+ *   <li>ATT-1 A driver misses no death of a process that it follows, however often it changes its home: its progress travels with it.
  *   <li>ATT-2 At most one connection of a node holds a driver's lease; the newest takes it, and the one before is closed.
  *   <li>ATT-3 A node reports a driver as alive only while it holds the driver's lease and has heard from it within {@code AttachTiming.quiet()}: so the grace counts from the last sign of life. Silence is judged by the log's leader alone: a former home cannot know of the next one.
  *   <li>ATT-4 A node declares a driver dead itself only on a fact: a goodbye, or the end of its process on the same host.

@@ -33,7 +33,7 @@ public interface ControlClient extends AutoCloseable {
 
     /**
      * Calls the listener with every event of the log: views, deaths, settlements, changes of actors and placement groups. Events come in the log's order, on one thread. Only
-     * {@link ControlEvent.EarlierDeaths} comes on the calling thread, before this returns.
+     * the first {@link ControlEvent.EarlierDeaths} comes on the calling thread, before this returns.
      */
     void subscribe(Consumer<ControlEvent> listener);
 

@@ -100,7 +100,7 @@ public final class EventFeed implements AutoCloseable {
         });
     }
 
-    /** Adds a listener. It gets {@link ControlEvent.EarlierDeaths} on the calling thread, before this returns, and all other events on the feed's thread. */
+    /** Adds a listener. It gets the first {@link ControlEvent.EarlierDeaths} on the calling thread, before this returns, and all other events on the feed's thread. */
     public void subscribe(Consumer<ControlEvent> consumer) {
         var listener = new Listener(consumer);
         var begun = new CompletableFuture<Void>();

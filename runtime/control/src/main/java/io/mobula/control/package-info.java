@@ -14,7 +14,7 @@
  * <ol>
  *   <li>CTL-6 only the log declares a node dead. Pekko's failure detector only adds its suspicion, and members are removed from Pekko after the log has declared them dead;
  *   <li>CTL-7 control messages are sent to addresses and do not need Pekko's membership, so neither an unreachable member nor a gossip round delays a join or a heartbeat;
- *   <li>CTL-8 listeners receive every death once, in the log's order, beginning with the first;
+ *   <li>CTL-8 listeners receive the deaths of nodes and of followed processes once, in the log's order;
  *   <li>CTL-9 the leader ignores all messages of a dead incarnation and answers that it is dead.
  * </ol>
  */

@@ -52,7 +52,7 @@ public interface ActorHost {
     /** Called when a process has died and therefore makes no more calls. */
     void callerDied(ProcessId process);
 
-    /** Called first, with the processes that died before this one started. */
+    /** Replaces the processes that are known to be dead. */
     void diedEarlier(ProcessSet processes);
 
     /** Releases the actor's object after the last call of this life has ended. */

@@ -85,7 +85,7 @@ public final class Sessions implements AutoCloseable {
         return session;
     }
 
-    /** Sets the processes that died before this one started. */
+    /** Replaces the processes that are known to be dead. */
     public synchronized void diedEarlier(ProcessSet processes) {
         dead.startWith(processes);
     }

@@ -29,7 +29,7 @@ public sealed interface CallEvent {
 
     record ProcessDied(ProcessId process) implements CallEvent {}
 
-    /** These processes died before this one started. */
+    /** Replaces the processes that are known to be dead. */
     record EarlierDeaths(ProcessSet processes) implements CallEvent {}
 
     /** The pause from {@link CallEffects#recheckLater} is over. */

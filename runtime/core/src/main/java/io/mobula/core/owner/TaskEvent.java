@@ -45,7 +45,7 @@ public sealed interface TaskEvent {
      */
     record ProcessDied(ProcessId process, String why, List<PushId> ran, Blame blame) implements TaskEvent {}
 
-    /** These processes died before this one started. */
+    /** Replaces the processes that are known to be dead. */
     record EarlierDeaths(ProcessSet processes) implements TaskEvent {}
 
     /** This process cannot reach the host, and another host can run tasks of this shape. */
