@@ -82,9 +82,9 @@ public final class DriverCalls implements AutoCloseable {
 
     /** Repeats the call until the driver's home answers. Empty if the driver is dead or the call is no longer wanted. */
     Optional<Home> reach(ToNode.CallDriver call, BooleanSupplier wanted) {
-        control.follow(call.driver()); // only its death ends the calls
         Duration pause = FIRST_PAUSE;
         for (int tries = 0; isWanted(call.driver(), wanted); tries++) {
+            control.follow(call.driver()); // only its death ends the calls
             Optional<ProcessId> known = knownHome(call.driver());
             Optional<Home> home =
                     known.isPresent() && tries < TRIES_AT_KNOWN_HOME ? callAt(known.get(), call) : search(call);
@@ -121,9 +121,9 @@ public final class DriverCalls implements AutoCloseable {
     }
 
     private Optional<Home> search(ToNode.CallDriver call) {
-        Optional<ProcessId> named = inTime(control.homeOf(call.driver())).flatMap(home -> home);
-        if (named.isPresent()) return named.filter(nodes()::contains).flatMap(node -> callAt(node, call));
-        return isDead.test(call.driver()) ? Optional.empty() : callEverywhere(call);
+        return inTime(control.homeOf(call.driver()))
+                .map(named -> named.filter(nodes()::contains).flatMap(node -> callAt(node, call)))
+                .orElseGet(() -> callEverywhere(call));
     }
 
     private List<ProcessId> nodes() {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a driver has heard from the control log through all its homes, and what it has confirmed and asked for (ATT-1).
+ * A driver's copy of the control log's state, with its confirmations and requests. It outlasts each change of home (ATT-1).
  *
  * <p>Thread safety: any thread.
  */

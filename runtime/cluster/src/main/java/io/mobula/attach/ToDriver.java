@@ -57,7 +57,7 @@ sealed interface ToDriver {
 
     record FoundJob(Job job) implements Answer {}
 
-    /** @param node empty if no leader can tell */
+    /** @param node empty if the driver is dead */
     record FoundHome(Optional<ProcessId> node) implements Answer {}
 
     record Done() implements Answer {}

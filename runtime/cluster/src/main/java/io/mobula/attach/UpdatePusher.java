@@ -19,7 +19,7 @@ final class UpdatePusher {
     private final Connection connection;
     private final Semaphore news = new Semaphore(0);
 
-    /** Whether the process is of a release that takes no gaps in the deaths. */
+    /** Whether the process is of a release that needs every death. */
     private final boolean needsAllDeaths;
 
     /** Guarded by itself. */

@@ -7,6 +7,7 @@ import io.mobula.core.id.ActorId;
 import io.mobula.core.id.DeadProcesses;
 import io.mobula.core.id.ProcessId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -38,7 +39,12 @@ final class JobEndTracker {
 
     void heard(ControlEvent event) {
         switch (event) {
-            case ControlEvent.EarlierDeaths earlier -> deadDrivers.startWith(earlier.processes());
+            case ControlEvent.EarlierDeaths earlier -> {
+                // The end of a job's last actor may come after the event that forgets its driver.
+                List<ProcessId> lingering =
+                        detached.values().stream().filter(deadDrivers::contains).toList();
+                deadDrivers.startWith(earlier.processes().withAll(lingering));
+            }
             case ControlEvent.Died died -> {
                 if (died.process().isNode()) return;
                 deadDrivers.add(died.process());

@@ -1,5 +1,7 @@
 package io.mobula.control;
 
+import io.mobula.api.error.ConnectionException;
+import io.mobula.api.error.ErrorCode;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
@@ -91,9 +93,11 @@ public interface ControlClient extends AutoCloseable {
     /** The job of a driver, from the local cache or the log. The log keeps the job of a dead driver as long as one of its detached actors lives. */
     CompletionStage<JobSpec> job(ProcessId driver);
 
-    /** Asks the leader for the present home of a driver. Empty if the driver is dead, or if the cluster's protocol version has no such question. */
+    /** Asks the leader for the present home of a driver; empty if the driver is dead. Fails if no leader can tell. */
     default CompletionStage<Optional<ProcessId>> homeOf(ProcessId driver) {
-        return CompletableFuture.completedFuture(Optional.empty());
+        String message =
+                "The home of " + driver + " cannot be looked up before protocol version 4. Finish the upgrade.";
+        return CompletableFuture.failedFuture(new ConnectionException(ErrorCode.VERSION_MISMATCH, message, null));
     }
 
     /** All jobs in the log, including those that only have detached actors left. */

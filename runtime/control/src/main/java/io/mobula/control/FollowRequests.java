@@ -1,5 +1,6 @@
 package io.mobula.control;
 
+import io.mobula.core.control.DeathList;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.id.ProcessId;
 import java.util.LinkedHashMap;
@@ -14,7 +15,7 @@ import java.util.Set;
 public final class FollowRequests {
     private static final int REMEMBERED = 4_096;
 
-    /** Oldest first, each with the forgettings of deaths until then: an answer may have been forgotten with them. Guarded by this. */
+    /** Oldest first, each with {@link DeathList#timesForgotten} at that time: a later forgetting may have dropped the answer. Guarded by this. */
     private final LinkedHashMap<ProcessId, Integer> asked = new LinkedHashMap<>();
 
     /** Notes that this process and its job are needed. Returns whether the node or the leader has to be asked. */
@@ -23,10 +24,10 @@ public final class FollowRequests {
         boolean hasRecords = process.isExecutor() || known.jobs().knows(process);
         if (hasRecords && known.deaths().contains(process)) return false;
         synchronized (this) {
-            int forgettings = known.deaths().forgettings();
-            Integer before = asked.put(process, forgettings);
+            int timesForgotten = known.deaths().timesForgotten();
+            Integer before = asked.put(process, timesForgotten);
             if (asked.size() > REMEMBERED) asked.pollFirstEntry();
-            return before == null || before != forgettings;
+            return before == null || before != timesForgotten;
         }
     }
 

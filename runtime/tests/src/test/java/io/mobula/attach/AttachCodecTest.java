@@ -140,7 +140,7 @@ class AttachCodecTest {
 
     @Test
     void theEncodingIsStable() {
-        var resume = new ToNode.ResumeJob(DRIVER, CAPABILITY, "job", new Progress(4, 9, 8), 9, List.of(DRIVER));
+        var resume = new ToNode.ResumeJob(DRIVER, CAPABILITY, "job", new Progress(4, 9, 8), 9, List.of());
         String hex = HexFormat.of().formatHex(AttachCodec.encode(3, resume));
         assertEquals(
                 "0803" + "1a29" + "0a06080110072001" + "121030313233343536373839616263646566" + "1a036a6f62"

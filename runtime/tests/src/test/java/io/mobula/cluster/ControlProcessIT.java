@@ -127,7 +127,10 @@ class ControlProcessIT {
                 Load load = Load.on(mobula)) {
             for (int i = 0; i < times; i++) {
                 awaitWhole();
-                String leader = report().leader();
+                // A killed leader may win the next election too, and its supervisor restarts it only three times.
+                String leader = NODES.get(i % NODES.size());
+                if (!report().leader().equals(leader))
+                    CommandLine.run(cluster, 0, "cluster", "control", "transfer", leader);
                 int incarnation = cluster.incarnation(leader);
                 String name = "made-" + times + "-" + i;
                 keep(mobula, name + "-before");

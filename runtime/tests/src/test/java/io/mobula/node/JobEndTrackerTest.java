@@ -9,6 +9,7 @@ import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.Sample;
 import io.mobula.core.directory.Sample.Spec;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Opaque;
 import java.util.ArrayList;
@@ -58,6 +59,15 @@ class JobEndTrackerTest {
         directed(Spec.of(1).asDetached(), dead());
         assertEquals(List.of(), over);
         directed(Spec.of(2).asDetached(), dead());
+        assertEquals(List.of(Sample.DRIVER), over);
+    }
+
+    @Test
+    void aJobEndsEvenIfItsDriverIsForgottenJustBeforeItsLastActorEnds() {
+        directed(Spec.of(1).asDetached(), new ActorRecord.Waiting(""));
+        driverDies();
+        jobs.heard(new ControlEvent.EarlierDeaths(1, ProcessSet.EMPTY));
+        directed(Spec.of(1).asDetached(), dead());
         assertEquals(List.of(Sample.DRIVER), over);
     }
 

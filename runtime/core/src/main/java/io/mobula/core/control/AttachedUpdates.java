@@ -42,7 +42,7 @@ public final class AttachedUpdates {
         return updates;
     }
 
-    /** For a program of a release before {@link DeathSelection#SINCE_PROTOCOL}, which takes no gaps and no answers. Its node must {@linkplain FollowedJobs#needAllDeaths need all deaths}. */
+    /** For a program of a release before {@link DeathSelection#SINCE_PROTOCOL}, which needs every death and knows no answers. Its node must {@linkplain FollowedJobs#needAllDeaths need all deaths}. */
     public static AttachedUpdates withAllDeaths(Progress known, UpdateLimit limit) {
         return new AttachedUpdates(known, limit, true);
     }

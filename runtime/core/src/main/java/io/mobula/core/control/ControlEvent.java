@@ -41,7 +41,7 @@ public sealed interface ControlEvent {
         public static final EarlierDeaths NONE = new EarlierDeaths(0, ProcessSet.EMPTY);
     }
 
-    /** The listener has got all deaths up to this number that concern it. Also comes when the process has begun to follow another one. */
+    /** The listener has got all deaths up to this number that concern it. It is also the last event of each batch with a death, or with a newly followed process. */
     record HeardUpTo(long index) implements ControlEvent {}
 
     /** The deaths up to this one are settled (REF-8). */

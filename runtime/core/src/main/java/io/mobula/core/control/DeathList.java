@@ -18,24 +18,25 @@ import org.pcollections.TreePVector;
  * @param recent deaths after {@code earlier}, in the order of the log
  * @param last number of the last death that has happened, as far as the process knows; 0 if there was none
  * @param settled number of the last settled death, 0 if there is none; all earlier ones are settled too
- * @param gaps empty if the list has all deaths of the cluster
+ * @param partial empty if the list has all deaths of the cluster
  */
-public record DeathList(EarlierDeaths earlier, TreePVector<Died> recent, long last, long settled, Optional<Gaps> gaps) {
+public record DeathList(
+        EarlierDeaths earlier, TreePVector<Died> recent, long last, long settled, Optional<Partial> partial) {
     /** Number of latest deaths that are kept even if they are settled, so that a process that was declared dead can still learn why. */
     public static final int KEPT = 256;
 
     public static final DeathList EMPTY = of(EarlierDeaths.NONE, List.of());
 
     /**
-     * The additions of a list that has only the deaths of nodes and of followed processes (CTL-22).
+     * What a list needs if it has only the deaths of nodes and of followed processes (CTL-22).
      *
      * @param late the latest deaths that had happened before the process followed them, in the order of their arrival. Their ids are also in {@code earlier}
      * @param lateCount number of all late deaths so far
-     * @param forgettings how often the list has forgotten its earlier drivers and executors
+     * @param timesForgotten how often the list has forgotten its earlier drivers and executors
      * @param keptRanges the size of {@code earlier} after the last time
      */
-    public record Gaps(TreePVector<Died> late, long lateCount, int forgettings, int keptRanges) {
-        static final Gaps FIRST = new Gaps(TreePVector.empty(), 0, 0, 0);
+    public record Partial(TreePVector<Died> late, long lateCount, int timesForgotten, int keptRanges) {
+        static final Partial FIRST = new Partial(TreePVector.empty(), 0, 0, 0);
     }
 
     /** A list without gaps, in which nothing is settled. */
@@ -44,17 +45,17 @@ public record DeathList(EarlierDeaths earlier, TreePVector<Died> recent, long la
     }
 
     public boolean hasGaps() {
-        return gaps.isPresent();
+        return partial.isPresent();
     }
 
     /** How often the list has forgotten processes. A process that it had contained is then unknown again. */
-    public int forgettings() {
-        return gaps.orElse(Gaps.FIRST).forgettings();
+    public int timesForgotten() {
+        return partial.orElse(Partial.FIRST).timesForgotten();
     }
 
-    /** The number of deaths so far that came after later ones. */
+    /** The number of deaths that were learned out of order. */
     public long lateCount() {
-        return gaps.orElse(Gaps.FIRST).lateCount();
+        return partial.orElse(Partial.FIRST).lateCount();
     }
 
     public boolean contains(ProcessId process) {
@@ -101,8 +102,28 @@ public record DeathList(EarlierDeaths earlier, TreePVector<Died> recent, long la
         return count <= 0 ? List.of() : late().subList(late().size() - count, late().size());
     }
 
+    /** The events that bring a listener from the older list to this one, without the settlement. */
+    List<ControlEvent> eventsAfter(DeathList older) {
+        var events = new ArrayList<ControlEvent>();
+        boolean restarts = older.last < earlier.last();
+        if (restarts) events.add(earlier);
+        List<Died> next = after(older.last);
+        events.addAll(next);
+        long heard = next.isEmpty()
+                ? Math.max(older.last, earlier.last())
+                : next.getLast().index();
+        if (heard < last) events.add(new ControlEvent.HeardUpTo(last));
+        if (restarts) return events;
+
+        List<Died> late = lateAfter(older);
+        for (Died died : late) if (!older.contains(died.process())) events.add(died);
+        boolean causesAreLost = late.size() < lateCount() - older.lateCount();
+        if (causesAreLost || timesForgotten() != older.timesForgotten()) events.add(summary());
+        return events;
+    }
+
     private TreePVector<Died> late() {
-        return gaps.orElse(Gaps.FIRST).late();
+        return partial.orElse(Partial.FIRST).late();
     }
 
     /** The death of a process. If only its id is kept, the death is settled, and has a number and a cause that say no more than that. */
@@ -117,36 +138,38 @@ public record DeathList(EarlierDeaths earlier, TreePVector<Died> recent, long la
     public DeathList settledUpTo(long index) {
         if (index <= settled) return this;
         int old = Math.min(countUpTo(index), recent.size() - KEPT);
-        if (old <= 0) return new DeathList(earlier, recent, last, index, gaps);
-        return new DeathList(upTo(recent.get(old - 1).index()), recent.subList(old, recent.size()), last, index, gaps);
+        if (old <= 0) return new DeathList(earlier, recent, last, index, partial);
+        return new DeathList(
+                upTo(recent.get(old - 1).index()), recent.subList(old, recent.size()), last, index, partial);
     }
 
     DeathList with(Died died) {
-        return new DeathList(earlier, recent.plus(died), died.index(), settled, gaps);
+        return new DeathList(earlier, recent.plus(died), died.index(), settled, partial);
     }
 
     /** The list without the deaths between its last one and this number. */
     DeathList skippingTo(long index) {
         if (hasGaps() && index <= last) return this;
-        return new DeathList(earlier, recent, Math.max(last, index), settled, gaps.or(() -> Optional.of(Gaps.FIRST)));
+        return new DeathList(
+                earlier, recent, Math.max(last, index), settled, partial.or(() -> Optional.of(Partial.FIRST)));
     }
 
     /** Adds deaths that it does not contain, and whose numbers are not after its last. */
     DeathList withLate(List<Died> deaths) {
-        Gaps before = gaps.orElse(Gaps.FIRST);
+        Partial before = partial.orElse(Partial.FIRST);
         var kept = new ArrayList<Died>();
         int surplus = late().size() - KEPT;
         for (Died died : late()) if (surplus-- <= 0 || died.index() > settled) kept.add(died);
         kept.addAll(deaths);
-        var more = new Gaps(
-                TreePVector.from(kept), before.lateCount + deaths.size(), before.forgettings, before.keptRanges);
+        var more = new Partial(
+                TreePVector.from(kept), before.lateCount + deaths.size(), before.timesForgotten, before.keptRanges);
         var ids = new EarlierDeaths(earlier.last(), earlier.processes().withAll(processes(deaths)));
         return new DeathList(ids, recent, last, settled, Optional.of(more));
     }
 
     /** Whether it has collected enough ids to forget them. Without gaps the ids form few ranges, and stay. */
     boolean isCrowded() {
-        return hasGaps() && earlier.processes().ranges() > gaps.orElseThrow().keptRanges + KEPT;
+        return hasGaps() && earlier.processes().ranges() > partial.orElseThrow().keptRanges + KEPT;
     }
 
     /**
@@ -165,7 +188,7 @@ public record DeathList(EarlierDeaths earlier, TreePVector<Died> recent, long la
                 .onlyNodes()
                 .withAll(processes(late))
                 .withAll(needed.stream().filter(all.processes()::contains).toList());
-        var fewer = new Gaps(TreePVector.from(late), lateCount(), forgettings() + 1, ids.ranges());
+        var fewer = new Partial(TreePVector.from(late), lateCount(), timesForgotten() + 1, ids.ranges());
         return new DeathList(
                 new EarlierDeaths(all.last(), ids),
                 recent.subList(old, recent.size()),

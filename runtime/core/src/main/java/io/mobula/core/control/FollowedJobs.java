@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * over. Also sees to it that the node misses no death of these jobs (CTL-22).
  */
 public final class FollowedJobs {
-    /** The most requests that wait for their answer. Beyond that the oldest is dropped, so that no process can make the node's heartbeats too large. */
+    /** The most requests that wait for their answer. Beyond that one is dropped, so that no process can make the node's heartbeats too large. */
     static final int MOST_WANTED = 4_096;
 
     private final Map<ProcessId, JobProgress> followed = new TreeMap<>();
@@ -37,8 +37,10 @@ public final class FollowedJobs {
     /** Like {@link #follow}, for a process of this node or a driver of this home. It needs no early heartbeat: the leader tells the node of its job anyway. */
     public PublishedState expect(PublishedState known, ProcessId process) {
         if (isAnswered(known, process) || !wanted.add(process)) return known;
-        PublishedState now = wanted.size() > MOST_WANTED ? known.notFollowing(wanted.removeFirst()) : known;
-        return withoutWaiting(now, process);
+        if (wanted.size() <= MOST_WANTED) return withoutWaiting(known, process);
+        // The request that is dropped has had no answer, so nobody relies on it.
+        wanted.stream().filter(one -> !known.follows(one)).findFirst().ifPresent(wanted::remove);
+        return wanted.contains(process) ? withoutWaiting(known, process) : known;
     }
 
     private boolean isAnswered(PublishedState known, ProcessId process) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.pcollections.TreePSet;
 
 /**
- * Whose deaths a process is sure to hear, beside those of the nodes and of the executors in its view (CTL-22).
+ * The drivers and executors that a process follows, beside the executors in its view (CTL-22).
  *
  * @param processes living drivers and executors
  * @param allDeaths at a node whose own list has gaps, while something there needs all deaths

@@ -241,10 +241,6 @@ public record PublishedState(
         return follows(process) || deaths.contains(process) ? this : with(following.with(process));
     }
 
-    PublishedState notFollowing(ProcessId process) {
-        return with(following.without(process));
-    }
-
     /**
      * Forgets the drivers and executors of settled deaths, if this process can ask for them again (CTL-17). A driver stays dead while a known process, actor or group of its job lives.
      *
@@ -273,27 +269,17 @@ public record PublishedState(
         return new PublishedState(next, more, deaths, jobs, following);
     }
 
-    /** The events for a listener that has heard the older state: deaths, their settlement, the view, the directory. */
+    /** The events for a listener that has heard the older state: deaths, their settlement, the view, the directory, and {@link HeardUpTo}. */
     @SuppressWarnings("ReferenceEquality") // every change makes a new view, or a new Following
     public List<ControlEvent> eventsAfter(PublishedState older) {
-        var events = new ArrayList<ControlEvent>();
-        if (older.deaths.last() < deaths.earlier().last()) events.add(deaths.earlier());
-        List<Died> late = deaths.lateAfter(older.deaths);
-        List<Died> next = deaths.after(older.deaths.last());
-        events.addAll(next);
-        long heard = next.isEmpty()
-                ? Math.max(older.deaths.last(), deaths.earlier().last())
-                : next.getLast().index();
-        if (heard < deaths.last()) events.add(new HeardUpTo(deaths.last()));
-        events.addAll(late);
-        if (deaths.forgettings() != older.deaths.forgettings()
-                || late.size() < deaths.lateCount() - older.deaths.lateCount()) events.add(deaths.summary());
+        var events = new ArrayList<>(deaths.eventsAfter(older.deaths));
+        boolean anyDied = events.stream().anyMatch(Died.class::isInstance);
         if (deaths.settled() > older.deaths.settled()) events.add(new Settled(deaths.settled()));
         if (view != older.view) events.add(new Viewed(view));
         directory()
                 .since(older.directory().version(), Long.MAX_VALUE)
                 .ifPresent(change -> events.add(new Directed(change)));
-        if (events.isEmpty() && following != older.following) events.add(new HeardUpTo(deaths.last()));
+        if (anyDied || following != older.following) events.add(new HeardUpTo(deaths.last()));
         return events;
     }
 

@@ -24,7 +24,7 @@ final class RefTable {
     final Map<RefKey, DeadOwnerRef> deadOwnerRefs = new LinkedHashMap<>();
 
     final Origins origins = new Origins(owned.keySet());
-    /** The number of holds on the refs of each other owner, also the ignored ones. Their owner must not be forgotten, or their ends would not be ignored. */
+    /** The number of holds on the refs of each other owner, also the ignored ones. A dead owner is not forgotten while it has some: dropping one would then violate REF-1. */
     private final Map<ProcessId, Integer> holds = new LinkedHashMap<>();
 
     private final ArrayDeque<Reviewable> toReview = new ArrayDeque<>();

@@ -56,9 +56,11 @@ final class MessageGate {
         return false;
     }
 
-    /** Takes an event of the control log, after the rest of the process has got it. */
+    /** Takes an event of the control log. A death releases nothing by itself: other listeners must first end the dead one's job. */
     void heard(ControlEvent event) {
-        for (ProcessId sender : note(event))
+        List<ProcessId> senders = note(event);
+        if (event instanceof ControlEvent.Died) return;
+        for (ProcessId sender : senders)
             for (Message next = next(sender); next != null; next = next(sender)) receiver.accept(sender, next);
     }
 

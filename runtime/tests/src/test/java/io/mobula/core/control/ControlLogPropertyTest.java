@@ -147,7 +147,7 @@ class ControlLogPropertyTest {
                     }
                     case ControlEvent.Viewed(ClusterView view) ->
                         view.processes().forEach(one -> assertFalse(dead.contains(one.process()), one + " is dead"));
-                    case ControlEvent.HeardUpTo _ -> throw new AssertionError("no death is left out");
+                    case ControlEvent.HeardUpTo(long index) -> assertEquals(deaths, index, "no death is left out");
                     case ControlEvent.Directed _ -> {}
                 }
             }

@@ -103,7 +103,8 @@ class ControlStateTest {
         assertEquals(
                 List.of(
                         new Died(1, A1, Cause.RESTARTED, "it came back as node-1.2"),
-                        new Viewed(back.published().view())),
+                        new Viewed(back.published().view()),
+                        new ControlEvent.HeardUpTo(1)),
                 before.eventsUntil(back));
         assertEquals(ProcessStatus.DEAD, back.status(A1));
     }
@@ -149,7 +150,8 @@ class ControlStateTest {
         assertEquals(
                 List.of(
                         new Died(1, executor(1), Cause.CRASHED, "killed", ran),
-                        new Viewed(crashed.published().view())),
+                        new Viewed(crashed.published().view()),
+                        new ControlEvent.HeardUpTo(1)),
                 state.eventsUntil(crashed));
 
         var down = crashed.apply(new ControlEntry.NodeDown(A1, Cause.UNREACHABLE, "silent"))

@@ -138,7 +138,7 @@ class FollowedDeathsPropertyTest {
         assertEquals(ProcessSet.EMPTY, unused.process.dead);
         assertEquals(ProcessSet.EMPTY, world.join(NodeRole.WORKER).process.dead);
         for (Follower process : List.of(busy.process, stays.process)) {
-            assertTrue(process.known.deaths().forgettings() > 0);
+            assertTrue(process.known.deaths().timesForgotten() > 0);
             assertTrue(process.dead.ranges() <= 2 * DeathList.KEPT, process.dead.toString());
         }
 

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 final class Follower {
     final ProcessId self;
 
-    /** Whether it is of a release that takes no gaps in the deaths. */
+    /** Whether it is of a release that needs every death. */
     final boolean old;
 
     final FollowRequests requests = new FollowRequests();

@@ -159,7 +159,7 @@ class SettlementTest {
         assertEquals(DeathList.KEPT, deaths.recent().size());
         assertEquals(1, deaths.earlier().processes().ranges());
         for (int i = 1; i <= 1_001; i++) assertEquals(i != lives.number(), deaths.contains(ProcessId.driver(i)));
-        assertEquals(StateUpdate.NOTHING, state.published().since(old, PublishedState.UpdateLimit.MESSAGE));
+        assertEquals(StateUpdate.NOTHING, state.published().forNodeSince(old, PublishedState.UpdateLimit.MESSAGE));
         end(ProcessId.driver(2));
         assertEquals(1_000, state.lastDeath(), "nobody dies twice");
     }

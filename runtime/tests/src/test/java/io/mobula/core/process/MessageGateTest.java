@@ -48,7 +48,10 @@ class MessageGateTest {
 
     private void died(ProcessId process) {
         followed.remove(process);
+        int before = passed.size();
         gate.heard(new ControlEvent.Died(1, process, Cause.LEFT, ""));
+        assertEquals(before, passed.size(), "the other listeners have not all heard of the death yet");
+        gate.heard(new ControlEvent.HeardUpTo(1));
     }
 
     private static RefKey refOf(ProcessId owner) {
