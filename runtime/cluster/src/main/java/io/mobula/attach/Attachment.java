@@ -145,10 +145,7 @@ public final class Attachment implements AutoCloseable {
                 timing,
                 inbox);
         try {
-            ToDriver.Started started = link.ask(
-                    new ToNode.StartJob(job.name(), job.code(), job.newest(), job.jobShare()),
-                    limits.toStart(),
-                    ToDriver.Started.class);
+            ToDriver.Started started = startJob(link, job, limits.toStart());
             var attachment = new Attachment(access, job, timing, given, link, started);
             inbox.reader.complete(update -> attachment.learn(link, update));
             link.awaitState(attachment.viewed, limits.left());
@@ -160,6 +157,20 @@ public final class Attachment implements AutoCloseable {
             link.close();
             throw e;
         }
+    }
+
+    private static ToDriver.Started startJob(Link link, JobRequest job, Duration timeout) {
+        var start = new ToNode.StartJob(job.name(), job.code(), job.newest(), job.jobShare());
+        ToDriver.Answer answer;
+        try {
+            answer = link.ask(start, timeout);
+        } catch (ConnectionException e) {
+            if (e.code() != ErrorCode.CONNECTION_TIMED_OUT) throw e;
+            String message = "Node " + link.node() + " accepted the connection, but did not start the job within "
+                    + timeout.toMillis() + " ms. Check that a majority of the control nodes runs.";
+            throw new ConnectionException(e.code(), message, e.getCause());
+        }
+        return Link.answer(ToDriver.Started.class, answer, link.node());
     }
 
     private static Dialer dialer(

@@ -358,7 +358,12 @@ final class ServedConnection {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return failed("The actors cannot be listed", e);
-        } catch (ExecutionException | TimeoutException | RuntimeException e) {
+        } catch (TimeoutException e) {
+            return new ToDriver.Failed(
+                    ErrorCode.CONTROL_UNAVAILABLE.name(),
+                    "The actors cannot be listed: the control log did not answer in time."
+                            + " Check that a majority of the control nodes runs.");
+        } catch (ExecutionException | RuntimeException e) {
             return failed("The actors cannot be listed", Failures.cause(e));
         }
     }

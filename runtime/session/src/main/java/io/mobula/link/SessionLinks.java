@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
     private final ConcurrentHashMap<ProcessId, MessageChannel> accepted = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<ProcessId, ArrayDeque<Message>> waiting = new ConcurrentHashMap<>();
     private final DeadProcesses dead = new DeadProcesses();
+    private final AtomicBoolean warnedOfOtherDriver = new AtomicBoolean();
     private final Reachability reachability;
     private volatile @Nullable LocalProcess process;
     private volatile DriverCaller caller = DriverCaller.NONE;
@@ -127,6 +129,8 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
     /** Keeps a message for a driver, and asks the driver to dial. */
     private void keep(ProcessId driver, Message message) {
         reachability.follow(driver);
+        if (!self.isNode() && message instanceof Message.Resolve && !warnedOfOtherDriver.getAndSet(true))
+            LOG.warn("This program waits for an object of {}. {}", driver, NO_WAY_BETWEEN_DRIVERS);
         ArrayDeque<Message> queue = waiting.computeIfAbsent(driver, _ -> new ArrayDeque<>());
         synchronized (queue) {
             MessageChannel channel = accepted.get(driver);

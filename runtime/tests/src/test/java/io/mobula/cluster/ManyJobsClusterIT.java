@@ -2,6 +2,7 @@ package io.mobula.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
@@ -11,6 +12,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.attach.DirectoryListing;
 import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -106,6 +108,31 @@ class ManyJobsClusterIT {
 
             var failure = assertThrows(MobulaException.class, () -> length.get(LocalCluster.LIMIT));
             assertEquals(ErrorCode.OWNER_DIED, failure.code(), failure.toString());
+        }
+    }
+
+    static final class Shelf {
+        final List<ObjectRef<String>> refs = new ArrayList<>();
+    }
+
+    @Test
+    void aProgramIsToldWhyItCannotReadTheObjectOfAnotherProgramButAnActorCan() throws Exception {
+        cluster = new ManyJobsCluster(place, "shared");
+        try (Mobula owner = cluster.connect(2);
+                Mobula user = cluster.connect(3)) {
+            List<ObjectRef<String>> refs = List.of(owner.put("text"));
+            ActorHandle<Shelf> own = owner.actor().name("shelf").start(Shelf::new);
+            own.call(shelf -> shelf.refs.addAll(refs)).get(LocalCluster.LIMIT);
+            ActorHandle<Shelf> found = user.find(Shelf.class, "shelf").orElseThrow();
+
+            ObjectRef<String> foreign =
+                    found.call(shelf -> shelf.refs).get(LocalCluster.LIMIT).getFirst();
+
+            var failure = assertThrows(MobulaException.class, () -> foreign.get(Duration.ofMillis(200)));
+            assertTrue(failure.getMessage().contains("Two programs cannot connect"), failure.getMessage());
+            assertEquals(
+                    "text", found.call(shelf -> shelf.refs.getFirst().get()).get(LocalCluster.LIMIT));
+            own.kill();
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The acceptor's side of a handshake: reads the dialer's message, checks it and answers.
@@ -131,12 +132,14 @@ final class HandshakeAcceptor {
     }
 
     private static Optional<Next> refuse(HandshakeIo io, Answer.Reject answer, Object dialer) throws IOException {
-        LOG.warn(
-                "Connection of {} refused ({}): {}. The answer to the peer: {}",
-                dialer,
-                answer.code(),
-                answer.text(),
-                answer.code().remedy());
+        // After a death, its peers try every node as a detour, several times a second. They report that themselves.
+        LOG.atLevel(answer.code() == RejectCode.STALE_INCARNATION ? Level.DEBUG : Level.WARN)
+                .log(
+                        "Connection of {} refused ({}): {}. The answer to the peer: {}",
+                        dialer,
+                        answer.code(),
+                        answer.text(),
+                        answer.code().remedy());
         io.write(HandshakeCodec.encode(answer));
         return Optional.empty();
     }

@@ -128,13 +128,15 @@ public final class FailureMessages {
     }
 
     private static MobulaException ownerDied(RefKey ref, Context session) {
+        String remedy = ref.owner().isNode()
+                ? "Allow retries for the task that returns the ref, start it with submit(…) rather than"
+                        + " submitMany or stream, and read the ref in the process that submitted it. Or create"
+                        + " the object in the driver"
+                : "An object ends with the program that made it. Keep its value in a detached actor";
         var exception = new ObjectLostException(
                 ErrorCode.OWNER_DIED,
                 "Object " + ref + " is gone: its owner " + ref.owner()
-                        + " died, and this process has no task that could create the ref again."
-                        + " Allow retries for the task that returns the ref, start it with submit(…) rather than"
-                        + " submitMany or stream, and read the ref in the process that submitted it. Or create"
-                        + " the object in the driver",
+                        + " died, and this process has no task that could create the ref again. " + remedy,
                 null);
         session.ownerDied(ref, exception);
         return exception;
