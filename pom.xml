@@ -24,7 +24,7 @@
     <module>benchmarks</module>
   </modules>
 
-  <!-- All versions are set here, or in bom/pom.xml if users' programs need them too. -->
+  <!-- All versions are set here, or in build/bom/pom.xml if users' programs need them too. -->
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
