@@ -75,13 +75,17 @@ final class SuppliedLibraries {
         addLibraries();
     }
 
-    /** A fat jar stays, so the node's classes go before it. */
+    /** A fat jar stays, and so do modules under other file names. So the node's classes go before all of them. */
     private void replaceEngine(List<CodeEntry> engineJars, List<CodeEntry> nodeEngine) {
         entries.removeAll(engineJars);
-        entries.stream().filter(Engine::isIn).findFirst().ifPresent(fatJar -> {
-            for (CodeEntry jar : nodeEngine) entries.add(entries.indexOf(fatJar), new EntryView.EngineFiles(jar));
-        });
+        if (entries.stream().anyMatch(Engine::isIn))
+            for (CodeEntry jar : nodeEngine) addInFront(new EntryView.EngineFiles(jar));
         entries.addAll(nodeEngine);
+    }
+
+    /** Only a program in jshell needs its own entry first, and that entry has no library. */
+    private void addInFront(CodeEntry entry) {
+        entries.add(entries.getFirst().url(JShellCode.SHELL_FILE).isPresent() ? 1 : 0, entry);
     }
 
     private void addLibraries() throws IOException {
@@ -98,9 +102,7 @@ final class SuppliedLibraries {
             } else if (programs.isEmpty()) {
                 for (CodeEntry jar : jars) if (!entries.contains(jar)) entries.add(jar);
             } else if (library.onClash() instanceof OnClash.UseNewer rule && rule.isOlder(entries, jars)) {
-                // Only a program in jshell needs its own entry first, and that entry has no library.
-                int first = entries.getFirst().url(JShellCode.SHELL_FILE).isPresent() ? 1 : 0;
-                for (CodeEntry jar : jars) entries.add(first, new EntryView.ClassesOnly(jar));
+                for (CodeEntry jar : jars) addInFront(new EntryView.ClassesOnly(jar));
             }
         }
         if (folders.isEmpty()) return;

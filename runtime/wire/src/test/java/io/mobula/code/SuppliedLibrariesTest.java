@@ -67,6 +67,16 @@ class SuppliedLibrariesTest {
     }
 
     @Test
+    void modulesUnderOtherFileNamesAreAllReplaced() throws IOException {
+        String tuner = "io/mobula/tune/Tuner.class";
+        nodeJars.add(jar("mobula-tune-2.jar", Map.of(tuner, "node")));
+        ship(jar("io.mobula.mobula-tune-1.jar", Map.of(tuner, "job")));
+        ship(jar("io.mobula.mobula-runs-1.jar", Map.of(DECIDER, "job")));
+        driverIsDead = true;
+        assertEquals(List.of("node", "node"), sources(manifest(), tuner, DECIDER));
+    }
+
+    @Test
     void aRunningProgramOfAnEarlierReleaseKeepsItsOwn() throws IOException {
         ship(jar("mobula-ml-1.jar", Map.of(DECIDER, "job")));
         assertEquals(List.of("job", "none", "none"), sources(manifest(), DECIDER, SERVE, NETTY));
