@@ -29,6 +29,10 @@
       <artifactId>mobula-ml</artifactId>
     </dependency>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.mobula</groupId>
       <artifactId>mobula-runtime</artifactId>
       <scope>test</scope>

@@ -5,11 +5,12 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** The command {@code mobula bench}: measures Mobula, optionally also peers, and prints the results side by side. It starts and ends all processes that it needs. */
 public final class Bench {
@@ -40,25 +41,12 @@ public final class Bench {
             Path programs,
             Path cache) {
         static Options parse(String[] arguments) {
-            var patterns = new ArrayList<String>();
-            Timing timing = Timing.FULL;
+            var given = new Arguments();
+            new CommandLine(given).setOverwrittenOptionsAllowed(true).parseArgs(arguments);
+            List<String> patterns = given.patterns;
             var peers = new LinkedHashSet<Peer>();
-            Optional<Path> json = Optional.empty();
-            Optional<Path> markdown = Optional.empty();
-            Iterator<String> rest = Arrays.asList(arguments).iterator();
-            while (rest.hasNext()) {
-                String option = rest.next();
-                switch (option) {
-                    case "--only" -> patterns.add(value(option, rest));
-                    case "--quick" -> timing = Timing.QUICK;
-                    case "--json" -> json = Optional.of(Path.of(value(option, rest)));
-                    case "--markdown" -> markdown = Optional.of(Path.of(value(option, rest)));
-                    case "--peer" -> {
-                        for (String name : value(option, rest).split(",", -1)) peers.add(Peer.parse(name.strip()));
-                    }
-                    default -> throw new IllegalArgumentException("unknown option " + option);
-                }
-            }
+            for (String names : given.peers)
+                for (String name : names.split(",", -1)) peers.add(Peer.parse(name.strip()));
             if (peers.contains(Peer.RAY) && peers.size() > 1)
                 throw new IllegalArgumentException(
                         "ray shares no benchmark with the other peers. Measure it in a run of its own");
@@ -75,10 +63,10 @@ public final class Bench {
             return new Options(
                     new Selection(patterns),
                     selected,
-                    timing,
+                    given.quick ? Timing.QUICK : Timing.FULL,
                     List.copyOf(peers),
-                    json,
-                    markdown,
+                    given.json,
+                    given.markdown,
                     Path.of(System.getProperty("mobula.bench.programs", "benchmarks/programs")),
                     Path.of(System.getProperty("mobula.bench.cache", "benchmarks/target")));
         }
@@ -87,11 +75,24 @@ public final class Bench {
         String marker() {
             return peers.isEmpty() ? Report.BEGIN : peers.getFirst().marker();
         }
+    }
 
-        private static String value(String option, Iterator<String> rest) {
-            if (rest.hasNext()) return rest.next();
-            throw new IllegalArgumentException(option + " needs a value");
-        }
+    /** The script {@code bin/bench} has the help for these options. */
+    private static final class Arguments {
+        @Option(names = "--only", paramLabel = "PATTERN")
+        private List<String> patterns = new ArrayList<>();
+
+        @Option(names = "--peer", paramLabel = "NAME,...")
+        private List<String> peers = new ArrayList<>();
+
+        @Option(names = "--quick")
+        private boolean quick;
+
+        @Option(names = "--json", paramLabel = "FILE")
+        private Optional<Path> json = Optional.empty();
+
+        @Option(names = "--markdown", paramLabel = "FILE")
+        private Optional<Path> markdown = Optional.empty();
     }
 
     private Bench(Options options, ShutdownGuard guard) {
@@ -104,7 +105,7 @@ public final class Bench {
         Options options;
         try {
             options = Options.parse(arguments);
-        } catch (IllegalArgumentException e) {
+        } catch (ParameterException | IllegalArgumentException e) {
             console.failure(e.getMessage() + "\nTry 'mobula bench --help'.");
             System.exit(USAGE_ERROR);
             return;

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.ParameterException;
 import tools.jackson.databind.json.JsonMapper;
 
 class ReportTest {
@@ -117,8 +118,9 @@ class ReportTest {
 
     @Test
     void anOptionThatIsWrongIsNamed() {
-        for (String[] wrong :
-                new String[][] {{"--fast"}, {"--json"}, {"--peer", "spark"}, {"--only", "nothing like it"}})
+        for (String wrong : List.of("--fast", "--json"))
+            assertThrows(ParameterException.class, () -> selected(wrong), wrong);
+        for (String[] wrong : new String[][] {{"--peer", "spark"}, {"--only", "nothing like it"}})
             assertThrows(IllegalArgumentException.class, () -> Bench.Options.parse(wrong), wrong[0]);
     }
 }

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import picocli.CommandLine.ParameterException;
 
 /**
  * Runs a cluster under load and faults. Then checks that every acknowledged report was counted once, that all resources are free, and that no objects, actors, threads, file descriptors or heap have leaked.
@@ -51,7 +52,7 @@ public final class Chaos {
         ChaosOptions settings;
         try {
             settings = ChaosOptions.parse(arguments);
-        } catch (IllegalArgumentException wrong) {
+        } catch (ParameterException | IllegalArgumentException wrong) {
             System.err.println(wrong.getMessage());
             System.err.print(ChaosOptions.USAGE);
             System.exit(2);

@@ -1,6 +1,9 @@
 package io.mobula.bench.chaos;
 
 import java.time.Duration;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
 
 /**
  * Options of the command line of {@link Chaos}.
@@ -19,28 +22,30 @@ record ChaosOptions(Duration time, int nodes, long seed, int losses) {
               --losses P   Percent of the messages between nodes and the control log's leader that get lost. Default 5.
             """;
 
-    static ChaosOptions parse(String[] arguments) {
-        var settings = new ChaosOptions(Duration.ofMinutes(5), 3, 1, 5);
-        for (int i = 0; i < arguments.length; i += 2) {
-            if (i + 1 == arguments.length) throw new IllegalArgumentException(arguments[i] + " needs a value");
-            long value = Long.parseLong(arguments[i + 1]);
-            settings = switch (arguments[i]) {
-                case "--minutes" -> settings.withTime(Duration.ofMinutes(value));
-                case "--seconds" -> settings.withTime(Duration.ofSeconds(value));
-                case "--nodes" ->
-                    new ChaosOptions(settings.time, Math.toIntExact(value), settings.seed, settings.losses);
-                case "--seed" -> new ChaosOptions(settings.time, settings.nodes, value, settings.losses);
-                case "--losses" ->
-                    new ChaosOptions(settings.time, settings.nodes, settings.seed, Math.toIntExact(value));
-                default -> throw new IllegalArgumentException("Unknown option " + arguments[i]);
-            };
-        }
-        if (settings.nodes < 2)
-            throw new IllegalArgumentException("--nodes must be at least 2: the control node gets no faults");
-        return settings;
+    private static final class Arguments {
+        @Option(names = "--minutes")
+        private long minutes = 5;
+
+        @Option(names = "--seconds")
+        private Optional<Long> seconds = Optional.empty();
+
+        @Option(names = "--nodes")
+        private int nodes = 3;
+
+        @Option(names = "--seed")
+        private long seed = 1;
+
+        @Option(names = "--losses")
+        private int losses = 5;
     }
 
-    private ChaosOptions withTime(Duration other) {
-        return new ChaosOptions(other, nodes, seed, losses);
+    static ChaosOptions parse(String[] arguments) {
+        var given = new Arguments();
+        if (new CommandLine(given).parseArgs(arguments).hasMatchedOption("--minutes") && given.seconds.isPresent())
+            throw new IllegalArgumentException("Give either --minutes or --seconds");
+        if (given.nodes < 2)
+            throw new IllegalArgumentException("--nodes must be at least 2: the control node gets no faults");
+        Duration time = given.seconds.map(Duration::ofSeconds).orElse(Duration.ofMinutes(given.minutes));
+        return new ChaosOptions(time, given.nodes, given.seed, given.losses);
     }
 }

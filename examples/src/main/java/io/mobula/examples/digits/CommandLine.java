@@ -4,12 +4,12 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.examples.digits.Options.After;
 import io.mobula.examples.digits.Options.Size;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** Parses the program's arguments into {@link Options}. */
 final class CommandLine {
@@ -45,21 +45,31 @@ final class CommandLine {
         record Wrong(String message) implements Parsed {}
     }
 
-    private static final class UsageException extends Exception {
-        UsageException(String message) {
-            super(message);
-        }
-    }
-
     private final Map<String, String> environment;
-    private ConnectOptions connect = ConnectOptions.defaults();
+
+    @Option(names = "--seed")
     private long seed = Options.DEFAULT_SEED;
-    private Size size = Size.FULL;
-    private Optional<Path> cluster = Optional.empty();
-    private Optional<String> key = Optional.empty();
-    private Optional<String> dieIn = Optional.empty();
-    private After after = After.REMOVE;
+
+    @Option(names = "--local")
+    private boolean local;
+
+    @Option(names = "--small")
+    private boolean small;
+
+    @Option(names = "--json", paramLabel = "FILE")
     private Optional<Path> json = Optional.empty();
+
+    @Option(names = "--kill-node")
+    private boolean killNode;
+
+    @Option(names = "--key", paramLabel = "KEY")
+    private Optional<String> key = Optional.empty();
+
+    @Option(names = "--die-in", paramLabel = "S")
+    private Optional<String> dieIn = Optional.empty();
+
+    @Option(names = "--keep")
+    private boolean keep;
 
     private CommandLine(Map<String, String> environment) {
         this.environment = environment;
@@ -67,91 +77,55 @@ final class CommandLine {
 
     static Parsed parse(List<String> arguments, Map<String, String> environment) {
         if (arguments.contains("--help") || arguments.contains("-h")) return new Parsed.Help();
+        var given = new CommandLine(environment);
         try {
-            return new Parsed.Run(new CommandLine(environment).read(arguments.iterator()));
-        } catch (UsageException e) {
-            return new Parsed.Wrong(e.getMessage());
+            new picocli.CommandLine(given)
+                    .setOverwrittenOptionsAllowed(true)
+                    .setExpandAtFiles(false)
+                    .parseArgs(arguments.toArray(String[]::new));
+            return new Parsed.Run(given.options());
+        } catch (ParameterException | IllegalArgumentException wrong) {
+            return new Parsed.Wrong(wrong.getMessage());
         }
     }
 
-    private Options read(Iterator<String> arguments) throws UsageException {
-        while (arguments.hasNext()) {
-            String option = arguments.next();
-            switch (option) {
-                case "--local" -> connect = ConnectOptions.strict();
-                case "--seed" -> seed = number(option, value(option, arguments));
-                case "--small" -> size = Size.SMALL;
-                case "--json" -> json = Optional.of(file(option, value(option, arguments)));
-                case "--kill-node" -> cluster = Optional.of(cluster());
-                case "--key" -> key = Optional.of(key(value(option, arguments)));
-                case "--die-in" -> dieIn = Optional.of(stage(value(option, arguments)));
-                case "--keep" -> after = After.KEEP;
-                default -> throw new UsageException(Text.format("Unknown option %s", option));
-            }
-        }
-        boolean local = connect.equals(ConnectOptions.strict());
-        if (local && cluster.isPresent()) throw new UsageException("--kill-node needs a cluster: leave out --local");
-        if (local && after == After.KEEP) throw new UsageException("--keep needs a cluster: leave out --local");
-        if (after == After.KEEP
-                && environment.getOrDefault(ADDRESS_VARIABLE, "").isBlank())
-            throw new UsageException(
-                    Text.format("--keep needs a cluster: name one of its nodes in %s", ADDRESS_VARIABLE));
-        if (dieIn.isPresent() && key.isEmpty())
-            throw new UsageException("--die-in needs --key, so that the next start finds the run");
-        String folder = environment.getOrDefault(CLUSTER_VARIABLE, "");
-        if (!folder.isEmpty()) connect = connect.withDirectory(path(CLUSTER_VARIABLE, folder));
-        return new Options(connect, seed, size, cluster, key, dieIn, after, json);
+    private Options options() {
+        key.ifPresent(text -> require(
+                !text.isEmpty() && text.length() <= MOST_KEY_CHARS,
+                "--key needs 1 to " + MOST_KEY_CHARS + " characters"));
+        dieIn.ifPresent(stage -> require(
+                List.of(Pipeline.TUNE, Pipeline.TRAIN, Pipeline.CHECK, Pipeline.SERVE)
+                        .contains(stage),
+                "--die-in needs tune, train, check or serve, not \"" + stage + "\""));
+        json.ifPresent(file -> require(
+                !Files.isDirectory(file)
+                        && Files.isDirectory(file.toAbsolutePath().getParent()),
+                "--json needs a file in a folder that exists, not \"" + file + "\""));
+        String variable = environment.getOrDefault(CLUSTER_VARIABLE, "");
+        Path folder = Path.of(variable).toAbsolutePath();
+        require(
+                !killNode || (!variable.isEmpty() && Files.isRegularFile(NodeKiller.supervisor(folder))),
+                "--kill-node needs a cluster on this machine: name its folder in %s, not \"%s\""
+                        .formatted(CLUSTER_VARIABLE, variable));
+        require(!(local && killNode), "--kill-node needs a cluster: leave out --local");
+        require(!(local && keep), "--keep needs a cluster: leave out --local");
+        require(
+                !keep || !environment.getOrDefault(ADDRESS_VARIABLE, "").isBlank(),
+                "--keep needs a cluster: name one of its nodes in " + ADDRESS_VARIABLE);
+        require(dieIn.isEmpty() || key.isPresent(), "--die-in needs --key, so that the next start finds the run");
+        ConnectOptions connect = local ? ConnectOptions.strict() : ConnectOptions.defaults();
+        return new Options(
+                variable.isEmpty() ? connect : connect.withDirectory(folder),
+                seed,
+                small ? Size.SMALL : Size.FULL,
+                killNode ? Optional.of(folder) : Optional.empty(),
+                key,
+                dieIn,
+                keep ? After.KEEP : After.REMOVE,
+                json.map(Path::toAbsolutePath));
     }
 
-    private static String key(String text) throws UsageException {
-        if (!text.isEmpty() && text.length() <= MOST_KEY_CHARS) return text;
-        throw new UsageException(Text.format("--key needs 1 to %d characters", MOST_KEY_CHARS));
-    }
-
-    private static String stage(String text) throws UsageException {
-        if (List.of(Pipeline.TUNE, Pipeline.TRAIN, Pipeline.CHECK, Pipeline.SERVE)
-                .contains(text)) return text;
-        throw new UsageException(Text.format("--die-in needs tune, train, check or serve, not \"%s\"", text));
-    }
-
-    private static String value(String option, Iterator<String> arguments) throws UsageException {
-        if (!arguments.hasNext()) throw new UsageException(Text.format("%s needs a value", option));
-        return arguments.next();
-    }
-
-    private static long number(String option, String text) throws UsageException {
-        try {
-            return Long.parseLong(text);
-        } catch (NumberFormatException e) {
-            throw new UsageException(Text.format("%s needs a whole number, not \"%s\"", option, text));
-        }
-    }
-
-    private static Path file(String option, String text) throws UsageException {
-        Path path = path(option, text);
-        Path folder = path.getParent();
-        if (folder == null || !Files.isDirectory(folder) || Files.isDirectory(path)) {
-            throw new UsageException(Text.format("%s needs a file in a folder that exists, not \"%s\"", option, text));
-        }
-        return path;
-    }
-
-    private Path cluster() throws UsageException {
-        String folder = environment.getOrDefault(CLUSTER_VARIABLE, "");
-        Path path = path(CLUSTER_VARIABLE, folder);
-        if (folder.isEmpty() || !Files.isRegularFile(NodeKiller.supervisor(path))) {
-            throw new UsageException(Text.format(
-                    "--kill-node needs a cluster on this machine: name its folder in %s, not \"%s\"",
-                    CLUSTER_VARIABLE, folder));
-        }
-        return path;
-    }
-
-    private static Path path(String option, String text) throws UsageException {
-        try {
-            return Path.of(text).toAbsolutePath();
-        } catch (InvalidPathException e) {
-            throw new UsageException(Text.format("%s needs a file name, not \"%s\": %s", option, text, e.getReason()));
-        }
+    private static void require(boolean holds, String message) {
+        if (!holds) throw new IllegalArgumentException(message);
     }
 }

@@ -59,9 +59,9 @@ class CommandLineTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --wat                   | Unknown option --wat
-            --seed                  | --seed needs a value
-            --seed many             | --seed needs a whole number, not "many"
+            --wat                   | Unknown option: '--wat'
+            --seed                  | Missing required parameter for option '--seed' (<seed>)
+            --seed many             | Invalid value for option '--seed': 'many' is not a long
             --json /no/such/dir/f   | --json needs a file in a folder that exists, not "/no/such/dir/f"
             --kill-node             | --kill-node needs a cluster on this machine: name its folder in MOBULA_DIR, not ""
             --die-in tune           | --die-in needs --key, so that the next start finds the run

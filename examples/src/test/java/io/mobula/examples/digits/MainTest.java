@@ -31,7 +31,7 @@ class MainTest {
     void explainsWrongUsageAndExitsWithTwo() {
         assertEquals(2, run("--seed", "none"));
         assertEquals(
-                "digits: --seed needs a whole number, not \"none\". Try --help.\n",
+                "digits: Invalid value for option '--seed': 'none' is not a long. Try --help.\n",
                 err.toString(StandardCharsets.UTF_8));
         assertEquals("", out.toString(StandardCharsets.UTF_8));
     }

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class YamlParserTest {
     @Test
     void eachValueKnowsItsLineAndColumn() {
-        YamlNode second = parse("name: a\nsteps:\n  - one\n  - two\n").get("steps").items().get(1);
+        YamlNode second = parse("name: a\nsteps:\n  - one\n  - two\n")
+                .get("steps")
+                .items()
+                .get(1);
         assertEquals("two", second.text());
         assertEquals(new Place("f.yaml", 4, 5), second.place());
     }
@@ -41,7 +44,10 @@ class YamlParserTest {
     @Test
     void readsOnAfterARepeatedKey() {
         var lines = new ArrayList<Integer>();
-        YamlParser.parse("f.yaml", "a: 1\na: 2\na: 3\n".getBytes(UTF_8), mistake -> lines.add(mistake.place().line()));
+        YamlParser.parse(
+                "f.yaml",
+                "a: 1\na: 2\na: 3\n".getBytes(UTF_8),
+                mistake -> lines.add(mistake.place().line()));
         assertEquals(List.of(2, 3), lines);
     }
 
