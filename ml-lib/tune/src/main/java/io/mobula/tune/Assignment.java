@@ -1,5 +1,9 @@
 package io.mobula.tune;
 
+import io.mobula.tune.exec.TaskId;
+import io.mobula.tune.state.Checkpoint;
+import java.util.Optional;
+
 /**
  * The work of one task: which trial it runs, and the checkpoint from which it continues.
  *
@@ -10,6 +14,19 @@ package io.mobula.tune;
  * @param attempt the number of the attempt, from 1; grows after failures, not after pauses
  */
 record Assignment(String id, int trial, int repeat, int run, int attempt, TrialCheckpoint checkpoint) {
+    Assignment(TaskId task, String id, int repeat, int attempt, Optional<Checkpoint> from) {
+        this(
+                id,
+                task.trial(),
+                repeat,
+                task.run(),
+                attempt,
+                from.isEmpty()
+                        ? new TrialCheckpoint.None()
+                        : new TrialCheckpoint.State(
+                                from.get().iteration(), from.get().value()));
+    }
+
     TaskId task() {
         return new TaskId(trial, run);
     }

@@ -3,6 +3,11 @@ package io.mobula.tune;
 import io.mobula.api.Mobula;
 import io.mobula.run.RunLease;
 import io.mobula.run.log.RunData;
+import io.mobula.tune.exec.LocalSweep;
+import io.mobula.tune.setup.SweepSetup;
+import io.mobula.tune.state.SweepHistory;
+import io.mobula.tune.state.SweepJournal;
+import io.mobula.tune.view.Watcher;
 import io.mobula.workflow.Steps;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.library.DetachedRuns;
@@ -44,6 +49,7 @@ record DetachedSweep(String name) implements Workflow.Durable<@Nullable Void, @N
 
     private static <C, M> LocalSweep<C, M> resume(SweepSetup<C, M> setup, RunLease lease) {
         var history = new SweepHistory<>(setup.name(), lease.data(), setup.options());
-        return LocalSweep.resume(setup, lease, history, SweepJournal.begin(lease, history));
+        return LocalSweep.resume(
+                setup, lease, history, SweepJournal.begin(setup, lease, history), HostedTrials.orOwned(setup, lease));
     }
 }

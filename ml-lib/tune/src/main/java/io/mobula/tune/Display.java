@@ -1,10 +1,5 @@
 package io.mobula.tune;
 
-import io.mobula.tune.view.LineView;
-import io.mobula.tune.view.NoView;
-import io.mobula.tune.view.SweepView;
-import io.mobula.workflow.StepContext;
-
 /** The progress display of {@link Tuner#fit}, on standard output. */
 public enum Display {
     /** A table that is updated in place if the output is a terminal. Otherwise, and in a step of a workflow, whose output is stored, the same as {@link #LINES}. The environment variable {@code NO_COLOR} turns colors off. */
@@ -12,13 +7,5 @@ public enum Display {
     /** A line for each trial that ends, and from time to time a line with the progress of the sweep. */
     LINES,
     /** No output. */
-    NONE;
-
-    SweepView view() {
-        return switch (this) {
-            case AUTO -> StepContext.find().isPresent() ? LINES.view() : SweepView.standard();
-            case LINES -> new LineView(System.out);
-            case NONE -> new NoView();
-        };
-    }
+    NONE
 }

@@ -1,5 +1,6 @@
 package io.mobula.tune;
 
+import io.mobula.tune.state.SweepDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +19,10 @@ final class EarlierSpace {
 
     /** Empty if the spaces differ in another way. */
     static <C> Optional<SearchSpace<C>> of(SearchSpace<C> present, String saved) {
-        if (SweepDefinition.space(present.root()).equals(saved)) return Optional.of(present);
+        if (textOf(present.root()).equals(saved)) return Optional.of(present);
         return new EarlierSpace(saved)
                 .match(present.root())
-                .filter(root -> SweepDefinition.space(root).equals(saved))
+                .filter(root -> textOf(root).equals(saved))
                 .map(present::withRoot);
     }
 
@@ -31,7 +32,7 @@ final class EarlierSpace {
                 subset(path + "=choice", List.<Object>copyOf(choice.values()), this::matchValue)
                         .filter(kept -> !kept.isEmpty())
                         .map(kept -> new SpaceNode.Leaf(path, new Domain.Values<>(kept), conversion));
-            case SpaceNode.Leaf leaf -> Optional.of(node).filter(_ -> skip(SweepDefinition.space(leaf)));
+            case SpaceNode.Leaf leaf -> Optional.of(node).filter(_ -> skip(textOf(leaf)));
             case SpaceNode.Product product ->
                 subset(product.type().getSimpleName(), product.parts(), this::match)
                         .filter(kept -> kept.size() == product.parts().size())
@@ -63,5 +64,17 @@ final class EarlierSpace {
         if (!text.startsWith(expected, position)) return false;
         position += expected.length();
         return true;
+    }
+
+    /** The text is stored and compared, so its form never changes. */
+    static String textOf(SpaceNode node) {
+        return switch (node) {
+            case SpaceNode.Leaf leaf -> leaf.path() + "=" + SweepDefinition.domain(leaf.domain());
+            case SpaceNode.Product product ->
+                product.constructor().getDeclaringClass().getSimpleName()
+                        + SweepDefinition.values(product.parts().stream().map(EarlierSpace::textOf));
+            case SpaceNode.Sum sum ->
+                "oneOf" + SweepDefinition.values(sum.variants().stream().map(EarlierSpace::textOf));
+        };
     }
 }

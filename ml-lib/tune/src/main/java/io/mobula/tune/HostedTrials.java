@@ -13,6 +13,13 @@ import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.tune.TrialHost.Order;
 import io.mobula.tune.core.Event;
+import io.mobula.tune.exec.TaskFailure;
+import io.mobula.tune.exec.TaskId;
+import io.mobula.tune.exec.TrialRunner;
+import io.mobula.tune.setup.ConcurrencyLimit;
+import io.mobula.tune.setup.SweepSetup;
+import io.mobula.tune.state.Checkpoint;
+import io.mobula.tune.state.SweepJournal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,7 +31,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,7 +75,7 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
     private final SweepSetup<C, M> setup;
     private final RunLease lease;
     private final Listener sweep;
-    private final IntPredicate takesPlace;
+
     private final Values values;
     private final List<Host> hosts = new ArrayList<>();
     private final Map<TaskId, Host> hostOfTask = new HashMap<>();
@@ -81,19 +87,19 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
 
     private int hostsStarted;
 
-    /** @param takesPlace whether the trial with this number is running or about to */
-    HostedTrials(SweepSetup<C, M> setup, RunLease lease, Listener sweep, IntPredicate takesPlace) {
+    private HostedTrials(SweepSetup<C, M> setup, RunLease lease, Listener sweep) {
         this.setup = setup;
         this.lease = lease;
         this.sweep = sweep;
-        this.takesPlace = takesPlace;
+
         this.values =
                 new Values(lease.data().storage(), setup.options().space.type().getClassLoader());
     }
 
-    /** Whether the sweep of this lease can have hosts. */
-    static boolean fits(RunLease lease) {
-        return lease.isDetached() && lease.data().storage().hasProtocol(SINCE_PROTOCOL);
+    /** Uses hosts if the sweep of this lease can have them, and otherwise {@link OwnedTrials}. */
+    static <C, M> Factory<C> orOwned(SweepSetup<C, M> setup, RunLease lease) {
+        boolean fits = lease.isDetached() && lease.data().storage().hasProtocol(SINCE_PROTOCOL);
+        return sweep -> fits ? new HostedTrials<>(setup, lease, sweep) : new OwnedTrials<>(setup, sweep);
     }
 
     @Override
@@ -133,7 +139,7 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
         var host = new Host(name, claim.node(), actor);
         host.isClaimed = true;
         for (TrialHost.Held held : claim.tasks()) {
-            if (sweep.adopt(held)) add(host, held.task());
+            if (sweep.adopt(held.task(), held.isEnding())) add(host, held.task());
             else host.outbox.add(new Order.Forget(held.task()));
         }
         return !host.tasks.isEmpty() && hosts.add(host);
@@ -145,15 +151,15 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
     }
 
     @Override
-    public void start(Assignment assignment, C config) {
-        place(assignment, config);
+    public void start(TaskId task, String id, int repeat, int attempt, Optional<Checkpoint> from, C config) {
+        place(new Assignment(task, id, repeat, attempt, from), config);
     }
 
     /** Gives the task to the node on which this sweep leaves the most room. */
     private void place(Assignment assignment, Object config) {
         Map<String, Long> load = new HashMap<>();
         hostOfTask.forEach((task, host) -> {
-            if (task.trial() != assignment.trial() && takesPlace.test(task.trial()))
+            if (task.trial() != assignment.trial() && sweep.takesPlace(task.trial()))
                 load.merge(host.node, 1L, Long::sum);
         });
         Cluster cluster = setup.mobula().cluster();
@@ -163,7 +169,7 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
                 .filter(one -> !unfitNodes.contains(one.id()))
                 .max(Comparator.<Cluster.Node, Boolean>comparing(one -> !draining.contains(one))
                         .thenComparingLong(one -> limit.room(one) - load.getOrDefault(one.name(), 0L)))
-                .orElseThrow(() -> SweepJournal.lost(setup.name(), "no node could start a host for its trials", null));
+                .orElseThrow(() -> setup.lost("no node could start a host for its trials", null));
         Host host = hosts.stream()
                 .filter(one -> one.node.equals(node.name()) && !one.isClosing)
                 .findFirst()
@@ -177,7 +183,7 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
         String name = "trials-" + token + "-" + ++hostsStarted;
         var change = new Transaction();
         lease.data().put(change, SLOT + name, new RunData.Slot(generation, Value.NOTHING));
-        SweepJournal.write(setup.name(), lease, change);
+        SweepJournal.write(setup, lease, change);
         var factory = new TrialHost.Factory(setup.name(), lease.data().id(), SLOT + name, node.name());
         var host = new Host(
                 name,
@@ -205,8 +211,8 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
     }
 
     @Override
-    public void reply(Reply reply) {
-        order(new TaskId(reply.trial(), reply.run()), new Order.Answer(reply));
+    public void reply(TaskId task, int iteration, Optional<String> end) {
+        order(task, new Order.Answer(new Reply(task, iteration, end)));
     }
 
     @Override
@@ -250,8 +256,7 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
 
     private void receive(Host host, TrialHost.News news) {
         host.isClosing = news.isClosing();
-        for (TrialMessage message : news.messages())
-            if (host.tasks.contains(new TaskId(message.trial(), message.run()))) sweep.received(message);
+        for (TrialMessage message : news.messages()) if (host.tasks.contains(message.task())) message.passTo(sweep);
         for (TrialHost.End end : news.ends()) {
             if (!host.tasks.contains(end.task())) continue;
             host.outbox.add(new Order.Forget(end.task()));
@@ -284,8 +289,7 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
     private void checkDead(Throwable error) {
         if (!(error instanceof ActorException
                 || error instanceof ObjectException
-                || error instanceof PlacementException))
-            throw SweepJournal.lost(setup.name(), TrialTasks.text(error), error);
+                || error instanceof PlacementException)) throw setup.lost(TrialTasks.text(error), error);
     }
 
     /** The write comes first, because it fails if another process is responsible for the host. */
@@ -298,7 +302,7 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
     private void unlist(String host) {
         var change = new Transaction();
         lease.data().remove(change, SLOT + host);
-        SweepJournal.write(setup.name(), lease, change);
+        SweepJournal.write(setup, lease, change);
     }
 
     /** Hosts that have tasks are left to the next process. They end by themselves if none comes. */

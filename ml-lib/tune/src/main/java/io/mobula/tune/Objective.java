@@ -1,63 +1,26 @@
 package io.mobula.tune;
 
 import io.mobula.api.Fn;
-import io.mobula.api.spi.Body;
-import org.jspecify.annotations.Nullable;
+import io.mobula.tune.rank.Scorer;
 
 /**
- * The metric that a sweep maximizes or minimizes.
+ * The metric that a sweep maximizes or minimizes. Runs store this record, so its name and components stay.
  *
  * @param metric reads the metric from a report
  */
-record Objective<M>(Fn<M, ? extends Number> metric, Direction direction) {
+record Objective<M>(Fn<M, ? extends Number> metric, Direction direction) implements Scorer<M> {
     enum Direction {
         MAXIMIZE,
         MINIMIZE
     }
 
-    /** The name of the method in {@code maximize(Epoch::accuracy)}. A lambda has none. */
-    String name() {
-        String method = Body.isBody(metric) ? Body.of(metric).code().name() : "";
-        return method.matches("\\w+") && !method.equals("apply") ? method : "objective";
+    @Override
+    public boolean maximizes() {
+        return direction == Direction.MAXIMIZE;
     }
 
-    /** Converts metrics to a score, of which higher values are always better. */
-    double score(M metrics) throws Exception {
-        return signed(present(metric.apply(metrics), metrics));
-    }
-
-    /** Like {@link #score}, with an unchecked exception. */
-    double scoreOrThrow(M metrics) {
-        return signed(present(read(metrics), metrics));
-    }
-
-    /** Like {@link #scoreOrThrow}, but NaN if the metric is null. */
-    double scoreOrNaN(M metrics) {
-        Number value = read(metrics);
-        return value == null ? Double.NaN : signed(value.doubleValue());
-    }
-
-    private @Nullable Number read(M metrics) {
-        try {
-            return metric.apply(metrics);
-        } catch (RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IllegalArgumentException("The objective failed for the metrics " + metrics + ": " + e, e);
-        }
-    }
-
-    private double present(@Nullable Number value, M metrics) {
-        if (value != null) return value.doubleValue();
-        throw new IllegalArgumentException(
-                "The objective is null in the report " + metrics + ". Give it a value in every report");
-    }
-
-    /** Converts a value of the metric to its score, or a score back to the value. */
-    double signed(double value) {
-        return switch (direction) {
-            case MAXIMIZE -> value;
-            case MINIMIZE -> -value;
-        };
+    /** This record is the only implementation of {@link Scorer}, which exists because subpackages cannot name it. */
+    static <M> Objective<M> of(Scorer<M> scorer) {
+        return (Objective<M>) scorer;
     }
 }

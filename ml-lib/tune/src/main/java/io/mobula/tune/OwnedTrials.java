@@ -5,6 +5,10 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorUnavailableException;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.ObjectLostException;
+import io.mobula.tune.exec.TaskId;
+import io.mobula.tune.exec.TrialRunner;
+import io.mobula.tune.setup.SweepSetup;
+import io.mobula.tune.state.Checkpoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,18 +53,18 @@ final class OwnedTrials<C, M> implements TrialRunner<C> {
     public void open() {}
 
     @Override
-    public void start(Assignment assignment, C config) {
-        ObjectRef<Void> ref = tasks.start(assignment, config);
-        running.put(assignment.task(), ref);
+    public void start(TaskId task, String id, int repeat, int attempt, Optional<Checkpoint> from, C config) {
+        ObjectRef<Void> ref = tasks.start(new Assignment(task, id, repeat, attempt, from), config);
+        running.put(task, ref);
         TrialTasks.whenEnded(ref, sweep, (_, error) -> {
-            running.remove(assignment.task());
-            sweep.ended(assignment.task(), Optional.ofNullable(error).map(tasks::failure));
+            running.remove(task);
+            sweep.ended(task, Optional.ofNullable(error).map(tasks::failure));
         });
     }
 
     @Override
-    public void reply(Reply reply) {
-        replies.add(reply);
+    public void reply(TaskId task, int iteration, Optional<String> end) {
+        replies.add(new Reply(task, iteration, end));
     }
 
     @Override
@@ -80,7 +84,7 @@ final class OwnedTrials<C, M> implements TrialRunner<C> {
         exchange = Exchange.OPEN;
         TrialTasks.whenEnded(tasks.exchange(sent), sweep, (messages, error) -> {
             exchange = Exchange.DUE;
-            if (error == null) messages.forEach(sweep::received);
+            if (error == null) messages.forEach(message -> message.passTo(sweep));
             else pause(error);
         });
     }

@@ -1,5 +1,8 @@
 package io.mobula.tune;
 
+import io.mobula.tune.exec.TaskId;
+import java.util.Optional;
+
 /**
  * The sweep's reply to a report.
  *
@@ -10,5 +13,9 @@ record Reply(int trial, int run, int iteration, Verdict verdict, String reason) 
     enum Verdict {
         GO_ON,
         END
+    }
+
+    Reply(TaskId task, int iteration, Optional<String> end) {
+        this(task.trial(), task.run(), iteration, end.isEmpty() ? Verdict.GO_ON : Verdict.END, end.orElse(""));
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.tune;
 
+import io.mobula.tune.export.CheckpointFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,10 +2,14 @@ package io.mobula.tune;
 
 import io.mobula.tune.export.HtmlReport;
 import io.mobula.tune.export.MlflowExport;
+import io.mobula.tune.export.PlainResults;
+import io.mobula.tune.export.ResultFiles;
 import io.mobula.tune.export.SweepExport;
 import io.mobula.tune.export.TensorBoardFiles;
 import io.mobula.tune.progress.Importance;
 import io.mobula.tune.progress.TrialRow;
+import io.mobula.tune.rank.TrialRanking;
+import io.mobula.tune.view.ResultTable;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -27,9 +31,9 @@ public final class Results<C, M> {
     private final Scoring<M> scoring;
     private final List<Result<C, M>> all;
 
-    Results(String sweep, Scoring<M> scoring, List<Result<C, M>> all) {
+    Results(String sweep, TrialRanking<M> ranking, List<Result<C, M>> all) {
         this.sweep = sweep;
-        this.scoring = scoring;
+        this.scoring = Scoring.of(ranking);
         this.all = List.copyOf(all);
     }
 
@@ -39,7 +43,8 @@ public final class Results<C, M> {
      * <p>Failure: {@link SweepException} if there is no such trial.
      */
     public Result<C, M> best() {
-        return scoring.best(all)
+        return scoring.ranking()
+                .best(all)
                 .orElseThrow(() -> new SweepException(
                         SweepException.Code.SWEEP_EMPTY,
                         sweep,
@@ -52,17 +57,17 @@ public final class Results<C, M> {
     /** Returns up to this many of the best trials, in the order of {@link #best()}. With {@link Tuner#repeats}, it has one trial of each configuration. */
     public List<Result<C, M>> best(int count) {
         if (count < 0) throw new IllegalArgumentException("count is " + count + ": it must be 0 or more");
-        return scoring.leaders(all).stream().limit(count).toList();
+        return scoring.ranking().leaders(all).stream().limit(count).toList();
     }
 
     /** Returns the trials for which no other is better in one objective and as good in all, ordered by the first objective. With {@link Tuner#repeats}, the means are compared, and each configuration has one trial in the list. */
     public List<Result<C, M>> paretoFront() {
-        return scoring.paretoFront(all);
+        return scoring.ranking().paretoFront(all);
     }
 
     /** Returns the mean of each configuration that has a successful trial, the best first. Those in which some {@linkplain Tuner#repeats repeats} have failed or not reported come last. */
     public List<Mean<C, M>> means() {
-        return scoring.rankedGroups(all).stream()
+        return scoring.ranking().rankedGroups(all).stream()
                 .map(group -> group.stream().filter(Result::counts).toList())
                 .filter(trials -> !trials.isEmpty())
                 .map(Mean::of)
@@ -93,7 +98,7 @@ public final class Results<C, M> {
 
     /** Returns a table for people, with one line for each trial: the best first, failed ones last. */
     public String table() {
-        return ResultTable.text(scoring, scoring.ranked(all));
+        return ResultTable.text(scoring.ranking(), scoring.ranking().ranked(all));
     }
 
     /**
@@ -106,7 +111,7 @@ public final class Results<C, M> {
 
     /** Writes all results, with the metrics of every report, to a JSON file. Infinite numbers and NaN are written as strings. */
     public void toJson(Path file) throws IOException {
-        ResultFiles.json(sweep, scoring, all, file);
+        ResultFiles.json(sweep, scoring.ranking(), all, file);
     }
 
     /** Writes the checkpoint of the {@linkplain #best() best} trial to a file, see {@link Result#saveCheckpoint}. */
@@ -136,13 +141,13 @@ public final class Results<C, M> {
     }
 
     /** Describes each configuration with the objectives of another sweep. */
-    List<Observation<C>> observations(Scoring<M> other) {
-        return scoring.groups(all).stream()
+    List<Observation<C>> observations(TrialRanking<M> other) {
+        return scoring.ranking().groups(all).stream()
                 .map(group -> other.observe(0, group))
                 .toList();
     }
 
     private SweepExport plain() {
-        return PlainResults.of(sweep, scoring, all);
+        return PlainResults.of(sweep, scoring.ranking(), all);
     }
 }

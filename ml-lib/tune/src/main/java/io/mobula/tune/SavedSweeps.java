@@ -4,7 +4,15 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.Value;
+import io.mobula.tune.exec.FoundSweep;
+import io.mobula.tune.exec.LocalSweep;
 import io.mobula.tune.progress.SweepProgress;
+import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.Proposals;
+import io.mobula.tune.setup.SweepSetup;
+import io.mobula.tune.state.SweepHistory;
+import io.mobula.tune.state.SweepJournal;
+import io.mobula.tune.view.WatchedSweep;
 import io.mobula.workflow.library.DetachedRuns;
 import io.mobula.workflow.library.FoundRun;
 import io.mobula.workflow.library.NamedRun;
@@ -61,12 +69,13 @@ final class SavedSweeps<C, M> {
         return named.claim(this::busy, lease -> {
             SweepHistory<C, M> history =
                     known.filter(found -> found.data.equals(lease.data())).orElseGet(() -> read(lease.data()));
-            Proposals<C, M> proposals = SweepJournal.begin(lease, history);
+            Proposals<C, M> proposals = SweepJournal.begin(setup, lease, history);
             if (!history.started().isEmpty()) announce(history);
-            if (!options.detached) return LocalSweep.resume(setup, lease, history, proposals);
-            FoundRun own = named.find().orElseThrow(() -> SweepJournal.lost(name, "it was deleted", null));
+            if (!options.detached)
+                return LocalSweep.resume(setup, lease, history, proposals, HostedTrials.orOwned(setup, lease));
+            FoundRun own = named.find().orElseThrow(() -> setup.lost("it was deleted", null));
             DetachedRuns.handOver(
-                    mobula, lease, plan, new DetachedSweep(name), change -> SweepJournal.write(name, lease, change));
+                    mobula, lease, plan, new DetachedSweep(name), change -> SweepJournal.write(setup, lease, change));
             return new FoundSweep<>(own, history, options);
         });
     }

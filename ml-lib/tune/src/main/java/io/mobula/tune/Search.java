@@ -7,6 +7,7 @@ import io.mobula.tune.search.GaussianProcess;
 import io.mobula.tune.search.GridSearcher;
 import io.mobula.tune.search.HaltonSearcher;
 import io.mobula.tune.search.Tpe;
+import io.mobula.tune.setup.Options;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -122,10 +123,10 @@ public interface Search {
                         "The sweep has %d trials, but its grid has only %d points. Leave out trials(…) to try each point once"
                                 .formatted(asked.getAsInt(), size));
             }
-            if (asked.isEmpty() && size > Tuner.MOST_TRIALS) {
+            if (asked.isEmpty() && size > Options.MAX_TRIALS) {
                 throw new IllegalArgumentException(
                         "The grid has %d points, but a sweep can have at most %d trials. Give the components fewer points, or use trials(n) to try the first n"
-                                .formatted(size, Tuner.MOST_TRIALS));
+                                .formatted(size, Options.MAX_TRIALS));
             }
             return asked.orElse((int) size);
         }

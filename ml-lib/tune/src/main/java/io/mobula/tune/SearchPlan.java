@@ -2,6 +2,8 @@ package io.mobula.tune;
 
 import io.mobula.api.Fn;
 import io.mobula.api.Mobula;
+import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.SweepSetup;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -22,7 +24,7 @@ record SearchPlan<C, M>(
         Options<C, M> o = setup.options();
         return new SearchPlan<>(
                 SweepPlan.of(setup, trials / o.repeats),
-                o.furtherObjectives,
+                o.furtherObjectives.stream().map(Objective::of).toList(),
                 o.constraints,
                 o.distinct,
                 o.known,
@@ -34,7 +36,7 @@ record SearchPlan<C, M>(
 
     SweepSetup<C, M> setup(Mobula mobula, String name) {
         Options<C, M> options = sweep.setup(mobula, name).options().with(o -> {
-            o.furtherObjectives = furtherObjectives;
+            o.furtherObjectives = List.copyOf(furtherObjectives);
             o.constraints = constraints;
             o.distinct = distinct;
             o.known = known;

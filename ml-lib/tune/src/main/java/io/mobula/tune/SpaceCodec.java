@@ -1,5 +1,6 @@
 package io.mobula.tune;
 
+import io.mobula.tune.state.SweepDefinition;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -3,6 +3,8 @@ package io.mobula.tune;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
+import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.SweepSetup;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +36,7 @@ record SweepPlan<C, M>(
                 setup.trainable(),
                 o.space.type(),
                 o.space.given(),
-                o.objective,
+                Objective.of(o.objective),
                 trials,
                 o.concurrency,
                 o.search,
@@ -51,19 +53,22 @@ record SweepPlan<C, M>(
 
     SweepSetup<C, M> setup(Mobula mobula, String name) {
         return new SweepSetup<>(
-                mobula, name, trainable, new Options<>(new SearchSpace<>(type, domains), objective).with(o -> {
-                            o.trials = OptionalInt.of(trials);
-                            o.concurrency = concurrency;
-                            o.search = search;
-                            o.scheduler = scheduler;
-                            o.resources = resources;
-                            o.retry = retry;
-                            o.maxRetries = maxRetries;
-                            o.budget = budget;
-                            o.reports = reports;
-                            o.trialTimeout = trialTimeout;
-                            o.keepCheckpoints = keepCheckpoints;
-                            o.seed = seed;
-                        }));
+                mobula,
+                name,
+                trainable,
+                new Options<>(new SearchSpace<>(type, domains), objective, PackageAccess.INSTANCE).with(o -> {
+                    o.trials = OptionalInt.of(trials);
+                    o.concurrency = concurrency;
+                    o.search = search;
+                    o.scheduler = scheduler;
+                    o.resources = resources;
+                    o.retry = retry;
+                    o.maxRetries = maxRetries;
+                    o.budget = budget;
+                    o.reports = reports;
+                    o.trialTimeout = trialTimeout;
+                    o.keepCheckpoints = keepCheckpoints;
+                    o.seed = seed;
+                }));
     }
 }

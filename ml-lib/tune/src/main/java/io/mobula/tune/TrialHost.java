@@ -15,6 +15,9 @@ import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Values;
 import io.mobula.tune.core.Event;
+import io.mobula.tune.exec.TaskFailure;
+import io.mobula.tune.exec.TaskId;
+import io.mobula.tune.setup.SweepSetup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -177,7 +180,7 @@ final class TrialHost<C, M> extends ReportInbox implements AutoCloseable {
 
     @Override
     synchronized void began(TrialMessage.Began message) {
-        find(new TaskId(message.trial(), message.run())).ifPresent(task -> task.began = Optional.of(message));
+        find(message.task()).ifPresent(task -> task.began = Optional.of(message));
         super.began(message);
     }
 
@@ -230,7 +233,7 @@ final class TrialHost<C, M> extends ReportInbox implements AutoCloseable {
                 isLost ? Event.Failure.LOST : failure.kind(),
                 failure.text(),
                 error instanceof PlacementException,
-                values.failure(identity.sweep, TrialTasks.thrown(error)));
+                values.failure(identity.sweep, TaskFailure.thrown(error)));
     }
 
     private synchronized void ended(Task task, @Nullable Throwable error, Optional<SentFailure> failure) {

@@ -1,5 +1,11 @@
 package io.mobula.tune;
 
+import io.mobula.tune.exec.TaskId;
+import io.mobula.tune.exec.TrialRunner;
+import io.mobula.tune.state.Checkpoint;
+import io.mobula.tune.state.Report;
+import java.util.Optional;
+
 /** A message from the task of a trial to its sweep. */
 sealed interface TrialMessage {
     int trial();
@@ -8,6 +14,22 @@ sealed interface TrialMessage {
 
     /** The id of the node on which the task runs. */
     String node();
+
+    default TaskId task() {
+        return new TaskId(trial(), run());
+    }
+
+    default void passTo(TrialRunner.Listener sweep) {
+        switch (this) {
+            case Began _ -> sweep.began(task(), node());
+            case Reported it -> {
+                Optional<Checkpoint> saved = it.checkpoint instanceof TrialCheckpoint.State(int iteration, Object value)
+                        ? Optional.of(new Checkpoint(iteration, value))
+                        : Optional.empty();
+                sweep.reported(task(), node(), new Report(it.iteration, it.score, it.metrics, saved));
+            }
+        }
+    }
 
     /** The user's code is about to start. */
     record Began(int trial, int run, String node) implements TrialMessage {}

@@ -1,8 +1,5 @@
 package io.mobula.tune;
 
-import io.mobula.tune.core.Ending;
-import io.mobula.tune.core.Phase;
-
 /** The state of a trial. */
 public enum TrialStatus {
     /** The trial has not started: it waits for earlier trials or for free resources on a node. */
@@ -34,29 +31,6 @@ public enum TrialStatus {
 
     TrialStatus(String word) {
         this.word = word;
-    }
-
-    static TrialStatus of(Phase phase) {
-        return switch (phase) {
-            case Phase.Fresh _, Phase.Starting _ -> WAITING;
-            case Phase.Running _ -> RUNNING;
-            case Phase.AtRung _, Phase.Ready _ -> PAUSED;
-            case Phase.Retrying _ -> RETRYING;
-            case Phase.Ended(Ending ending, var _) -> of(ending);
-        };
-    }
-
-    static TrialStatus of(Ending ending) {
-        return switch (ending) {
-            case COMPLETED -> COMPLETED;
-            case PRUNED -> STOPPED;
-            case DIVERGED -> DIVERGED;
-            case SILENT -> SILENT;
-            case FAILED -> FAILED;
-            case LOST -> LOST;
-            case TIMED_OUT -> TIMED_OUT;
-            case CANCELLED -> CANCELLED;
-        };
     }
 
     /** The word for this state in tables, such as {@code done}. */

@@ -17,7 +17,10 @@ import io.mobula.api.error.TaskLostException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.RetryRule;
 import io.mobula.tune.core.Event.Failure;
-import java.time.Duration;
+import io.mobula.tune.exec.TaskFailure;
+import io.mobula.tune.exec.TrialRunner;
+import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.SweepSetup;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -29,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  * sweep sends these lambdas to nodes of another release, so they stay as they are.
  */
 final class TrialTasks<C, M> {
-    /** How long a trial may take to end after it was told to. Then its task is cancelled. */
-    static final Duration GRACE = Duration.ofSeconds(5);
 
     private final ActorHandle<ReportInbox> inbox;
     private final TaskBuilder task;
@@ -46,7 +47,7 @@ final class TrialTasks<C, M> {
         this.sweep = setup.name();
         this.trainable = setup.trainable();
         this.metric = options.objective.metric();
-        this.direction = options.objective.direction();
+        this.direction = Objective.of(options.objective).direction();
         this.retry = options.retry;
         this.inbox = inbox;
         // The sweep itself restarts failed trials. If the runtime repeated a task, it would continue from an old
@@ -82,8 +83,8 @@ final class TrialTasks<C, M> {
 
     /** Sends the last replies and ends the inbox. */
     void close(List<Reply> replies) {
-        inbox.run(i -> i.close(replies)).get(GRACE);
-        inbox.stop().get(GRACE);
+        inbox.run(i -> i.close(replies)).get(TrialRunner.GRACE);
+        inbox.stop().get(TrialRunner.GRACE);
     }
 
     /** Has the executor call a function at the end of a call or task. */
@@ -109,7 +110,7 @@ final class TrialTasks<C, M> {
             case TaskLostException _, ObjectException _ -> Failure.LOST;
             case TaskFailedException failed -> {
                 if (failed.cause(SweepUnreachable.class).isPresent()) yield Failure.LOST;
-                yield RetryRule.of(retry).appliesTo(RetryRule.typesOf(thrown(failed)))
+                yield RetryRule.of(retry).appliesTo(RetryRule.typesOf(TaskFailure.thrown(failed)))
                         ? Failure.THREW
                         : Failure.THREW_FINALLY;
             }
@@ -124,10 +125,5 @@ final class TrialTasks<C, M> {
         if (error instanceof TaskFailedException && error.getCause() != null)
             return error.getCause().toString();
         return error instanceof MobulaException known ? known.getMessage() : error.toString();
-    }
-
-    /** The exception of the user's code, or else the error itself. */
-    static Throwable thrown(Throwable error) {
-        return error instanceof TaskFailedException && error.getCause() != null ? error.getCause() : error;
     }
 }

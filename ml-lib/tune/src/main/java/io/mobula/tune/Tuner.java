@@ -5,6 +5,10 @@ import io.mobula.api.Fn;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
+import io.mobula.tune.exec.LocalSweep;
+import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.SweepSetup;
+import io.mobula.tune.view.WatchedSweep;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.library.DetachedRuns;
 import java.time.Duration;
@@ -40,8 +44,6 @@ import java.util.function.Consumer;
  */
 public final class Tuner<C, M> {
     static final int DEFAULT_TRIALS = 10;
-    static final int MOST_TRIALS = 1_000_000;
-    static final int DEFAULT_MAX_RETRIES = 3;
 
     private final Options<C, M> options;
 
@@ -58,18 +60,20 @@ public final class Tuner<C, M> {
     public record Over<C>(SearchSpace<C> space) {
         /** Searches for the highest value of a metric. Name it by a method reference, such as {@code maximize(Epoch::accuracy)}; it also determines the type of the metrics that trials report. */
         public <M> Tuner<C, M> maximize(Fn<M, ? extends Number> metric) {
-            return new Tuner<>(new Options<>(space, new Objective<>(metric, Objective.Direction.MAXIMIZE)));
+            return new Tuner<>(new Options<>(
+                    space, new Objective<>(metric, Objective.Direction.MAXIMIZE), PackageAccess.INSTANCE));
         }
 
         /** Searches for the lowest value of a metric. */
         public <M> Tuner<C, M> minimize(Fn<M, ? extends Number> metric) {
-            return new Tuner<>(new Options<>(space, new Objective<>(metric, Objective.Direction.MINIMIZE)));
+            return new Tuner<>(new Options<>(
+                    space, new Objective<>(metric, Objective.Direction.MINIMIZE), PackageAccess.INSTANCE));
         }
     }
 
     /** Sets the number of trials, which is the number of configurations that are tried. Default 10; for {@link Search#grid} all points of the grid. */
     public Tuner<C, M> trials(int count) {
-        check(count >= 1 && count <= MOST_TRIALS, "trials", count, "from 1 to " + MOST_TRIALS);
+        check(count >= 1 && count <= Options.MAX_TRIALS, "trials", count, "from 1 to " + Options.MAX_TRIALS);
         return with(o -> o.trials = OptionalInt.of(count));
     }
 
@@ -122,7 +126,7 @@ public final class Tuner<C, M> {
 
     /** Tells the search the results of an earlier sweep, so that it begins where that one has ended. They are not run again, and are not among the new results. Cancelled trials and those outside this search space are ignored. */
     public Tuner<C, M> learnFrom(Results<C, M> earlier) {
-        List<Observation<C>> usable = earlier.observations(options.scoring()).stream()
+        List<Observation<C>> usable = earlier.observations(options.ranking()).stream()
                 .filter(seen -> seen.status() != TrialStatus.CANCELLED && options.space.contains(seen.config()))
                 .toList();
         return with(o -> o.earlier = Options.concat(o.earlier, usable));
@@ -282,7 +286,7 @@ public final class Tuner<C, M> {
         var setup = new SweepSetup<>(mobula, name, trainable, options);
         return options.resume || options.detached
                 ? new SavedSweeps<>(mobula, name, options).start(setup)
-                : LocalSweep.begin(setup);
+                : LocalSweep.begin(setup, sweep -> new OwnedTrials<>(setup, sweep));
     }
 
     private void checkDetached(Mobula mobula, String name) {

@@ -11,6 +11,8 @@ import ch.qos.logback.core.read.ListAppender;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.tune.Sweeps.Epoch;
+import io.mobula.tune.exec.LocalSweep;
+import io.mobula.tune.exec.SearchWarnings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;

@@ -9,6 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.UnknownFieldSet;
 import com.sun.net.httpserver.HttpServer;
 import io.mobula.tune.export.MlflowExport;
+import io.mobula.tune.export.PlainResults;
+import io.mobula.tune.rank.TrialRanking;
+import io.mobula.tune.state.TrialRecords;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -37,8 +40,8 @@ import tools.jackson.databind.ObjectMapper;
 /** Checkpoints, importance and reports of finished sweeps. */
 class ExportsTest {
     private static final String MARKUP = "\"><script>";
-    private static final Scoring<Epoch> SCORING =
-            new Scoring<>(List.of(new Objective<>(Epoch::loss, Objective.Direction.MINIMIZE)), 1);
+    private static final TrialRanking<Epoch> RANKING =
+            new TrialRanking<>(List.of(new Objective<>(Epoch::loss, Objective.Direction.MINIMIZE)), 1);
 
     @TempDir
     private Path folder;
@@ -70,7 +73,7 @@ class ExportsTest {
     private static Results<Config, Epoch> results(int... epochs) {
         return new Results<>(
                 "a " + MARKUP,
-                SCORING,
+                RANKING,
                 IntStream.range(0, epochs.length)
                         .mapToObj(number -> trial(number, epochs[number], Optional.empty()))
                         .toList());
@@ -79,7 +82,7 @@ class ExportsTest {
     @Test
     void aCheckpointIsSavedAndLoadedAndBytesStayAsTheyAre() throws IOException {
         Path file = folder.resolve("model");
-        new Results<>("s", SCORING, List.of(trial(0, 1, Optional.of(new Epoch(1, 2))))).saveCheckpoint(file);
+        new Results<>("s", RANKING, List.of(trial(0, 1, Optional.of(new Epoch(1, 2))))).saveCheckpoint(file);
         assertEquals(new Epoch(1, 2), Result.loadCheckpoint(file, Epoch.class));
         assertThrows(IOException.class, () -> Result.loadCheckpoint(file, Config.class));
 
@@ -177,8 +180,8 @@ class ExportsTest {
                 Duration.ZERO,
                 "",
                 Optional.empty());
-        var scoring = new Scoring<Many>(List.of(new Objective<>(Many::loss, Objective.Direction.MINIMIZE)), 1);
-        var sweep = PlainResults.of("wide", scoring, List.of(trial));
+        var ranking = new TrialRanking<Many>(List.of(new Objective<>(Many::loss, Objective.Direction.MINIMIZE)), 1);
+        var sweep = PlainResults.of("wide", ranking, List.of(trial));
         var row = sweep.ranked().getFirst();
         assertEquals(7L, row.config().get("more.d.d.d"));
         assertEquals("[[64, 32], [8]]", row.config().get("layers"));
@@ -186,7 +189,7 @@ class ExportsTest {
         assertEquals(2 + 64, curves.size());
         assertEquals(0.25, curves.get("others.error").values()[0]);
 
-        new Results<>("wide", scoring, List.of(trial)).toCsv(folder.resolve("wide.csv"));
+        new Results<>("wide", ranking, List.of(trial)).toCsv(folder.resolve("wide.csv"));
         assertTrue(Files.readString(folder.resolve("wide.csv")).contains("\"[[64, 32], [8]]\""));
     }
 
@@ -220,7 +223,7 @@ class ExportsTest {
         server.start();
         try {
             URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
-            var sweep = PlainResults.of("a b", SCORING, results(500, 0).all());
+            var sweep = PlainResults.of("a b", RANKING, results(500, 0).all());
             new MlflowExport(address, Map.of("MLFLOW_TRACKING_TOKEN", "key")).send(sweep);
             assertEquals(
                     "experiments/get-by-name , experiments/create , runs/create a b, runs/create trial-00,"

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.tune.exec.Failures;
 import io.mobula.tune.progress.Csv;
+import io.mobula.tune.rank.TrialRanking;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,12 +49,12 @@ class ResultsTest {
                 Optional.empty());
     }
 
-    private static Scoring<Epoch> scoring(Objective.Direction direction) {
-        return new Scoring<>(List.of(new Objective<>(Epoch::loss, direction)), 1);
+    private static TrialRanking<Epoch> ranking(Objective.Direction direction) {
+        return new TrialRanking<>(List.of(new Objective<>(Epoch::loss, direction)), 1);
     }
 
     private static Results<Config, Epoch> minimize(List<Result<Config, Epoch>> all) {
-        return new Results<>("digits", scoring(Objective.Direction.MINIMIZE), all);
+        return new Results<>("digits", ranking(Objective.Direction.MINIMIZE), all);
     }
 
     private final Results<Config, Epoch> results = minimize(List.of(
@@ -85,7 +87,7 @@ class ResultsTest {
 
     @Test
     void maximizeTurnsTheOrderAround() {
-        Results<Config, Epoch> up = new Results<>("digits", scoring(Objective.Direction.MAXIMIZE), results.all());
+        Results<Config, Epoch> up = new Results<>("digits", ranking(Objective.Direction.MAXIMIZE), results.all());
         assertEquals("trial-00", up.best().id());
     }
 
@@ -105,14 +107,15 @@ class ResultsTest {
                 result(1, TrialStatus.DIVERGED, new Shape.Plain()),
                 result(2, TrialStatus.FAILED, new Shape.Plain()));
         IOException cause = new IOException("no");
-        SweepException e = assertThrows(SweepException.class, () -> Failures.check("digits", all, Map.of(0, cause)));
+        SweepException e = assertThrows(
+                SweepException.class, () -> Failures.check(PackageAccess.INSTANCE, "digits", all, Map.of(0, cause)));
         assertEquals(
                 "Sweep digits has no result: all 3 trials failed: java.io.IOException: no."
                         + " Test the trainable with a single configuration, or set retry(…) if"
                         + " the cause is temporary [SWEEP_FAILED sweep=digits]",
                 e.getMessage());
         assertEquals(cause, e.getCause());
-        Failures.check("digits", results.all(), Map.of());
+        Failures.check(PackageAccess.INSTANCE, "digits", results.all(), Map.of());
     }
 
     @Test

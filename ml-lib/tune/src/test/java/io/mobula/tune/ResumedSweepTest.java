@@ -18,6 +18,7 @@ import io.mobula.run.log.Value;
 import io.mobula.tune.SweepException.Code;
 import io.mobula.tune.Sweeps.Config;
 import io.mobula.tune.Sweeps.Epoch;
+import io.mobula.tune.state.SweepEntry;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.RunStatus;
 import io.mobula.workflow.Trace;

@@ -72,7 +72,7 @@ class SpacePointsTest {
 
     @Test
     void anEarlierSpaceMayLackChoicesAndRecordsButNothingElse() {
-        String present = SweepDefinition.space(SPACE.root());
+        String present = EarlierSpace.textOf(SPACE.root());
         String earlier = present.replace("Plain(), ", "").replace("(1, 10, 2)", "(10)");
         SearchSpace<Config> narrow = EarlierSpace.of(SPACE, earlier).orElseThrow();
         assertEquals(

@@ -16,14 +16,21 @@ import io.mobula.tune.core.Scores;
 import io.mobula.tune.core.SweepState;
 import io.mobula.tune.core.TrialState;
 import io.mobula.tune.core.Trials;
+import io.mobula.tune.exec.SweepRecording;
 import io.mobula.tune.progress.SweepProgress;
 import io.mobula.tune.progress.TrialRow;
+import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.Proposals;
+import io.mobula.tune.setup.SweepSetup;
+import io.mobula.tune.state.Report;
+import io.mobula.tune.state.TrialRecords;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -50,7 +57,9 @@ class SweepRecordingTest {
         int trials = SweepRecording.MOST_TRIALS + 3;
         try (Mobula mobula = connect()) {
             var options = new Options<>(
-                    SearchSpace.of(Config.class).check(), new Objective<>(Epoch::score, Objective.Direction.MAXIMIZE));
+                    SearchSpace.of(Config.class).check(),
+                    new Objective<>(Epoch::score, Objective.Direction.MAXIMIZE),
+                    PackageAccess.INSTANCE);
             var setup = new SweepSetup<>(
                     mobula, "large", Sweeps.learning(1), options.with(o -> o.trials = OptionalInt.of(trials)));
             var proposals = new Proposals<>(setup.options(), Proposals.Saved.none());
@@ -60,8 +69,10 @@ class SweepRecordingTest {
             double[] scores = {2, 1, 3, 3};
             for (double score : scores) states.add(completed(score));
             SweepState initial = SweepState.initial(setup.rules(proposals), trials);
-            TrialRecords<Config, Epoch> records = setup.records(proposals, withTrials(initial, states));
-            for (int i = 0; i < scores.length; i++) records.add(reported(trials - 4 + i, scores[i]));
+            TrialRecords<Config, Epoch> records =
+                    new TrialRecords<>(setup.options(), proposals, withTrials(initial, states));
+            for (int i = 0; i < scores.length; i++)
+                records.add(trials - 4 + i, new Report(1, scores[i], new Epoch(0, scores[i]), Optional.empty()));
 
             SweepProgress progress =
                     sum(sum(new SweepRecording<>(setup, records).changes()).compact());
@@ -96,10 +107,6 @@ class SweepRecordingTest {
     private static TrialState completed(double score) {
         return new TrialState(
                 new Phase.Ended(Ending.COMPLETED, ""), 1, 0, 0, 0, Scores.of(score), 0, 0, OptionalLong.empty());
-    }
-
-    private static TrialMessage.Reported reported(int trial, double score) {
-        return new TrialMessage.Reported(trial, 1, "node", 1, score, new Epoch(0, score), new TrialCheckpoint.None());
     }
 
     private static SweepProgress sum(List<RecordWriter> entries) {

@@ -1,0 +1,52 @@
+package io.mobula.tune.exec;
+
+import io.mobula.tune.Result;
+import io.mobula.tune.SweepException;
+import io.mobula.tune.setup.SweepAccess;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Throws an exception when all trials of a sweep have failed, with their most frequent causes. */
+public final class Failures {
+    private static final int SHOWN = 3;
+
+    private Failures() {}
+
+    /**
+     * Throws {@link SweepException} if all trials have failed.
+     *
+     * @param causes the exceptions that ended trials, by the number of the trial
+     */
+    public static <C, M> void check(
+            SweepAccess access, String sweep, List<Result<C, M>> all, Map<Integer, Throwable> causes) {
+        if (!all.stream().allMatch(result -> result.status().isFailure())) return;
+        Map<String, Long> counts = all.stream().collect(Collectors.groupingBy(Failures::cause, Collectors.counting()));
+        String kinds = counts.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
+                        .thenComparing(Map.Entry.comparingByKey()))
+                .limit(SHOWN)
+                .map(entry -> counts.size() == 1 ? entry.getKey() : entry.getKey() + trials(entry.getValue()))
+                .collect(Collectors.joining("; "));
+        String more = counts.size() > SHOWN ? "; and " + (counts.size() - SHOWN) + " other causes" : "";
+        Optional<Throwable> first =
+                causes.entrySet().stream().min(Map.Entry.comparingByKey()).map(Map.Entry::getValue);
+        throw access.exception(
+                SweepException.Code.SWEEP_FAILED,
+                sweep,
+                "has no result: all %d trials failed: %s%s. Test the trainable with a single configuration, or set retry(…) if the cause is temporary"
+                        .formatted(all.size(), kinds, more),
+                first.orElse(null));
+    }
+
+    private static String trials(long count) {
+        return count == 1 ? " (1 trial)" : " (%,d trials)".formatted(count);
+    }
+
+    /** The first line of the trial's cause. */
+    private static <C, M> String cause(Result<C, M> result) {
+        return result.cause().lines().findFirst().orElse(result.status().word());
+    }
+}

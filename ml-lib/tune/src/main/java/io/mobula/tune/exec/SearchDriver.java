@@ -1,0 +1,99 @@
+package io.mobula.tune.exec;
+
+import io.mobula.tune.Result;
+import io.mobula.tune.core.Event;
+import io.mobula.tune.core.SweepState;
+import io.mobula.tune.core.Trials;
+import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.Proposals;
+import io.mobula.tune.setup.SweepSetup;
+import io.mobula.tune.state.TrialRecords;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
+
+/** Adds trials to a running sweep when there is room for them, until the search, the goal or the patience ends it. Only for the thread of the sweep. */
+final class SearchDriver<C, M> {
+    private final Options<C, M> options;
+    private final Proposals<C, M> proposals;
+    private final TrialRecords<C, M> records;
+    private final SearchWarnings warnings;
+
+    /** The states that the search knows. */
+    private Trials told = Trials.NONE;
+
+    private int toldEnded;
+    /** The numbers of the configurations that have ended. */
+    private final BitSet ended = new BitSet();
+
+    private int best = -1;
+    private double bestScore = Double.NEGATIVE_INFINITY;
+
+    SearchDriver(SweepSetup<C, M> setup, Proposals<C, M> proposals, TrialRecords<C, M> records) {
+        this.options = setup.options();
+        this.proposals = proposals;
+        this.records = records;
+        this.warnings = new SearchWarnings(setup.name(), options, proposals);
+        warnings.atStart(records.state().concurrency());
+    }
+
+    /** Returns the event that follows from the present state; empty if there is none. */
+    Optional<Event> next() {
+        SweepState state = records.state();
+        if (state.finished().isPresent()) return Optional.empty();
+        if (hasMetGoal()) return Optional.of(new Event.GoalMet(System.nanoTime()));
+        if (!state.needsTrial()) return Optional.empty();
+        tellChanges(state);
+        boolean patient = options.patience.isEmpty() || endedAfterBest() < options.patience.getAsInt();
+        if (patient) {
+            if (proposals.chooseNext()) return Optional.of(new Event.TrialsAdded(options.repeats, System.nanoTime()));
+            warnings.exhausted();
+        }
+        return Optional.of(new Event.SearchEnded(System.nanoTime()));
+    }
+
+    boolean hasMetGoal() {
+        if (options.goal.isEmpty()) return false;
+        SweepState state = records.state();
+        if (state.tally().ended() > toldEnded) tellChanges(state);
+        return bestScore >= options.objective.signed(options.goal.getAsDouble());
+    }
+
+    private int endedAfterBest() {
+        return ended.get(best + 1, ended.length()).cardinality();
+    }
+
+    private void tellChanges(SweepState state) {
+        int repeats = options.repeats;
+        state.trials().changedSince(told).stream()
+                .map(trial -> trial / repeats)
+                .distinct()
+                .forEach(configuration -> {
+                    List<Result<C, M>> trials = trialsOf(configuration);
+                    proposals.tell(configuration, trials);
+                    note(configuration, trials);
+                });
+        told = state.trials();
+        toldEnded = state.tally().ended();
+    }
+
+    private List<Result<C, M>> trialsOf(int configuration) {
+        return IntStream.range(configuration * options.repeats, (configuration + 1) * options.repeats)
+                .mapToObj(records::result)
+                .toList();
+    }
+
+    /** The outcome does not depend on the order of the calls, so a resumed sweep comes to the same one. */
+    private void note(int number, List<Result<C, M>> trials) {
+        if (!trials.stream().allMatch(trial -> trial.status().hasEnded())) return;
+        ended.set(number);
+        OptionalDouble reached = options.ranking().firstScore(trials);
+        if (reached.isEmpty()) return;
+        double score = reached.getAsDouble();
+        if (score < bestScore || (score == bestScore && number > best)) return;
+        best = number;
+        bestScore = score;
+    }
+}

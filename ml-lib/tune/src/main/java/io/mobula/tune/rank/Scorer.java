@@ -1,0 +1,56 @@
+package io.mobula.tune.rank;
+
+import io.mobula.api.Fn;
+import io.mobula.api.spi.Body;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the scores of reports from one objective of a sweep. */
+public interface Scorer<M> {
+    /** Reads the metric from a report. */
+    Fn<M, ? extends Number> metric();
+
+    boolean maximizes();
+
+    /** The name of the method in {@code maximize(Epoch::accuracy)}. A lambda has none. */
+    default String name() {
+        String method = Body.isBody(metric()) ? Body.of(metric()).code().name() : "";
+        return method.matches("\\w+") && !method.equals("apply") ? method : "objective";
+    }
+
+    /** Converts metrics to a score, of which higher values are always better. */
+    default double score(M metrics) throws Exception {
+        return signed(present(metric().apply(metrics), metrics));
+    }
+
+    /** Like {@link #score}, with an unchecked exception. */
+    default double scoreOrThrow(M metrics) {
+        return signed(present(read(metrics), metrics));
+    }
+
+    /** Like {@link #scoreOrThrow}, but NaN if the metric is null. */
+    default double scoreOrNaN(M metrics) {
+        Number value = read(metrics);
+        return value == null ? Double.NaN : signed(value.doubleValue());
+    }
+
+    private @Nullable Number read(M metrics) {
+        try {
+            return metric().apply(metrics);
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalArgumentException("The objective failed for the metrics " + metrics + ": " + e, e);
+        }
+    }
+
+    private double present(@Nullable Number value, M metrics) {
+        if (value != null) return value.doubleValue();
+        throw new IllegalArgumentException(
+                "The objective is null in the report " + metrics + ". Give it a value in every report");
+    }
+
+    /** Converts a value of the metric to its score, or a score back to the value. */
+    default double signed(double value) {
+        return maximizes() ? value : -value;
+    }
+}

@@ -1,0 +1,69 @@
+package io.mobula.tune.state;
+
+import io.mobula.tune.TrialStatus;
+import io.mobula.tune.core.Ending;
+import io.mobula.tune.core.Phase;
+import io.mobula.tune.core.Scores;
+import io.mobula.tune.core.TrialState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** A trial as the log of its sweep describes it: the sum of its changes. */
+public final class SavedTrial<M> {
+    public final List<M> reports = new ArrayList<>();
+    public final List<Double> scores = new ArrayList<>();
+    public SweepEntry.Change last;
+    /** The status of the last change, which {@link #reopen} does not alter. */
+    TrialStatus savedStatus;
+
+    SavedTrial(SweepEntry.Change first) {
+        this.last = first;
+        this.savedStatus = first.status();
+    }
+
+    public static <M> SavedTrial<M> notStarted(int trial) {
+        return new SavedTrial<>(new SweepEntry.Change(
+                trial,
+                TrialStatus.WAITING,
+                "",
+                new SweepEntry.Counts(0, 0, 0, 0),
+                Duration.ZERO,
+                List.of(),
+                List.of()));
+    }
+
+    /** Pauses the trial if it was unfinished or cancelled when its sweep last stopped. */
+    void reopen() {
+        if (last.status().hasEnded() && last.status() != TrialStatus.CANCELLED) return;
+        last = new SweepEntry.Change(
+                last.trial(), TrialStatus.PAUSED, "", last.counts(), last.computed(), last.nodes(), List.of());
+    }
+
+    /** Forgets the trial's progress. The number of its tasks stays, because it marks the trial as started. */
+    void startOver() {
+        reports.clear();
+        scores.clear();
+        var counts = new SweepEntry.Counts(last.counts().tasks(), 0, 0, 0);
+        last = new SweepEntry.Change(last.trial(), TrialStatus.PAUSED, "", counts, Duration.ZERO, List.of(), List.of());
+    }
+
+    /** @param checkpoint the iteration of the saved checkpoint; 0 if there is none */
+    public TrialState state(int checkpoint) {
+        Phase phase = new Phase.Ready(Phase.WaitMode.PAUSED);
+        for (Ending ending : Ending.values())
+            if (TrialRecords.status(ending) == last.status()) phase = new Phase.Ended(ending, last.cause());
+        SweepEntry.Counts counts = last.counts();
+        return new TrialState(
+                phase,
+                counts.tasks(),
+                counts.failures(),
+                counts.losses(),
+                counts.rungs(),
+                Scores.of(scores.stream().mapToDouble(score -> score).toArray()),
+                Math.min(checkpoint, scores.size()), // the last checkpoint of a diverged trial has no score
+                last.computed().toNanos(),
+                OptionalLong.empty());
+    }
+}

@@ -1,0 +1,202 @@
+package io.mobula.tune.state;
+
+import io.mobula.api.spi.Transaction;
+import io.mobula.run.RunLease;
+import io.mobula.run.log.RunData;
+import io.mobula.run.log.Value;
+import io.mobula.run.log.Values;
+import io.mobula.tune.Result;
+import io.mobula.tune.TrialStatus;
+import io.mobula.tune.Tuner;
+import io.mobula.tune.core.Phase;
+import io.mobula.tune.core.SweepState;
+import io.mobula.tune.core.TrialState;
+import io.mobula.tune.core.Trials;
+import io.mobula.tune.setup.Proposals;
+import io.mobula.tune.setup.SweepSetup;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Saves the progress of a sweep with {@link Tuner#resume}. Only for the thread of the sweep. */
+public final class SweepJournal<C, M> {
+    /** Small checkpoints lie within their transaction, whose size is limited. */
+    private static final int CHECKPOINTS_PER_WRITE = 64;
+
+    private static final int DELETES_PER_WRITE = 1_000;
+
+    private final SweepSetup<C, M> setup;
+    private final RunLease lease;
+    private final Values values;
+    private final TrialRecords<C, M> records;
+    private final Map<Integer, Checkpoint> newCheckpoints = new HashMap<>();
+    private final List<Integer> droppedCheckpoints = new ArrayList<>();
+    private final Proposals<C, M> proposals;
+
+    /** The trials whose configuration must be stored. */
+    private final Set<Integer> newConfigs = new TreeSet<>();
+
+    /** The status that each trial had when the earlier process last wrote it. */
+    private final List<TrialStatus> savedStatus;
+
+    private Trials written;
+
+    /** Continues from a history that {@link #begin} has brought up to date. */
+    public SweepJournal(SweepSetup<C, M> setup, RunLease lease, SweepHistory<C, M> history, Proposals<C, M> proposals) {
+        this.proposals = proposals;
+
+        this.setup = setup;
+        this.lease = lease;
+        this.values = history.values;
+        Map<Integer, Checkpoint> checkpoints = history.loadCheckpoints();
+        List<TrialState> started = new ArrayList<>();
+        for (SavedTrial<M> trial : history.started()) {
+            Checkpoint checkpoint = checkpoints.get(started.size());
+            started.add(trial.state(checkpoint == null ? 0 : checkpoint.iteration()));
+        }
+        SweepState state = SweepState.resumed(
+                setup.rules(proposals),
+                started,
+                proposals.size(),
+                System.nanoTime() - history.elapsed().toNanos());
+        this.savedStatus =
+                history.started().stream().map(trial -> trial.savedStatus).toList();
+        this.written = state.trials();
+        this.records = new TrialRecords<>(setup.options(), proposals, state);
+        records.resume(history.started(), checkpoints);
+        droppedCheckpoints.addAll(records.dropCheckpoints());
+    }
+
+    /** Records that the sweep continues, and returns its configurations. A sweep whose trials have all failed starts over. */
+    public static <C, M> Proposals<C, M> begin(SweepSetup<C, M> setup, RunLease lease, SweepHistory<C, M> history) {
+        history.refresh();
+        Proposals<C, M> proposals = history.proposals();
+        boolean afresh = history.allFailed();
+        if (afresh) deleteCheckpoints(setup, lease, history.checkpointed());
+        List<Integer> again = afresh ? List.of() : history.toRetry();
+        deleteCheckpoints(
+                setup,
+                lease,
+                history.checkpointed().stream()
+                        .filter(Set.copyOf(again)::contains)
+                        .toList());
+        var change = new Transaction();
+        lease.data()
+                .append(
+                        change,
+                        new SweepEntry.Begun(history.definition, proposals.planned(), afresh).encode(),
+                        List.of());
+        if (!again.isEmpty()) lease.data().append(change, new SweepEntry.Retried(again).encode(), List.of());
+        write(setup, lease, change);
+        history.refresh();
+        return proposals;
+    }
+
+    public static void write(SweepSetup<?, ?> setup, RunLease lease, Transaction change) {
+        if (!lease.write(change))
+            throw setup.lost("its session was closed, or another program has resumed or deleted it", null);
+    }
+
+    public TrialRecords<C, M> records() {
+        return records;
+    }
+
+    public RunLease lease() {
+        return lease;
+    }
+
+    /** Notes a checkpoint that is about to enter the records, so that it is saved together with its report. */
+    public void addCheckpoint(int trial, Checkpoint checkpoint) {
+        if (newCheckpoints.size() >= CHECKPOINTS_PER_WRITE) flush();
+        newCheckpoints.put(trial, checkpoint);
+    }
+
+    /** Notes that a trial has got another configuration. */
+    public void addConfig(int trial) {
+        newConfigs.add(trial);
+    }
+
+    public void dropCheckpoints(List<Integer> trials) {
+        trials.forEach(newCheckpoints::remove);
+        droppedCheckpoints.addAll(trials);
+    }
+
+    /** The phase in which a trial continues with a task of an earlier process; empty if the trial was done with it. */
+    public Optional<Phase> phaseWith(int trial, int run, boolean isEnding, long nowNanos) {
+        if (trial >= savedStatus.size() || written.get(trial).run() != run) return Optional.empty();
+        return switch (savedStatus.get(trial)) {
+            case WAITING -> Optional.of(new Phase.Starting());
+            case RUNNING -> Optional.of(new Phase.Running(nowNanos));
+            case PAUSED -> isEnding ? Optional.empty() : Optional.of(new Phase.Ready(Phase.WaitMode.HELD));
+            case RETRYING, COMPLETED, STOPPED, DIVERGED, SILENT, FAILED, LOST, TIMED_OUT, CANCELLED -> Optional.empty();
+        };
+    }
+
+    /** Returns when all changes are on disk. */
+    public void flush() {
+        SweepState state = records.state();
+        List<SweepEntry.Change> changes = new ArrayList<>();
+        for (int trial : state.trials().changedSince(written)) {
+            if (state.trials().get(trial).run() == 0) continue;
+            changes.add(change(trial, state.trials().get(trial)));
+            if (proposals.mustBeStored() && written.getOrFresh(trial).run() == 0) newConfigs.add(trial);
+        }
+        if (!changes.isEmpty() || !newCheckpoints.isEmpty()) {
+            var change = new Transaction();
+            if (!newConfigs.isEmpty()) lease.data().append(change, configured().encode(), List.of());
+            newCheckpoints.forEach((trial, checkpoint) -> {
+                Value value = values.save(checkpoint.value(), "the checkpoint of " + records.id(trial));
+                lease.data()
+                        .put(change, SweepHistory.CHECKPOINT + trial, new RunData.Slot(checkpoint.iteration(), value));
+            });
+            Duration elapsed =
+                    Duration.ofNanos(System.nanoTime() - state.openedNanos().orElseThrow());
+            List<Value> metrics = changes.stream()
+                    .flatMap(trial -> trial.reports().stream())
+                    .map(SweepEntry.Report::metrics)
+                    .toList();
+            lease.data().append(change, new SweepEntry.Progressed(elapsed, changes).encode(), metrics);
+            write(setup, lease, change);
+        }
+        written = state.trials();
+        newConfigs.clear();
+        newCheckpoints.clear();
+        deleteCheckpoints(setup, lease, droppedCheckpoints);
+        droppedCheckpoints.clear();
+    }
+
+    private SweepEntry configured() {
+        Map<Integer, List<Double>> all = new LinkedHashMap<>();
+        for (int trial : newConfigs)
+            all.put(trial, setup.options().access.valuesOf(setup.options().space, records.config(trial)));
+        return new SweepEntry.Configured(all);
+    }
+
+    private SweepEntry.Change change(int trial, TrialState state) {
+        Result<C, M> result = records.result(trial);
+        List<SweepEntry.Report> reports = new ArrayList<>();
+        for (int i = written.getOrFresh(trial).scores().size();
+                i < state.scores().size();
+                i++)
+            reports.add(new SweepEntry.Report(
+                    state.scores().at(i + 1), values.save(result.reports().get(i), "the metrics of " + result.id())));
+        var counts = new SweepEntry.Counts(state.run(), state.failures(), state.losses(), state.rung());
+        return new SweepEntry.Change(
+                trial, result.status(), result.cause(), counts, result.computed(), result.nodes(), reports);
+    }
+
+    private static void deleteCheckpoints(SweepSetup<?, ?> setup, RunLease lease, List<Integer> trials) {
+        for (int from = 0; from < trials.size(); from += DELETES_PER_WRITE) {
+            var change = new Transaction();
+            for (int trial : trials.subList(from, Math.min(trials.size(), from + DELETES_PER_WRITE)))
+                lease.data().remove(change, SweepHistory.CHECKPOINT + trial);
+            write(setup, lease, change);
+        }
+    }
+}
