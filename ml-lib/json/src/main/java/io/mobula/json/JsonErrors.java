@@ -82,7 +82,7 @@ public final class JsonErrors {
     }
 
     /** Whether a required field is missing. In that case the parser has already left the object of the field; otherwise it is still at the field. */
-    private static boolean isAbsent(JacksonException misfit) {
+    public static boolean isAbsent(JacksonException misfit) {
         if (!(misfit instanceof MismatchedInputException) || misfit instanceof InvalidFormatException) return false;
         if (misfit instanceof UnrecognizedPropertyException || !(misfit.processor() instanceof JsonParser json))
             return false;

@@ -142,6 +142,19 @@ class JsonRouteTest {
     }
 
     @Test
+    void aMisspeltFieldIsNamedBesideTheMissingOne() {
+        assertEquals(
+                "Field 'rooms' is missing (the request has [roms])",
+                refusal("{\"roms\":2,\"sold\":true,\"price\":1,\"id\":1}"));
+        assertEquals(
+                "Field 'all[1].size' is missing (the request has [sise])",
+                refusal(house("\"all\":[{\"size\":1},{\"name\":\"hall\",\"sise\":1}]")));
+        assertEquals(
+                "400 {\"error\":\"Field \\\"name\\\" is missing (the request has [nane])\"}",
+                text(send(_ -> "ok", Strict.class, "{\"nane\":\"a\"}")));
+    }
+
+    @Test
     void aMissingFieldThatTheRouteNeedsIsTheClientsMistake() {
         JsonRoute.Applied needsArea = input -> ((House) input).area() * 2;
         assertEquals(

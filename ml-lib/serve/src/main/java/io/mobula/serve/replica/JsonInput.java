@@ -38,7 +38,11 @@ public final class JsonInput {
                 throw missing(e, body).orElseGet(() -> new BadRequest(JsonErrors.ofBody(refused)));
             throw new BadRequest(JsonErrors.ofBody(refused));
         } catch (JacksonException misfit) {
-            throw new BadRequest(JsonErrors.ofBody(misfit));
+            String problem = JsonErrors.ofBody(misfit);
+            throw new BadRequest(
+                    JsonErrors.isAbsent(misfit)
+                            ? MissingFields.misspelt(JsonErrors.path(misfit), type, body).orElse(problem)
+                            : problem);
         }
     }
 

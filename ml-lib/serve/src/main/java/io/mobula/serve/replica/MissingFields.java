@@ -28,9 +28,13 @@ final class MissingFields {
 
     private static final Pattern UNNAMED = Pattern.compile("<(local|parameter)\\d+>");
 
-    private record Absent(String path, String name, boolean isNull) {
+    private static final int MAX_SHOWN_NAMES = 10;
+
+    /** @param others names in the same object that are not fields of its class; one may be this field, misspelt */
+    private record Absent(String path, String name, boolean isNull, List<String> others) {
         String words() {
-            return "\"" + path + (isNull ? "\" is null" : "\" is missing");
+            if (isNull) return "\"" + path + "\" is null";
+            return "\"" + path + "\" is missing" + (others.isEmpty() ? "" : " (the request has " + others + ")");
         }
     }
 
@@ -38,16 +42,28 @@ final class MissingFields {
 
     /** An explanation such as {@code Field "area" is missing}; empty if the exception has another cause. */
     static Optional<String> explaining(NullPointerException thrown, Class<?> type, byte[] body) {
-        if (body.length > MOST_BYTES) return Optional.empty();
+        List<Absent> blamed = blamed(thrown.getMessage(), absent(type, body));
+        if (blamed.isEmpty()) return Optional.empty();
+        return Optional.of("Field " + blamed.stream().map(Absent::words).collect(Collectors.joining(", field ")));
+    }
+
+    /** An explanation if the field is missing beside unknown ones. Jackson stops at the missing field and does not name them. */
+    static Optional<String> misspelt(String path, Class<?> type, byte[] body) {
+        return absent(type, body).stream()
+                .filter(field -> field.path().equals(path) && !field.others().isEmpty())
+                .findFirst()
+                .map(field -> "Field " + field.words());
+    }
+
+    private static List<Absent> absent(Class<?> type, byte[] body) {
+        if (body.length > MOST_BYTES) return List.of();
         var absent = new ArrayList<Absent>();
         try {
             collect(type, Json.RULES.mapper().readTree(body), "", absent);
+            return absent;
         } catch (JacksonException e) {
-            return Optional.empty();
+            return List.of();
         }
-        List<Absent> blamed = blamed(thrown.getMessage(), absent);
-        if (blamed.isEmpty()) return Optional.empty();
-        return Optional.of("Field " + blamed.stream().map(Absent::words).collect(Collectors.joining(", field ")));
     }
 
     /** The missing fields that the exception's message mentions. All of them if the code was compiled without variable names, because then the JVM cannot name what was null. */
@@ -69,10 +85,15 @@ final class MissingFields {
             for (int i = 0; element != null && i < node.size(); i++)
                 collect(element, node.get(i), path + "[" + i + "]", into);
         } else if (node.isObject() && !Map.class.isAssignableFrom(raw)) {
-            fields(raw).forEach((name, fieldType) -> {
+            Map<String, Type> fields = fields(raw);
+            List<String> others = node.propertyNames().stream()
+                    .filter(name -> !fields.containsKey(name))
+                    .limit(MAX_SHOWN_NAMES)
+                    .toList();
+            fields.forEach((name, fieldType) -> {
                 JsonNode value = node.get(name);
                 String at = path.isEmpty() ? name : path + "." + name;
-                if (value == null || value.isNull()) into.add(new Absent(at, name, value != null));
+                if (value == null || value.isNull()) into.add(new Absent(at, name, value != null, value == null ? others : List.of()));
                 else collect(fieldType, value, at, into);
             });
         }
