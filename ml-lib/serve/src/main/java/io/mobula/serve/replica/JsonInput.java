@@ -41,7 +41,8 @@ public final class JsonInput {
             String problem = JsonErrors.ofBody(misfit);
             throw new BadRequest(
                     JsonErrors.isAbsent(misfit)
-                            ? MissingFields.misspelt(JsonErrors.path(misfit), type, body).orElse(problem)
+                            ? MissingFields.misspelt(JsonErrors.path(misfit), type, body)
+                                    .orElse(problem)
                             : problem);
         }
     }

@@ -93,7 +93,8 @@ final class MissingFields {
             fields.forEach((name, fieldType) -> {
                 JsonNode value = node.get(name);
                 String at = path.isEmpty() ? name : path + "." + name;
-                if (value == null || value.isNull()) into.add(new Absent(at, name, value != null, value == null ? others : List.of()));
+                if (value == null || value.isNull())
+                    into.add(new Absent(at, name, value != null, value == null ? others : List.of()));
                 else collect(fieldType, value, at, into);
             });
         }

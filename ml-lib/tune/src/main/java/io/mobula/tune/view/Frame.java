@@ -47,10 +47,11 @@ public record Frame(String sweep, Columns columns, List<Row> rows, int planned, 
     public Optional<String> bestLine() {
         return best.map(row -> String.format(
                 Locale.ROOT,
-                "best: %.5g  %s (%d iterations)  %s",
+                "best: %.5g  %s (%d iteration%s)  %s",
                 row.value().orElse(Double.NaN),
                 row.trial(),
                 row.iteration(),
+                row.iteration() == 1 ? "" : "s",
                 PrintableText.of(row.config())));
     }
 }
