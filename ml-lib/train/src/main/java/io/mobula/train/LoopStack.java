@@ -27,7 +27,6 @@ final class LoopStack {
             "io.mobula.wire.",
             "io.mobula.train.checkpoint.",
             "io.mobula.train.collective.",
-            TimedCollective.class.getName(),
             RankWorker.class.getName());
 
     private LoopStack() {}

@@ -8,6 +8,7 @@ import io.mobula.api.resource.Resources;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.train.collective.Collective;
 import io.mobula.train.collective.CollectiveException;
+import io.mobula.train.collective.Membership;
 import io.mobula.train.progress.TimeShares;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,7 +22,7 @@ final class RankWorker implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(RankWorker.class);
 
     private final Assignment assignment;
-    private final TimedCollective collective;
+    private final Membership member;
     private final Mobula mobula;
     private final long startNanos = System.nanoTime();
     private long checkpointNanos;
@@ -32,9 +33,9 @@ final class RankWorker implements Worker {
     /** The number of the report that the loop waits in; 0 if it does not wait. Other threads read it. */
     private volatile long waiting;
 
-    RankWorker(Assignment assignment, Collective collective, Mobula mobula) {
+    RankWorker(Assignment assignment, Membership member, Mobula mobula) {
         this.assignment = assignment;
-        this.collective = new TimedCollective(collective);
+        this.member = member;
         this.mobula = mobula;
         this.iteration = Math.toIntExact(assignment.from().step());
     }
@@ -120,7 +121,7 @@ final class RankWorker implements Worker {
                     assignment.run(),
                     iteration);
         long nowNanos = System.nanoTime();
-        long collectiveNanos = collective.spentNanos();
+        long collectiveNanos = member.spentNanos();
         long computeNanos = Math.max(0, nowNanos - startNanos - collectiveNanos - checkpointNanos - reportNanos);
         var time = new TimeShares(computeNanos, collectiveNanos, checkpointNanos, reportNanos);
         var report = new RankReport(
@@ -152,6 +153,6 @@ final class RankWorker implements Worker {
 
     @Override
     public Collective collective() {
-        return collective;
+        return member.collective();
     }
 }

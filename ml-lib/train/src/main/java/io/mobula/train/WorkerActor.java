@@ -51,7 +51,7 @@ class WorkerActor implements AutoCloseable {
             throws Exception {
         Optional<String> failure = Optional.empty();
         try {
-            var rank = new RankWorker(assignment, member.collective(), Mobula.current());
+            var rank = new RankWorker(assignment, member, Mobula.current());
             current(rank);
             return loop.run(rank);
         } catch (Throwable e) {

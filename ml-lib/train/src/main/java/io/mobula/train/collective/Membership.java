@@ -23,6 +23,11 @@ public final class Membership {
         return collective.position();
     }
 
+    /** The time that this rank has spent in the collective calls that have succeeded. */
+    public long spentNanos() {
+        return collective.spentNanos();
+    }
+
     /**
      * Ends the group for this rank: the running call and all later ones throw this exception. If the rank has already
      * failed, its first failure stays.

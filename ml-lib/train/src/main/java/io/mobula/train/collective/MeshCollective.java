@@ -23,6 +23,8 @@ final class MeshCollective implements Collective {
     private final float[] floats = new float[Link.BLOCK_BYTES / Float.BYTES];
     private final double[] doubles = new double[Link.BLOCK_BYTES / Double.BYTES];
     private volatile Position position = Position.START;
+    private long beganNanos;
+    private volatile long spentNanos;
 
     MeshCollective(Mesh mesh) {
         this.mesh = mesh;
@@ -31,6 +33,10 @@ final class MeshCollective implements Collective {
 
     Position position() {
         return position;
+    }
+
+    long spentNanos() {
+        return spentNanos;
     }
 
     @Override
@@ -131,13 +137,16 @@ final class MeshCollective implements Collective {
     }
 
     private Call begin(Kind kind, long elements) {
+        beganNanos = System.nanoTime();
         mesh.check();
         var call = new Call(kind, position.sequence() + 1, elements);
         position = new Position(call.text(), call.sequence(), Position.Inside.CALL);
         return call;
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time makes collective calls
     private void end() {
+        spentNanos += System.nanoTime() - beganNanos;
         position = new Position(position.call(), position.sequence(), Position.Inside.OWN_CODE);
     }
 

@@ -1,10 +1,8 @@
 package io.mobula.train.collective;
 
-import java.security.GeneralSecurityException;
+import io.mobula.run.log.Digests;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The secret that the ranks of one group share: 256 random bits, new for each group. A rank uses it to prove that it
@@ -14,7 +12,6 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public record Token(String hex) {
     private static final int BYTES = 32;
-    private static final String ALGORITHM = "HmacSHA256";
 
     public static Token random() {
         var bytes = new byte[BYTES];
@@ -24,13 +21,7 @@ public record Token(String hex) {
 
     /** Computes a proof that the sender knows the token. It is valid only for this statement. */
     byte[] proof(byte[] statement) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(HexFormat.of().parseHex(hex), ALGORITHM));
-            return mac.doFinal(statement);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(ALGORITHM + " belongs to every Java platform", e);
-        }
+        return Digests.hmac(HexFormat.of().parseHex(hex), statement);
     }
 
     /** Hides the secret, because tokens may be logged. */
