@@ -9,7 +9,14 @@ import io.mobula.controlapi.access.Auditor;
 import io.mobula.controlapi.access.Authenticator;
 import io.mobula.controlapi.access.Caller;
 import io.mobula.controlapi.access.TokenStore;
+import io.mobula.controlapi.assets.AssetOperations;
+import io.mobula.controlapi.assets.PoolOperations;
 import io.mobula.controlapi.cluster.ClusterReads;
+import io.mobula.controlapi.cluster.EventOperations;
+import io.mobula.controlapi.cluster.JobOperations;
+import io.mobula.controlapi.cluster.LogOperations;
+import io.mobula.controlapi.cluster.NodeOperations;
+import io.mobula.controlapi.cluster.WorkOperations;
 import io.mobula.controlapi.http.Api;
 import io.mobula.controlapi.http.HttpServer;
 import io.mobula.controlapi.http.ServerSettings;
@@ -22,11 +29,18 @@ import io.mobula.controlapi.operation.Handler;
 import io.mobula.controlapi.operation.Operations;
 import io.mobula.controlapi.operation.Reply;
 import io.mobula.controlapi.operation.Role;
+import io.mobula.controlapi.ray.RayOperations;
+import io.mobula.controlapi.runs.RunOperations;
+import io.mobula.controlapi.secrets.SecretOperations;
+import io.mobula.controlapi.serving.ServingOperations;
+import io.mobula.controlapi.sweeps.HeadlineOperations;
+import io.mobula.controlapi.sweeps.SweepOperations;
+import io.mobula.controlapi.sweeps.TrainingOperations;
+import io.mobula.controlapi.triggers.TriggerOperations;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +54,6 @@ import org.slf4j.LoggerFactory;
 final class ControlApi implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlApi.class);
 
-    private final List<Operations> groups = new ArrayList<>();
     private final MetricOperations metrics;
     private final Api api;
     private final HttpServer server;
@@ -60,19 +73,33 @@ final class ControlApi implements AutoCloseable {
         var facts = new AccessOperations.Server(
                 settings.tokenNeeded(), backend.cluster().isEmpty(), operationsOfRunners(document));
         var cluster = new ClusterReads(backend);
-        groups.add(new AccessOperations(authenticator, tokens, new AuditHistory(audit, cluster::commandEvents), facts));
-        groups.add(() -> Map.of("getOpenApi", _ -> Reply.json(document.json())));
-        groups.addAll(AllOperations.of(cluster));
-        metrics = groups.stream()
-                .filter(MetricOperations.class::isInstance)
-                .map(MetricOperations.class::cast)
-                .findFirst()
-                .orElseThrow();
+        var runs = new RunOperations(backend);
+        metrics = new MetricOperations(cluster, runs);
+        // No constructor of a group may call the cluster: the server also starts while it is down.
+        List<Operations> groups = List.of(
+                new AccessOperations(authenticator, tokens, new AuditHistory(audit, cluster::commandEvents), facts),
+                () -> Map.of("getOpenApi", _ -> Reply.json(document.json())),
+                new NodeOperations(cluster),
+                new WorkOperations(cluster),
+                new JobOperations(cluster),
+                new LogOperations(cluster),
+                new EventOperations(cluster),
+                new RayOperations(cluster),
+                runs,
+                new AssetOperations(backend),
+                new PoolOperations(backend),
+                new TriggerOperations(backend),
+                new HeadlineOperations(backend, runs),
+                new SweepOperations(backend),
+                new TrainingOperations(backend),
+                new ServingOperations(backend),
+                new SecretOperations(backend),
+                metrics);
         api = new Api(document, handlers(groups), authenticator, new Auditor(audit, clock), metrics);
         try {
             server = HttpServer.start(settings, api);
         } catch (IOException e) {
-            closeGroups();
+            closeMetrics();
             throw e;
         }
     }
@@ -110,7 +137,7 @@ final class ControlApi implements AutoCloseable {
         try {
             metrics.pushTo(collector);
         } catch (IllegalArgumentException invalid) {
-            LoggerFactory.getLogger(ControlApi.class).warn("No metrics are sent: {}.", invalid.getMessage());
+            LOG.warn("No metrics are sent: {}.", invalid.getMessage());
         }
     }
 
@@ -132,16 +159,14 @@ final class ControlApi implements AutoCloseable {
     @Override
     public void close() {
         server.close();
-        closeGroups();
+        closeMetrics();
     }
 
-    private void closeGroups() {
-        for (Operations group : groups.reversed()) {
-            try {
-                if (group instanceof AutoCloseable open) open.close();
-            } catch (Exception e) {
-                LOG.warn("Could not close {}", group.getClass().getSimpleName(), e);
-            }
+    private void closeMetrics() {
+        try {
+            metrics.close();
+        } catch (RuntimeException e) {
+            LOG.warn("Could not close the metrics", e);
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.mobula.controlapi;
 
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.controlapi.access.AuditEntry;
 import io.mobula.controlapi.access.AuditLog;
 import io.mobula.controlapi.access.Caller;
 import io.mobula.controlapi.access.TokenStore;
 import io.mobula.controlapi.operation.Role;
+import io.mobula.run.cli.ActionCommand;
 import io.mobula.run.cli.Actions;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,33 +19,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code mobula token}. It uses the journal, so it works without a server. */
-public final class TokenCommand implements CommandProvider {
-    @Override
-    public String name() {
-        return "token";
+public final class TokenCommand extends ActionCommand {
+    public TokenCommand() {
+        super("token", "Create, list and revoke tokens for the control API and the dashboard.");
     }
 
     @Override
-    public String summary() {
-        return "Create, list and revoke tokens for the control API and the dashboard.";
-    }
-
-    @Override
-    public List<String> usage() {
-        return actions().usage();
-    }
-
-    @Override
-    public Optional<String> help(HelpRequest request) {
-        return actions().help(request);
-    }
-
-    @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return actions().run(arguments, terminal);
-    }
-
-    private Actions<?> actions() {
+    protected Actions<?> actions() {
         return Actions.of(this, TokenActions.class, console -> new TokenActions(console.terminal()));
     }
 

@@ -1,13 +1,12 @@
 package io.mobula.controlapi.access;
 
+import static io.mobula.run.log.Digests.hmac;
+
 import io.mobula.code.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** Random secrets, hashes and signatures, all as hexadecimal text. */
 final class Digests {
@@ -28,13 +27,7 @@ final class Digests {
     }
 
     static String sign(String key, String message) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(bytes(key), "HmacSHA256"));
-            return HexFormat.of().formatHex(mac.doFinal(bytes(message)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA256", e);
-        }
+        return HexFormat.of().formatHex(hmac(bytes(key), bytes(message)));
     }
 
     /** Compares in a time that does not depend on the secret. */

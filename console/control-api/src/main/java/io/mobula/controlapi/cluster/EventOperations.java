@@ -14,8 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Lists the cluster's events. */
-public final class EventOperations implements Operations {
-
+public record EventOperations(ClusterReads reads) implements Operations {
     private static final List<String> SEVERITIES = List.of("INFO", "WARNING", "ERROR");
 
     private record ClusterEvent(Instant time, String severity, String source, String subject, String text) {
@@ -27,12 +26,6 @@ public final class EventOperations implements Operations {
                     event.subject(),
                     event.text());
         }
-    }
-
-    private final ClusterReads reads;
-
-    public EventOperations(ClusterReads reads) {
-        this.reads = reads;
     }
 
     @Override

@@ -21,15 +21,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Reads, follows and searches the output of nodes, jobs and tasks. */
-public final class LogOperations implements Operations {
+public record LogOperations(ClusterReads reads) implements Operations {
     /** A request finds the processes of a job only at its start, so it ends early for the next one to find new ones. */
     private static final Duration TASK_LOG_PATIENCE = Duration.ofSeconds(3);
-
-    private final ClusterReads reads;
-
-    public LogOperations(ClusterReads reads) {
-        this.reads = reads;
-    }
 
     @Override
     public Map<String, Handler> handlers() {

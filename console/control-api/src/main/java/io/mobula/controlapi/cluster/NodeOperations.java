@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.ToLongFunction;
 
 /** Shows the cluster and its nodes, drains nodes, inspects their processes, and changes the control log's replicas. */
-public final class NodeOperations implements Operations {
+public record NodeOperations(ClusterReads reads) implements Operations {
     private record NodeDetail(
             NodeView node,
             List<ProcessUse> processes,
@@ -51,12 +51,6 @@ public final class NodeOperations implements Operations {
             String node, String address, boolean leads, boolean answers, long applied, long silentMillis) {}
 
     private record ControlChange(Optional<List<String>> add, Optional<List<String>> remove) {}
-
-    private final ClusterReads reads;
-
-    public NodeOperations(ClusterReads reads) {
-        this.reads = reads;
-    }
 
     @Override
     public Map<String, Handler> handlers() {

@@ -14,6 +14,7 @@ import io.mobula.controlapi.operation.Operations;
 import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.Paging;
 import io.mobula.controlapi.operation.Reply;
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.TaskCount;
 import io.mobula.report.TaskPosition;
@@ -27,7 +28,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Lists and explains the work in a cluster: tasks, actors, objects and placement groups. */
-public final class WorkOperations implements Operations {
+public record WorkOperations(ClusterReads reads) implements Operations {
     private record Task(
             String id,
             String name,
@@ -45,8 +46,8 @@ public final class WorkOperations implements Operations {
                     row.name(),
                     row.state(),
                     row.attempt(),
-                    present(row.job()),
-                    present(row.node()),
+                    Texts.unlessEmpty(row.job()),
+                    Texts.unlessEmpty(row.node()),
                     row.actor(),
                     row.millis(),
                     row.endedEpochMillis().map(Instant::ofEpochMilli),
@@ -60,7 +61,7 @@ public final class WorkOperations implements Operations {
             var counts = new EnumMap<TaskRow.State, Long>(TaskRow.State.class);
             for (TaskCount row : rows) counts.merge(row.state(), row.count(), Long::sum);
             return new TaskGroup(
-                    present(rows.getFirst().job()),
+                    Texts.unlessEmpty(rows.getFirst().job()),
                     rows.getFirst().name(),
                     rows.stream().mapToLong(TaskCount::count).sum(),
                     counts);
@@ -73,12 +74,6 @@ public final class WorkOperations implements Operations {
         }
     }
 
-    private final ClusterReads reads;
-
-    public WorkOperations(ClusterReads reads) {
-        this.reads = reads;
-    }
-
     @Override
     public Map<String, Handler> handlers() {
         return Map.of(
@@ -89,10 +84,6 @@ public final class WorkOperations implements Operations {
                 "listPlacementGroups", this::groups,
                 "explain", this::explain,
                 "downloadTimeline", _ -> timeline());
-    }
-
-    private static Optional<String> present(String text) {
-        return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
     private Query taskQuery(ApiRequest request, int limit) {

@@ -129,11 +129,6 @@ final class OperationRequest implements LoginRequest {
     }
 
     @Override
-    public String user() {
-        return caller.orElse(Caller.ANONYMOUS).user();
-    }
-
-    @Override
     public Role role() {
         return caller.orElse(Caller.ANONYMOUS).role();
     }

@@ -6,6 +6,7 @@ import io.mobula.report.EndedTasks;
 import io.mobula.report.MachineUse;
 import io.mobula.report.NodeUse;
 import io.mobula.report.TaskRow;
+import io.mobula.run.view.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +36,7 @@ final class NodeSamples {
         for (TaskRow.State state : TaskRow.State.values())
             if (!state.hasEnded())
                 samples.add(Metric.TASKS.of(
-                        use.openTasks().getOrDefault(state, 0L).doubleValue(), "state", Samples.label(state)));
+                        use.openTasks().getOrDefault(state, 0L).doubleValue(), "state", Words.of(state)));
         samples.add(Metric.RESOURCE_WAITS.of(use.status().waits().size()));
         samples.add(Metric.BROKEN_LINKS.of(use.status().brokenLinks().size()));
         ended.keySet().retainAll(use.nodes().stream().map(NodeUse::id).collect(Collectors.toSet()));

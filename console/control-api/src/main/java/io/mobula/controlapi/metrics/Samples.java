@@ -3,12 +3,12 @@ package io.mobula.controlapi.metrics;
 import io.mobula.cli.control.ControlReport;
 import io.mobula.cli.job.ActorSource;
 import io.mobula.report.Job;
+import io.mobula.run.view.Words;
 import io.mobula.serve.ServeStatus;
 import io.mobula.trigger.TriggerStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -21,12 +21,8 @@ final class Samples {
 
     private Samples() {}
 
-    static String label(Enum<?> state) {
-        return state.name().toLowerCase(Locale.ROOT);
-    }
-
     private static <S extends Enum<S>> List<Sample> byState(Metric metric, Stream<S> states, List<S> found) {
-        return states.map(state -> metric.of(Collections.frequency(found, state), "state", label(state)))
+        return states.map(state -> metric.of(Collections.frequency(found, state), "state", Words.of(state)))
                 .toList();
     }
 

@@ -37,9 +37,6 @@ public interface ApiRequest {
     /** The body as bytes. Reading past the operation's limit throws an {@link ApiException}. */
     InputStream bytes();
 
-    /** The name of the caller's token. */
-    String user();
-
     Role role();
 
     /**

@@ -27,10 +27,4 @@ public final class Texts {
     public static Optional<String> unlessEmpty(String text) {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
-
-    public static String shorten(String text, int mostChars) {
-        if (text.length() <= mostChars) return text;
-        boolean splitsPair = Character.isLowSurrogate(text.charAt(mostChars - 1));
-        return text.substring(0, mostChars - (splitsPair ? 2 : 1)) + "…";
-    }
 }

@@ -4,6 +4,7 @@ import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.GraphLayout;
 import io.mobula.run.view.StepView.State;
+import io.mobula.run.view.Words;
 import io.mobula.workflow.Graph;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -91,6 +92,6 @@ record GraphJson(int nodeCount, boolean plainCode, int width, int height, List<N
     }
 
     private static String title(String path, Set<String> paths) {
-        return Texts.shorten(StepPaths.title(path, paths), MOST_TITLE_CHARS);
+        return Words.shorten(StepPaths.title(path, paths), MOST_TITLE_CHARS);
     }
 }

@@ -1,10 +1,10 @@
 package io.mobula.controlapi.runs;
 
-import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.Value;
+import io.mobula.run.view.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -123,7 +123,7 @@ record IndexedStep(
                 new RunEvent.Running(path, running.node().intern(), running.atMillis());
             case RunEvent.Succeeded end -> new RunEvent.Succeeded(path, Value.NOTHING, end.cached(), end.atMillis());
             case RunEvent.Failed end -> {
-                String message = Texts.shorten(end.failure().message(), MOST_MESSAGE_CHARS);
+                String message = Words.shorten(end.failure().message(), MOST_MESSAGE_CHARS);
                 yield new RunEvent.Failed(
                         path, new Failure(path, end.failure().reason(), message), end.retryAtMillis(), end.atMillis());
             }

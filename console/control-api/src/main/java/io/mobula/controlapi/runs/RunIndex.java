@@ -1,11 +1,11 @@
 package io.mobula.controlapi.runs;
 
 import io.mobula.api.spi.Journal;
-import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.Streams;
+import io.mobula.run.view.Words;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -103,7 +103,7 @@ final class RunIndex {
     /** Shortens the note, and lets all runs share the names of their workflows and programs. */
     private static Row row(RunSummary run) {
         RunSummary.Identity identity = run.identity();
-        String note = Texts.shorten(run.note(), MOST_NOTE_CHARS);
+        String note = Words.shorten(run.note(), MOST_NOTE_CHARS);
         var small = new RunSummary(
                 new RunSummary.Identity(
                         identity.workflow().intern(), identity.number(), identity.key(), identity.startedMillis()),

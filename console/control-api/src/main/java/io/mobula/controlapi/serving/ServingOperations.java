@@ -25,7 +25,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the operations on deployments. */
-public final class ServingOperations implements Operations {
+public record ServingOperations(Backend backend) implements Operations {
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
 
     private record RouteRequest(
@@ -33,12 +33,6 @@ public final class ServingOperations implements Operations {
 
     private record RouteAnswer(
             int status, String contentType, String body, long sizeBytes, boolean truncated, double durationMillis) {}
-
-    private final Backend backend;
-
-    public ServingOperations(Backend backend) {
-        this.backend = backend;
-    }
 
     @Override
     public Map<String, Handler> handlers() {

@@ -8,8 +8,4 @@ package io.mobula.run.core;
  * @param stopsOthers whether a failure may make the run withdraw its waiting attempts. None of them may then take the
  *     place of this one before the run knows its end
  */
-public record Request<W>(AttemptId id, String label, Demand demand, boolean atMostOnce, boolean stopsOthers, W work) {
-    public Request(AttemptId id, String label, Demand demand, boolean atMostOnce, W work) {
-        this(id, label, demand, atMostOnce, false, work);
-    }
-}
+public record Request<W>(AttemptId id, String label, Demand demand, boolean atMostOnce, boolean stopsOthers, W work) {}

@@ -9,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Reads the fields that a {@link RecordWriter} has written. Throws {@link IllegalStateException} for other bytes. */
@@ -59,6 +61,10 @@ public final class RecordReader {
         var entries = new LinkedHashMap<String, T>();
         for (int left = length(); left > 0; left--) entries.put(text(), each.apply(this));
         return entries;
+    }
+
+    public <T> SortedMap<String, T> sortedMap(Function<RecordReader, T> each) {
+        return new TreeMap<>(map(each));
     }
 
     public <T> Optional<T> optional(Function<RecordReader, T> present) {

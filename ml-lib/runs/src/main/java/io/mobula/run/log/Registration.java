@@ -21,10 +21,6 @@ public record Registration(
         String exampleInput,
         Map<String, String> assetCode,
         ZoneId zone) {
-    public Registration(String workflow, String program, long registeredMillis, String inputType, String exampleInput) {
-        this(workflow, program, registeredMillis, inputType, exampleInput, Map.of(), ZoneOffset.UTC);
-    }
-
     public boolean takesInput() {
         return !inputType.equals(Void.class.getName());
     }

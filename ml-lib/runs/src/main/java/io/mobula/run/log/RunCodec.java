@@ -16,12 +16,10 @@ import io.mobula.run.log.RunEvent.SignalTaken;
 import io.mobula.run.log.RunEvent.Step;
 import io.mobula.run.log.RunEvent.Succeeded;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Converts events, commands, summaries and endings to bytes and back. The numbers of their kinds never change. */
 public final class RunCodec {
@@ -60,10 +58,9 @@ public final class RunCodec {
             case RunEvent.Items items -> out.number(10).number(items.count());
             case RunEvent.Usage usage -> {
                 out.number(11)
-                        .list(
-                                new TreeMap<>(usage.reserved()).entrySet(),
-                                (_, amount) ->
-                                        out.text(amount.getKey()).number(Double.doubleToLongBits(amount.getValue())));
+                        .map(
+                                new TreeMap<>(usage.reserved()),
+                                (_, amount) -> out.number(Double.doubleToLongBits(amount)));
                 out.number(usage.cpuMillis()).number(usage.allocatedBytes());
             }
             case RunEvent.AttemptLimit limit -> out.number(12).number(limit.attempts());
@@ -95,7 +92,7 @@ public final class RunCodec {
             case 10 -> new RunEvent.Items(path, in.smallNumber());
             case 11 ->
                 new RunEvent.Usage(
-                        path, byName(in, () -> Double.longBitsToDouble(in.number())), in.number(), in.number());
+                        path, in.sortedMap(_ -> Double.longBitsToDouble(in.number())), in.number(), in.number());
             case 12 -> new RunEvent.AttemptLimit(path, in.smallNumber());
             default -> throw RecordReader.unreadable("it has an event of the unknown kind " + kind);
         };
@@ -135,10 +132,7 @@ public final class RunCodec {
             }
             case Control control -> out.number(5).constant(control);
             case RunCommand.SkipPause skip ->
-                out.number(7)
-                        .list(
-                                skip.failedAttempts().entrySet(),
-                                (_, step) -> out.text(step.getKey()).number(step.getValue()));
+                out.number(7).map(skip.failedAttempts(), (_, attempt) -> out.number(attempt));
         }
         return out.toBytes();
     }
@@ -158,7 +152,7 @@ public final class RunCodec {
                         in.hasMore() ? in.list(RecordReader::text) : List.of());
             case 5 -> in.constant(Control.values());
             case 6 -> new Start(in.value(), in.number(), in.text(), traceParent(in), cause(in));
-            case 7 -> new RunCommand.SkipPause(byName(in, in::smallNumber));
+            case 7 -> new RunCommand.SkipPause(in.sortedMap(RecordReader::smallNumber));
             default -> throw RecordReader.unreadable("it is a command of the unknown kind " + kind);
         };
     }
@@ -216,11 +210,5 @@ public final class RunCodec {
                 in.constant(Failure.Reason.values()),
                 in.text(),
                 new Failure.Thrown(in.list(RecordReader::text), in.text(), in.value()));
-    }
-
-    static <T> Map<String, T> byName(RecordReader in, Supplier<T> nextValue) {
-        var values = new TreeMap<String, T>();
-        for (int left = in.smallNumber(); left > 0; left--) values.put(in.text(), nextValue.get());
-        return values;
     }
 }

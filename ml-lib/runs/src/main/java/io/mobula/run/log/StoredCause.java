@@ -26,13 +26,11 @@ public record StoredCause(String kind, String source, List<String> files, Map<St
 
     public void write(RecordWriter out) {
         out.text(kind).text(source).list(files, RecordWriter::text);
-        out.list(
-                new TreeMap<>(details).entrySet(),
-                (_, detail) -> out.text(detail.getKey()).text(detail.getValue()));
+        out.map(new TreeMap<>(details), RecordWriter::text);
     }
 
     public static StoredCause read(RecordReader in) {
-        return new StoredCause(in.text(), in.text(), in.list(RecordReader::text), RunCodec.byName(in, in::text));
+        return new StoredCause(in.text(), in.text(), in.list(RecordReader::text), in.sortedMap(RecordReader::text));
     }
 
     /** Saves the cause as bytes, so that it can be read without any program's classes. */

@@ -105,9 +105,8 @@ public final class PlainValues {
     }
 
     public static void write(RecordWriter out, Map<String, Object> values) {
-        out.list(values.entrySet(), (_, entry) -> {
-            out.text(entry.getKey());
-            switch (entry.getValue()) {
+        out.map(values, (_, value) -> {
+            switch (value) {
                 case Long whole -> out.number(WHOLE).number(whole);
                 case Double real -> out.number(REAL).number(Double.doubleToLongBits(real));
                 case Object text -> out.number(TEXT).text((String) text);
@@ -116,9 +115,7 @@ public final class PlainValues {
     }
 
     public static Map<String, Object> read(RecordReader in) {
-        Map<String, Object> values = new LinkedHashMap<>();
-        for (int left = in.smallNumber(); left > 0; left--) values.put(in.text(), readValue(in));
-        return values;
+        return in.map(PlainValues::readValue);
     }
 
     private static Object readValue(RecordReader in) {

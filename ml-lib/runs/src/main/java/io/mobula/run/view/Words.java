@@ -3,7 +3,7 @@ package io.mobula.run.view;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Times and states as messages and tables show them. */
+/** Times, states and long texts as messages and tables show them. */
 public final class Words {
     private Words() {}
 
@@ -17,5 +17,12 @@ public final class Words {
 
     public static String of(Enum<?> state) {
         return state.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Cuts a long text between two characters, and marks the cut. */
+    public static String shorten(String text, int mostChars) {
+        if (text.length() <= mostChars) return text;
+        int end = mostChars - 1;
+        return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "…";
     }
 }

@@ -40,7 +40,7 @@ class QueuedStepsTest {
         var dispatcher = new Dispatcher<>(new SilentEffects());
         var id = new AttemptId("run", "step", 0, 1);
         dispatcher.tick(0, Map.of("node", CPU));
-        dispatcher.submit(new Request<>(id, "step", new Demand(CPU, 0), false, "work"));
+        dispatcher.submit(new Request<>(id, "step", new Demand(CPU, 0), false, false, "work"));
         dispatcher.dispatch();
         assertEquals(Map.of(CPU, 1), dispatcher.queued());
 

@@ -211,7 +211,7 @@ final class StepWorld {
             var id = new AttemptId("run", path, 0, number);
             commit(
                     () -> open.put(path, id),
-                    () -> dispatcher.submit(new Request<>(id, "step", demand(path), isAtMostOnce(path), path)));
+                    () -> dispatcher.submit(new Request<>(id, "step", demand(path), isAtMostOnce(path), false, path)));
         }
 
         private void claim(String name) {

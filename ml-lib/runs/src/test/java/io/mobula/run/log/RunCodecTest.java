@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.TraceContext;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -119,7 +120,7 @@ class RunCodecTest {
 
     @Test
     void registrationsKeepTheirBytes() {
-        var registration = new Registration("a", "b", 3, "c", "d");
+        var registration = new Registration("a", "b", 3, "c", "d", Map.of(), ZoneOffset.UTC);
         assertArrayEquals(bytes("0161 0162 03 0163 0164"), registration.toBytes());
         assertEquals(registration, Registration.read(registration.toBytes()));
     }

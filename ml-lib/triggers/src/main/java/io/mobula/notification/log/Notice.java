@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.mobula.notification.Notification.Event;
 import io.mobula.run.log.Digests;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.view.Words;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
@@ -21,20 +22,13 @@ public record Notice(
     private static final int ID_DIGITS = 32;
 
     public Notice {
-        step = shorten(step, MOST_TEXT_CHARS);
-        detail = shorten(detail, MOST_TEXT_CHARS);
+        step = Words.shorten(step, MOST_TEXT_CHARS);
+        detail = Words.shorten(detail, MOST_TEXT_CHARS);
     }
 
     /** An id that depends only on these parts. */
     public static String idOf(Object... parts) {
         String all = Arrays.stream(parts).map(String::valueOf).collect(Collectors.joining("\n"));
         return Digests.hex(Digests.sha256(all.getBytes(UTF_8))).substring(0, ID_DIGITS);
-    }
-
-    /** Cuts a long text between two characters, and marks the cut. */
-    public static String shorten(String text, int mostChars) {
-        if (text.length() <= mostChars) return text;
-        int end = mostChars - 1;
-        return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "…";
     }
 }

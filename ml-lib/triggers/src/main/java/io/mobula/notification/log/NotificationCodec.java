@@ -8,11 +8,7 @@ import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunSummary;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** The bytes of rules and of their unsent events. New fields and constants go at the end. */
 final class NotificationCodec {
@@ -24,13 +20,12 @@ final class NotificationCodec {
     private NotificationCodec() {}
 
     static byte[] bytes(Rule rule, RuleState state) {
-        var out = new RecordWriter().text(rule.name());
-        optional(out, rule.workflow(), out::text);
+        var out = new RecordWriter().text(rule.name()).optional(rule.workflow(), RecordWriter::text);
         out.list(rule.events(), RecordWriter::constant);
-        optional(out, rule.slowAfter(), time -> out.number(time.toSeconds()));
+        out.optional(rule.slowAfter().map(Duration::toSeconds), RecordWriter::number);
         write(out, rule.target().receiver());
         out.number(rule.target().timeout().toSeconds());
-        optional(out, rule.target().certificates(), out::text);
+        out.optional(rule.target().certificates(), RecordWriter::text);
         write(out.number(state.position()), state.outbox());
         return out.list(state.samples(), RecordWriter::text)
                 .list(state.deliveries(), NotificationCodec::write)
@@ -41,10 +36,10 @@ final class NotificationCodec {
         var in = new RecordReader(header);
         var rule = new Rule(
                 in.text(),
-                optional(in, in::text),
+                in.optional(RecordReader::text),
                 in.list(_ -> in.constant(Event.values())),
-                optional(in, () -> Duration.ofSeconds(in.number())),
-                new Target(receiver(in), Duration.ofSeconds(in.number()), optional(in, in::text)));
+                in.optional(_ -> Duration.ofSeconds(in.number())),
+                new Target(receiver(in), Duration.ofSeconds(in.number()), in.optional(RecordReader::text)));
         var state = new RuleState(
                 in.number(), outbox(in), in.list(RecordReader::text), in.list(NotificationCodec::delivery));
         return new StoredRule(rule, state, version);
@@ -53,54 +48,49 @@ final class NotificationCodec {
     private static void write(RecordWriter out, Target.Receiver receiver) {
         switch (receiver) {
             case Target.Webhook hook ->
-                optional(out.number(WEBHOOK).text(hook.url()).flag(hook.isSecret()), hook.signingSecret(), out::text);
+                out.number(WEBHOOK)
+                        .text(hook.url())
+                        .flag(hook.isSecret())
+                        .optional(hook.signingSecret(), RecordWriter::text);
             case Target.Slack slack -> out.number(SLACK).text(slack.urlSecret());
             case Target.Mail(var server, var from, var to, var login) -> {
                 out.number(MAIL).text(server.host()).number(server.port()).constant(server.tls());
                 out.text(from).list(to, RecordWriter::text);
-                optional(out, login, names -> out.text(names.userSecret()).text(names.passwordSecret()));
+                out.optional(login, (_, names) -> out.text(names.userSecret()).text(names.passwordSecret()));
             }
-            case Target.Command(var words, var secrets) -> {
-                out.number(COMMAND).list(words, RecordWriter::text);
-                out.list(
-                        secrets.entrySet(), (_, each) -> out.text(each.getKey()).text(each.getValue()));
-            }
+            case Target.Command(var words, var secrets) ->
+                out.number(COMMAND).list(words, RecordWriter::text).map(secrets, RecordWriter::text);
         }
     }
 
     private static Target.Receiver receiver(RecordReader in) {
         int kind = in.smallNumber();
         return switch (kind) {
-            case WEBHOOK -> new Target.Webhook(in.text(), in.flag(), optional(in, in::text));
+            case WEBHOOK -> new Target.Webhook(in.text(), in.flag(), in.optional(RecordReader::text));
             case SLACK -> new Target.Slack(in.text());
             case MAIL ->
                 new Target.Mail(
                         new Target.Server(in.text(), in.smallNumber(), in.constant(Target.Tls.values())),
                         in.text(),
                         in.list(RecordReader::text),
-                        optional(in, () -> new Target.Login(in.text(), in.text())));
-            case COMMAND -> {
-                var command = new Target.Command(in.list(RecordReader::text), new TreeMap<>());
-                for (var variable : in.list(_ -> Map.entry(in.text(), in.text())))
-                    command.secrets().put(variable.getKey(), variable.getValue());
-                yield command;
-            }
+                        in.optional(_ -> new Target.Login(in.text(), in.text())));
+            case COMMAND -> new Target.Command(in.list(RecordReader::text), in.sortedMap(RecordReader::text));
             default -> throw RecordReader.unreadable("it has the unknown channel " + kind);
         };
     }
 
     private static void write(RecordWriter out, Outbox outbox) {
         out.number(outbox.first()).number(outbox.next()).number(outbox.dropped());
-        optional(out.number(outbox.refilledMillis()), outbox.sending(), message -> {
+        out.number(outbox.refilledMillis()).optional(outbox.sending(), (_, message) -> {
             out.number(message.events()).number(message.dropped()).number(message.createdMillis());
             out.number(message.attempts()).number(message.dueMillis()).flag(message.isUnderWay());
         });
     }
 
     private static Outbox outbox(RecordReader in) {
-        Supplier<Outbox.Sending> sending = () -> new Outbox.Sending(
+        Function<RecordReader, Outbox.Sending> sending = _ -> new Outbox.Sending(
                 in.smallNumber(), in.number(), in.number(), in.smallNumber(), in.number(), in.flag());
-        return new Outbox(in.number(), in.number(), in.number(), in.number(), optional(in, sending));
+        return new Outbox(in.number(), in.number(), in.number(), in.number(), in.optional(sending));
     }
 
     private static void write(RecordWriter out, Delivery delivery) {
@@ -136,14 +126,5 @@ final class NotificationCodec {
                 in.text(),
                 in.text(),
                 in.text());
-    }
-
-    private static <T> void optional(RecordWriter out, Optional<T> value, Consumer<T> write) {
-        out.flag(value.isPresent());
-        value.ifPresent(write);
-    }
-
-    private static <T> Optional<T> optional(RecordReader in, Supplier<T> read) {
-        return in.flag() ? Optional.of(read.get()) : Optional.empty();
     }
 }

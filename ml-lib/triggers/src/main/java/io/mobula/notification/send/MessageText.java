@@ -79,7 +79,7 @@ record MessageText(Message message) {
                 .forEach(notice -> {
                     String detail = notice.event() == Event.WAITING
                             ? command(notice)
-                            : Notice.shorten(notice.detail().lines().findFirst().orElse(""), MOST_LISTED_CHARS);
+                            : Words.shorten(notice.detail().lines().findFirst().orElse(""), MOST_LISTED_CHARS);
                     lines.add("- " + headline(notice) + (detail.isEmpty() ? "" : ": " + detail));
                 });
         int more = message.notices().size() - lines.size();

@@ -3,9 +3,9 @@ package io.mobula.notification.send;
 import io.mobula.api.Secrets;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.notification.log.Notice;
 import io.mobula.notification.log.Target;
 import io.mobula.run.RunClient;
+import io.mobula.run.view.Words;
 import io.mobula.trigger.exec.WebhookSignature;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -76,7 +76,7 @@ public final class Sender {
         }
         String detail = secrets.mask().apply(receipt.detail()).strip().replaceAll("\\s+", " ");
         return new Receipt(
-                receipt.kind(), Notice.shorten(PrintableText.of(detail), MOST_DETAIL_CHARS), receipt.retryAfter());
+                receipt.kind(), Words.shorten(PrintableText.of(detail), MOST_DETAIL_CHARS), receipt.retryAfter());
     }
 
     private static URI url(Target.Webhook hook, ChannelSecrets secrets) {

@@ -160,8 +160,7 @@ record BackfillActions(Console console) {
                 if (status.note().isEmpty() && System.nanoTime() - printedNanos.get() < PROGRESS_INTERVAL_NANOS) return;
                 printedNanos.set(System.nanoTime());
                 if (status.state() != BackfillStatus.State.RUNNING) return;
-                console.terminal().err().println(PrintableText.of((counts(status) + ". " + status.note()).strip()));
-                console.terminal().err().flush();
+                console.warn((counts(status) + ". " + status.note()).strip());
             });
             print(last);
             return last.state() == BackfillStatus.State.SUCCEEDED ? 0 : 1;

@@ -14,7 +14,6 @@ import io.mobula.trigger.files.S3Access;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.Optional;
 
 /** Converts triggers and their waiting causes to bytes and back. */
 public final class TriggerCodec {
@@ -23,7 +22,7 @@ public final class TriggerCodec {
     public static byte[] bytes(TriggerDefinition trigger, TriggerState state) {
         var out = new RecordWriter().text(trigger.name());
         write(out, trigger.source());
-        write(out.constant(trigger.overlap()).text(trigger.workflow()), trigger.inputJson());
+        out.constant(trigger.overlap()).text(trigger.workflow()).optional(trigger.inputJson(), RecordWriter::text);
         out.flag(state.paused())
                 .number(state.position())
                 .number(state.lastCauseMillis())
@@ -41,7 +40,7 @@ public final class TriggerCodec {
     public static StoredTrigger trigger(byte[] header, long version) {
         var in = new RecordReader(header);
         var definition = new TriggerDefinition(
-                in.text(), source(in), in.constant(Overlap.values()), in.text(), optionalText(in));
+                in.text(), source(in), in.constant(Overlap.values()), in.text(), in.optional(RecordReader::text));
         var state = new TriggerState(
                 in.flag(),
                 in.number(),
@@ -61,11 +60,7 @@ public final class TriggerCodec {
         switch (source) {
             case Source.Times times -> {
                 write(out.number(1), times.schedule());
-                out.constant(times.missed()).flag(times.unless().isPresent());
-                times.unless()
-                        .ifPresent(arrival -> out.constant(arrival.kind())
-                                .text(arrival.name())
-                                .number(arrival.within().toMillis()));
+                out.constant(times.missed()).optional(times.unless(), TriggerCodec::write);
             }
             case Source.Webhook(String secret) -> out.number(2).text(secret);
             case Source.NewFiles(String location, String glob, Duration interval, S3Access s3) -> {
@@ -79,11 +74,7 @@ public final class TriggerCodec {
     private static Source source(RecordReader in) {
         int kind = in.smallNumber();
         return switch (kind) {
-            case 1 ->
-                new Source.Times(
-                        schedule(in),
-                        in.constant(Missed.values()),
-                        in.flag() ? Optional.of(arrival(in)) : Optional.empty());
+            case 1 -> new Source.Times(schedule(in), in.constant(Missed.values()), in.optional(TriggerCodec::arrival));
             case 2 -> new Source.Webhook(in.text());
             case 3 ->
                 new Source.NewFiles(
@@ -94,6 +85,12 @@ public final class TriggerCodec {
             case 4 -> new Source.RunEnds(in.text(), in.list(_ -> in.constant(RunSummary.State.values())));
             default -> throw RecordReader.unreadable("it is a trigger of the unknown kind " + kind);
         };
+    }
+
+    private static void write(RecordWriter out, Source.Arrival arrival) {
+        out.constant(arrival.kind())
+                .text(arrival.name())
+                .number(arrival.within().toMillis());
     }
 
     private static Source.Arrival arrival(RecordReader in) {
@@ -119,22 +116,14 @@ public final class TriggerCodec {
 
     public static byte[] bytes(PendingCause pending) {
         var out = new RecordWriter().text(pending.key()).text(pending.description());
-        write(out.number(pending.scheduledForMillis()), pending.inputJson());
+        out.number(pending.scheduledForMillis()).optional(pending.inputJson(), RecordWriter::text);
         pending.cause().write(out);
         return out.toBytes();
     }
 
     public static PendingCause pendingCause(byte[] record) {
         var in = new RecordReader(record);
-        return new PendingCause(in.text(), in.text(), in.number(), optionalText(in), StoredCause.read(in));
-    }
-
-    private static void write(RecordWriter out, Optional<String> text) {
-        out.flag(text.isPresent());
-        text.ifPresent(out::text);
-    }
-
-    private static Optional<String> optionalText(RecordReader in) {
-        return in.flag() ? Optional.of(in.text()) : Optional.empty();
+        return new PendingCause(
+                in.text(), in.text(), in.number(), in.optional(RecordReader::text), StoredCause.read(in));
     }
 }

@@ -37,7 +37,7 @@ public final class WorkflowCommand implements CommandProvider {
         return Actions.of(
                 this,
                 WorkflowActions.class,
-                console -> new WorkflowActions(
-                        console.terminal(), (path, jars) -> WorkflowFile.read(path, new ProgramLoader(jars))));
+                console ->
+                        new WorkflowActions(console, (path, jars) -> WorkflowFile.read(path, new ProgramLoader(jars))));
     }
 }

@@ -1,10 +1,10 @@
 package io.mobula.workflow.file.cli;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ShutdownTask;
 import io.mobula.run.RunClient;
+import io.mobula.run.cli.Console;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Values;
@@ -32,12 +32,7 @@ import org.jspecify.annotations.Nullable;
  * The action {@code run}: starts, continues or retries a run of a file, shows its progress on standard error, and prints
  * its result.
  */
-record FileRun(
-        CommandProvider.Terminal terminal,
-        LoadedFile file,
-        RunRequest request,
-        boolean isLocal,
-        ResultPrinter printer) {
+record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrinter printer) {
     private static final Duration POLL = Duration.ofMillis(100);
 
     /** Returns the exit code. */
@@ -56,13 +51,13 @@ record FileRun(
             Run<Object> run = request.key()
                     .map(key -> workflows.<@Nullable Object, Object>startOnce(key, optionalInput, input))
                     .orElseGet(() -> workflows.<@Nullable Object, Object>start(optionalInput, input));
-            terminal.recordChange("startRun", run.id());
+            console.terminal().recordChange("startRun", run.id());
             return run;
         };
         Optional<String> known = request.key().flatMap(key -> client().findKey(file.name(), key));
         if (known.isEmpty()) {
             Run<Object> run = start.apply(file.workflow());
-            tell("Run " + run.id() + " runs " + place());
+            console.warn("Run " + run.id() + " runs " + place());
             return await(run, new RunProgress(hints(run.id())));
         }
         time.ifPresent(given -> checkSameTime(known.get(), given));
@@ -70,7 +65,7 @@ record FileRun(
             return rejoin(summary(known.get()), start);
         } catch (WorkflowException refusal) {
             if (refusal.code() != WorkflowException.Code.RUN_KEY_TAKEN) throw refusal;
-            tell(
+            console.warn(
                     "Run %s has this key and another input. Use another key for a new run. %s takes up that run with its own input. [RUN_KEY_TAKEN]"
                             .formatted(known.get(), hints(known.get()).continueWith(path())));
             return 1;
@@ -130,7 +125,7 @@ record FileRun(
             if (request.retried().isEmpty()) return run;
             if (request.kept().isPresent()) run.retryKeeping(request.kept().get());
             else request.from().ifPresentOrElse(run::retryFrom, run::retry);
-            terminal.recordChange("retryRun", id);
+            console.terminal().recordChange("retryRun", id);
             return run;
         });
     }
@@ -142,7 +137,7 @@ record FileRun(
                 .filter(run -> run.identity().workflow().equals(file.name()))
                 .orElseThrow(() -> new IllegalArgumentException(
                         PrintableText.of("Workflow %1$s has no run '%2$s'. `mobula runs list %1$s%3$s` lists its runs"
-                                .formatted(file.name(), id, isLocal ? " --local" : ""))));
+                                .formatted(file.name(), id, console.isLocal() ? " --local" : ""))));
     }
 
     /** Follows a run that existed before this command, and marks all that had happened by then as earlier. */
@@ -160,11 +155,11 @@ record FileRun(
         List<String> earlier = progress.newLines();
         Run<Object> run = takeUp.apply(kept.orElse(file.workflow()));
         if (!isTaken && before.state().hasEnded()) return repeatOutcome(run, before, hasChanged);
-        tell("Run " + id + " continues " + (isLocal && !isTaken ? "in another process." : place()));
+        console.warn("Run " + id + " continues " + (console.isLocal() && !isTaken ? "in another process." : place()));
         if (hasChanged)
-            tell("The file has changed. The run "
+            console.warn("The file has changed. The run "
                     + (isTaken && kept.isEmpty() ? "uses the new version." : "keeps its own version."));
-        earlier.forEach(line -> tell("  (earlier) " + line));
+        earlier.forEach(line -> console.warn("  (earlier) " + line));
         return await(run, progress);
     }
 
@@ -184,7 +179,7 @@ record FileRun(
 
     private int repeatOutcome(Run<Object> run, RunSummary ended, boolean hasChanged) {
         Instant time = Instant.ofEpochMilli(ended.changedMillis()).truncatedTo(ChronoUnit.SECONDS);
-        tell("Nothing has run: run %s had already %s%s at %s%s."
+        console.warn("Nothing has run: run %s had already %s%s at %s%s."
                 .formatted(
                         run.id(),
                         ended.state() == RunSummary.State.CANCELLED ? "been " : "",
@@ -192,11 +187,11 @@ record FileRun(
                         time,
                         hasChanged ? ", with another version of the file" : ""));
         if (ended.state() != RunSummary.State.SUCCEEDED) {
-            if (ended.state() == RunSummary.State.FAILED) tell("Its earlier failure: " + cause(run));
+            if (ended.state() == RunSummary.State.FAILED) console.warn("Its earlier failure: " + cause(run));
             tellRemedy(run.id(), ended.state() == RunSummary.State.CANCELLED);
             return 1;
         }
-        tell("The result is the earlier one. Start a new run, or add `--from STEP` to "
+        console.warn("The result is the earlier one. Start a new run, or add `--from STEP` to "
                 + hints(run.id()).retryWith(path()) + " to run a step again.");
         return printer.print(run.result());
     }
@@ -204,15 +199,15 @@ record FileRun(
     private int await(Run<Object> run, RunProgress progress) {
         String interruption = interruption(hints(run.id()));
         Object result;
-        try (var _ = ShutdownTask.register("workflow-run", Duration.ofSeconds(1), () -> tell(interruption))) {
+        try (var _ = ShutdownTask.register("workflow-run", Duration.ofSeconds(1), () -> console.warn(interruption))) {
             result = result(run, progress);
         } catch (WorkflowException noResult) {
             boolean isCancelled = noResult.code() == WorkflowException.Code.RUN_CANCELLED;
-            tell("Run " + run.id() + (isCancelled ? " was cancelled." : " has failed: " + cause(run)));
+            console.warn("Run " + run.id() + (isCancelled ? " was cancelled." : " has failed: " + cause(run)));
             tellRemedy(run.id(), isCancelled);
             return 1;
         }
-        tell("Run " + run.id() + " has succeeded.");
+        console.warn("Run " + run.id() + " has succeeded.");
         return printer.print(result);
     }
 
@@ -223,14 +218,14 @@ record FileRun(
             } catch (WorkflowException noResult) {
                 if (noResult.code() != WorkflowException.Code.RUN_NOT_ENDED) throw noResult;
             } finally {
-                progress.newLines().forEach(line -> tell("  " + line));
+                progress.newLines().forEach(line -> console.warn("  " + line));
             }
         }
     }
 
     private String interruption(RunHints hints) {
         String takeUp = hints.continueWith(path());
-        return isLocal
+        return console.isLocal()
                 ? "Run %s has not ended. %s continues it. To cancel it and run its finally steps, call %s before that."
                         .formatted(hints.id(), takeUp, hints.runs("cancel"))
                 : "Run %s continues on the cluster. %s waits for its result, and %s cancels it."
@@ -238,8 +233,8 @@ record FileRun(
     }
 
     private void tellRemedy(String id, boolean isCancelled) {
-        if (isCancelled) tell("  " + hints(id).retryWith(path()) + " continues it.");
-        else hints(id).afterFailure(path()).forEach(line -> tell("  " + line));
+        if (isCancelled) console.warn("  " + hints(id).retryWith(path()) + " continues it.");
+        else hints(id).afterFailure(path()).forEach(line -> console.warn("  " + line));
     }
 
     private static String cause(Run<?> run) {
@@ -247,7 +242,7 @@ record FileRun(
     }
 
     private String place() {
-        return isLocal ? "in this process." : "on the cluster, also if you end this command.";
+        return console.isLocal() ? "in this process." : "on the cluster, also if you end this command.";
     }
 
     private String path() {
@@ -255,7 +250,9 @@ record FileRun(
     }
 
     private Mobula mobula() {
-        return isLocal ? terminal.embedded() : terminal.mobula();
+        return console.isLocal()
+                ? console.terminal().embedded()
+                : console.terminal().mobula();
     }
 
     private Workflows workflows() {
@@ -268,10 +265,5 @@ record FileRun(
 
     private RunHints hints(String id) {
         return new RunHints(client(), id);
-    }
-
-    private void tell(String line) {
-        terminal.err().println(PrintableText.of(line));
-        terminal.err().flush();
     }
 }

@@ -1,9 +1,9 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.api.spi.CommandProvider;
-import io.mobula.api.spi.PrintableText;
+import io.mobula.api.Mobula;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
+import io.mobula.run.cli.Console;
 import io.mobula.run.log.Registration;
 import io.mobula.trigger.TriggerStatus;
 import io.mobula.trigger.Triggers;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The actions {@code plan} and {@code apply}: compares files with what is registered, and registers them. */
-record Registrar(CommandProvider.Terminal terminal) {
+record Registrar(Console console) {
     private static final int SHOWN_HASH_CHARS = 12;
 
     /** The differences between a file and its registration. */
@@ -49,10 +49,10 @@ record Registrar(CommandProvider.Terminal terminal) {
         if (!hasCluster()) return 1;
         compare(files).forEach((file, plan) -> {
             if (!plan.steps.isEmpty()) {
-                Workflows.on(terminal.mobula()).register(file.workflow());
-                terminal.recordChange("registerWorkflow", file.name());
+                Workflows.on(mobula()).register(file.workflow());
+                console.terminal().recordChange("registerWorkflow", file.name());
             }
-            plan.attached.apply(terminal);
+            plan.attached.apply(console.terminal());
             print(file, plan, "is registered", "has changed");
         });
         warnOfProblems(files);
@@ -62,32 +62,31 @@ record Registrar(CommandProvider.Terminal terminal) {
     /** Comes after all files, because a trigger may watch one from a later file. */
     private void warnOfProblems(List<LoadedFile> files) {
         Set<String> workflows = files.stream().map(file -> file.name()).collect(Collectors.toSet());
-        for (TriggerStatus trigger : Triggers.on(terminal.mobula()).list())
+        for (TriggerStatus trigger : Triggers.on(mobula()).list())
             if (workflows.contains(trigger.workflow()) && !trigger.problem().isEmpty())
-                terminal.err()
-                        .println(PrintableText.of(
-                                "Warning about trigger " + trigger.name() + ": " + trigger.problem() + "."));
-        terminal.err().flush();
+                console.warn("Warning about trigger " + trigger.name() + ": " + trigger.problem() + ".");
+    }
+
+    private Mobula mobula() {
+        return console.terminal().mobula();
     }
 
     private boolean hasCluster() {
-        if (terminal.hasCluster()) return true;
-        terminal.err()
-                .println(
-                        "No cluster is running, and a registered workflow needs one. Start it with `mobula cluster up`,"
-                                + " or run the file once with `mobula workflow run FILE`.");
+        if (console.terminal().hasCluster()) return true;
+        console.warn("No cluster is running, and a registered workflow needs one. Start it with `mobula cluster up`,"
+                + " or run the file once with `mobula workflow run FILE`.");
         return false;
     }
 
     /** Throws if a trigger or a notification cannot be set, so that nothing is applied in part. */
     private Map<LoadedFile, Plan> compare(List<LoadedFile> files) {
-        var existing = new ArrayList<>(AttachedTrigger.all(terminal.mobula()));
-        existing.addAll(AttachedNotification.all(terminal.mobula()));
-        RunClient client = RunClient.of(terminal.mobula());
+        var existing = new ArrayList<>(AttachedTrigger.all(mobula()));
+        existing.addAll(AttachedNotification.all(mobula()));
+        RunClient client = RunClient.of(mobula());
         var plans = new LinkedHashMap<LoadedFile, Plan>();
         for (LoadedFile file : files) {
             AttachmentChanges changes = AttachmentChanges.of(file, existing);
-            changes.toSet().forEach(one -> one.check(terminal.mobula()));
+            changes.toSet().forEach(one -> one.check(mobula()));
             warnOfMissingSecrets(file);
             Optional<Registration> known = new RegisteredWorkflows(client).find(file.name());
             List<String> steps = known.isPresent() ? changes(file, known.get(), client) : added(file.workflow());
@@ -99,8 +98,8 @@ record Registrar(CommandProvider.Terminal terminal) {
     private void warnOfMissingSecrets(LoadedFile file) {
         var missing = new TreeMap<>(file.ifSecretIsMissing());
         if (missing.isEmpty()) return;
-        terminal.mobula().secrets().list().forEach(secret -> missing.remove(secret.name()));
-        missing.values().forEach(warning -> terminal.err().println(warning.asWarning()));
+        mobula().secrets().list().forEach(secret -> missing.remove(secret.name()));
+        missing.values().forEach(warning -> console.warn(warning.asWarning()));
     }
 
     private static List<String> added(Workflow<?, ?> workflow) {
@@ -113,7 +112,7 @@ record Registrar(CommandProvider.Terminal terminal) {
     private List<String> changes(LoadedFile file, Registration known, RunClient client) {
         Workflow<?, ?> workflow = file.workflow();
         ZoneId zone = file.zone().id();
-        var changes = new ArrayList<>(Workflows.on(terminal.mobula())
+        var changes = new ArrayList<>(Workflows.on(mobula())
                 .registered(workflow.name())
                 .map(workflow.fingerprint()::changesFrom)
                 .orElse(List.of("~ all steps: an earlier release has registered them, so they cannot be compared")));
@@ -126,14 +125,12 @@ record Registrar(CommandProvider.Terminal terminal) {
 
     private void print(LoadedFile file, Plan plan, String ifNew, String ifChanged) {
         String state = plan.isNew ? ifNew : plan.changes().isEmpty() ? "is up to date" : ifChanged;
-        terminal.out()
-                .println("Workflow %s %s (hash %s)%s"
-                        .formatted(
-                                file.name(),
-                                state,
-                                brief(file.workflow().fingerprint()),
-                                plan.changes().isEmpty() ? "." : ":"));
-        plan.changes().forEach(change -> terminal.out().println("  " + PrintableText.of(change)));
-        terminal.out().flush();
+        console.print("Workflow %s %s (hash %s)%s"
+                .formatted(
+                        file.name(),
+                        state,
+                        brief(file.workflow().fingerprint()),
+                        plan.changes().isEmpty() ? "." : ":"));
+        plan.changes().forEach(change -> console.print("  " + change));
     }
 }

@@ -1,6 +1,5 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.cli.Console;
 import io.mobula.workflow.file.WorkflowFile;
@@ -31,7 +30,7 @@ import picocli.CommandLine.Parameters;
  * @param reader reads a file, and adds its class path to the jars
  */
 @Command(footer = "%nExample: mobula workflow run report.yaml '{\"day\": \"2026-03-01\"}'")
-public record WorkflowActions(CommandProvider.Terminal terminal, BiFunction<Path, FileJars, LoadedFile> reader) {
+public record WorkflowActions(Console console, BiFunction<Path, FileJars, LoadedFile> reader) {
     private static final String SCHEMA = "workflow.schema.yaml";
     private static final String FILES = "The workflow files.";
     private static final int WRONG_FILE = 2;
@@ -43,15 +42,13 @@ public record WorkflowActions(CommandProvider.Terminal terminal, BiFunction<Path
             exitCode |= withFiles(List.of(path), files -> {
                 var workflow = files.getFirst().workflow();
                 int steps = workflow.graph().nodes().size();
-                terminal.out()
-                        .println(PrintableText.of("%s is valid: workflow %s, %d step%s, hash %s"
-                                .formatted(
-                                        path,
-                                        workflow.name(),
-                                        steps,
-                                        steps == 1 ? "" : "s",
-                                        Registrar.brief(workflow.fingerprint()))));
-                terminal.out().flush();
+                console.print("%s is valid: workflow %s, %d step%s, hash %s"
+                        .formatted(
+                                path,
+                                workflow.name(),
+                                steps,
+                                steps == 1 ? "" : "s",
+                                Registrar.brief(workflow.fingerprint())));
                 return 0;
             });
         return exitCode;
@@ -59,12 +56,12 @@ public record WorkflowActions(CommandProvider.Terminal terminal, BiFunction<Path
 
     @Command(name = "plan", description = "Show what apply would change.")
     int plan(@Parameters(paramLabel = "FILE", arity = "1..*", description = FILES) List<Path> paths) {
-        return withFiles(paths, new Registrar(terminal)::plan);
+        return withFiles(paths, new Registrar(console)::plan);
     }
 
     @Command(name = "apply", description = "Register the workflows, with their triggers and notifications.")
     int apply(@Parameters(paramLabel = "FILE", arity = "1..*", description = FILES) List<Path> paths) {
-        return withFiles(paths, new Registrar(terminal)::apply);
+        return withFiles(paths, new Registrar(console)::apply);
     }
 
     @Command(name = "run", description = "Run a file, and print its result.")
@@ -100,18 +97,16 @@ public record WorkflowActions(CommandProvider.Terminal terminal, BiFunction<Path
             @Option(names = "--show-secrets", description = "Do not mask secrets in the result.")
                     boolean showsSecrets) {
         var request = new RunRequest(input, key, scheduledFor, continued, retried, from, kept);
-        var printer = new ResultPrinter(terminal, showsSecrets);
-        boolean isLocal = local || !terminal.hasCluster();
-        return withFiles(
-                List.of(path), files -> new FileRun(terminal, files.getFirst(), request, isLocal, printer).execute());
+        var printer = new ResultPrinter(console.terminal(), showsSecrets);
+        var place = new Console(console.terminal(), local || !console.terminal().hasCluster());
+        return withFiles(List.of(path), files -> new FileRun(place, files.getFirst(), request, printer).execute());
     }
 
     @Command(name = "schema", description = "Print the JSON schema of the files, for editors.")
     void schema() {
         try (InputStream in = Objects.requireNonNull(WorkflowFile.class.getResourceAsStream(SCHEMA))) {
-            new Console(terminal, false)
-                    .printJson(Objects.requireNonNull(
-                            YamlParser.parse(SCHEMA, in.readAllBytes()).data()));
+            console.printJson(Objects.requireNonNull(
+                    YamlParser.parse(SCHEMA, in.readAllBytes()).data()));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -126,11 +121,9 @@ public record WorkflowActions(CommandProvider.Terminal terminal, BiFunction<Path
             for (Path path : paths) {
                 try {
                     files.add(reader.apply(path, jars));
-                    files.getLast().warnings().forEach(terminal.err()::println);
-                    terminal.err().flush();
+                    files.getLast().warnings().forEach(console::warn);
                 } catch (WorkflowFileException mistakes) {
-                    terminal.err().println(mistakes.getMessage());
-                    terminal.err().flush();
+                    String.valueOf(mistakes.getMessage()).lines().forEach(console::warn);
                 }
             }
             if (files.size() < paths.size()) return WRONG_FILE;
