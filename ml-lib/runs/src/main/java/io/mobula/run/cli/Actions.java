@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -25,8 +26,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * Runs a command whose actions, such as {@code show} in {@code mobula runs show}, are methods with picocli's
  * annotations. A method returns nothing or the exit code. The annotation of its class has the footer of the help.
  *
- * <p>Options may stand before the action, and the last of a repeated option counts. Only words that begin with two
- * dashes are options, so {@code -5} and {@code @daily} are values.
+ * <p>Options may stand before the action. The last value of a repeated option counts, with a warning. Only words that
+ * begin with two dashes are options, so {@code -5} and {@code @daily} are values.
  *
  * <p>Cost: picocli's model is built only for the chosen action.
  */
@@ -74,14 +75,19 @@ public final class Actions<A> {
                         all.optionsIn(arguments.subList(
                                 0, name.map(arguments::indexOf).orElse(0)))));
         CommandLine line = model(method);
-        boolean isLocal = parse(line, OptionNames.of(List.of(method)).optionsIn(rest), rest)
-                .hasMatchedOption(LOCAL);
+        CommandLine.ParseResult parsed =
+                parse(line, OptionNames.of(List.of(method)).optionsIn(rest), rest);
+        var console = new Console(terminal, parsed.matchedOptionValue(LOCAL, false));
+        for (OptionSpec option : parsed.matchedOptionsSet())
+            if (Set.copyOf(option.stringValues()).size() > 1)
+                console.warn("Warning: %s takes one value, so only the last counts: '%s'"
+                        .formatted(option.longestName(), option.stringValues().getLast()));
         Object[] values = line.getCommandSpec().args().stream()
                 .limit(method.getParameterCount())
                 .map(ArgSpec::getValue)
                 .toArray();
         try {
-            return invoke(method, create.apply(new Console(terminal, isLocal)), values);
+            return invoke(method, create.apply(console), values);
         } finally {
             terminal.out().flush();
             terminal.err().flush();
@@ -132,7 +138,6 @@ public final class Actions<A> {
                 .setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setOverwrittenOptionsAllowed(true)
-                .setAllowOptionsAsOptionParameters(true)
                 .setUnmatchedOptionsArePositionalParams(true);
     }
 

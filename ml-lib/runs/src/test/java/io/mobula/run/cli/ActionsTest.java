@@ -95,11 +95,10 @@ class ActionsTest {
             add list                    | add list -
             --key list add a            | add a <list>
             --key=add add --local a     | add a <add>
-            add a --key 1 --key 2       | add a <2>
+            add a --key 1 --key 1       | add a <1>
+            list --local=false          | list false false
             add a --key=b=c             | add a <b=c>
             add a --key=                | add a <>
-            add a --key --local         | add a <--local>
-            add a --key --key           | add a <--key>
             add a --key --other         | add a <--other>
             add -5 --key -x             | add -5 <-x>
             add -key                    | add -key -
@@ -121,6 +120,7 @@ class ActionsTest {
             add               | Missing required parameter: 'TEXT'
             add a b           | Unknown argument: 'b'
             add a --key       | for option '--key'
+            add a --key --local | for option '--key' but found '--local'
             add --kye k a     | Unknown argument: '--kye'. Did you mean --key?
             --adress h add a  | Unknown argument: '--adress'. Did you mean --address?
             add a --json      | Usage: mobula notes add [--local] [--key=KEY] TEXT
@@ -131,6 +131,14 @@ class ActionsTest {
                 assertThrows(IllegalArgumentException.class, () -> run(line)).getMessage();
         assertTrue(message.contains(expected), message);
         assertEquals("", printed.toString());
+    }
+
+    @Test
+    void aValueThatALaterOneReplacesIsNotDroppedSilently() {
+        run("add a --key 1 --key 2");
+        assertEquals(
+                List.of("Warning: --key takes one value, so only the last counts: '2'", "add a <2>"),
+                printed.toString().lines().toList());
     }
 
     @Test
