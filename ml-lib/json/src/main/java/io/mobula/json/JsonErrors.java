@@ -2,8 +2,12 @@ package io.mobula.json;
 
 import io.mobula.api.spi.SecretMask;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -115,6 +119,9 @@ public final class JsonErrors {
         if (wanted.isArray() || Collection.class.isAssignableFrom(wanted)) return "a list";
         if (wanted == LocalDate.class) return "a date such as 2026-03-01";
         if (wanted == LocalDateTime.class) return "a time without a zone, such as 2026-03-01T12:00:00";
+        if (wanted == LocalTime.class) return "a time of day such as 12:00:00";
+        if (wanted == Instant.class || wanted == OffsetDateTime.class || wanted == ZonedDateTime.class)
+            return "a time such as 2026-03-01T12:00:00Z, or a number of seconds since 1970";
         if (isWhole(wanted)) return "a whole number";
         if (wanted.isPrimitive() || Number.class.isAssignableFrom(wanted)) return "a number";
         if (wanted.isRecord() || Map.class.isAssignableFrom(wanted)) return "an object";

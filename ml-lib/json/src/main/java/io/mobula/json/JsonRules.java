@@ -10,9 +10,11 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.InputCoercionException;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.cfg.CoercionAction;
 import tools.jackson.databind.cfg.CoercionInputShape;
 import tools.jackson.databind.cfg.DateTimeFeature;
@@ -61,6 +63,11 @@ public final class JsonRules {
         return new JsonRules(exact().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
     }
 
+    /** Writes a value that Mobula reads again, such as an artifact. Unlike in an answer, a time keeps the name of its zone. */
+    public static ObjectWriter writerForStorage() {
+        return JsonMapper.shared().writer().with(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
+    }
+
     /** For text that people and other programs write. */
     private static JsonMapper.Builder strict() {
         return exact().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -87,7 +94,8 @@ public final class JsonRules {
                 .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 // Otherwise a date would drop a time of day, a local time its zone, and 20260301 would count days.
                 .defaultLeniency(false)
-                .annotationIntrospector(new YearPatterns())
+                .annotationIntrospector(AnnotationIntrospector.pair(new YearPatterns(), new Jackson2Annotations()))
+                .addModule(new SimpleModule("times").setDeserializerModifier(new MisreadTimes()))
                 .addModule(new SimpleModule()
                         .setDeserializerModifier(new NullTexts())
                         .addDeserializer(byte.class, new SignedByte(byte.class, (byte) 0))

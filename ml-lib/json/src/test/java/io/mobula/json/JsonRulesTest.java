@@ -3,9 +3,12 @@ package io.mobula.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -15,9 +18,13 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.YearMonth;
+import java.time.ZonedDateTime;
 import java.util.Date;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +55,11 @@ class JsonRulesTest {
             java.lang.Object        | 1e400
             java.lang.Object        | 1 2
             java.time.Instant       | ""
+            java.time.Instant       | "20260301"
+            java.time.Instant       | 1772366400000
+            java.time.ZonedDateTime | "2026"
+            java.time.ZonedDateTime | "20260301120000"
+            java.time.LocalTime     | "2026-03-01T12:00:00"
             java.time.LocalDate     | 20260301
             java.time.LocalDate     | "2026-03-01T12:00:00"
             java.time.LocalDateTime | "2026-03-01T12:00:00Z"
@@ -93,6 +105,50 @@ class JsonRulesTest {
             assertEquals(json, new String(rules.write(expected), UTF_8));
             assertThrows(JacksonException.class, () -> times.read(json.replace("28.02", "30.02")));
         }
+    }
+
+    record Digits(
+            Instant number,
+            Instant text,
+
+            @JsonFormat(pattern = "yyyyMMddHHmmss", timezone = "UTC")
+            Instant pattern,
+
+            @JsonFormat(without = JsonFormat.Feature.READ_DATE_TIMESTAMPS_AS_NANOSECONDS)
+            Instant millis) {}
+
+    @Test
+    void digitsAreSecondsUnlessTheFieldDeclaresAnotherForm() {
+        Instant noon = Instant.parse("2026-03-01T12:00:00Z");
+        String json = """
+                {"number": 1772366400, "text": "1772366400", "pattern": "20260301120000", "millis": 1772366400000}""";
+        for (JsonRules rules : ALL)
+            assertEquals(
+                    new Digits(noon, noon, noon, noon),
+                    rules.binder(Digits.class).read(json));
+    }
+
+    @Test
+    void aStoredTimeKeepsItsZone() {
+        var time = ZonedDateTime.parse("2026-03-28T12:00+01:00[Europe/Berlin]");
+        String json = JsonRules.writerForStorage().writeValueAsString(time);
+        for (JsonRules rules : ALL)
+            assertEquals(time, rules.binder(ZonedDateTime.class).read(json));
+    }
+
+    @JsonNaming
+    record OfJackson2(int count) {}
+
+    @Test
+    void anAnnotationOfJackson2IsNotIgnoredSilently() {
+        var log = new ByteArrayOutputStream();
+        var handler = new StreamHandler(log, new SimpleFormatter());
+        Logger logger = Logger.getLogger(JsonRules.class.getName());
+        logger.addHandler(handler);
+        var _ = ROUTES.write(new OfJackson2(1));
+        logger.removeHandler(handler);
+        handler.flush();
+        assertTrue(log.toString(UTF_8).contains("Use tools.jackson.databind.annotation.JsonNaming"));
     }
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")

@@ -3,6 +3,7 @@ package io.mobula.trigger;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
+import io.mobula.json.JsonRules;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duties;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The {@linkplain Trigger triggers} of a cluster or, in an embedded program, of the user's Mobula folder.
@@ -76,7 +76,7 @@ public final class Triggers {
     public <I> void set(Trigger trigger, Workflow<I, ?> workflow, I input) {
         String json;
         try {
-            json = JsonMapper.shared().writeValueAsString(input);
+            json = JsonRules.writerForStorage().writeValueAsString(input);
         } catch (JacksonException failure) {
             throw new IllegalArgumentException(
                     "The input of trigger " + trigger.name() + " cannot be written as JSON: "

@@ -1,6 +1,7 @@
 package io.mobula.workflow;
 
 import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.json.JsonRules;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.StepPaths;
@@ -22,7 +23,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A place outside Mobula in which steps keep values and files, under the SHA-256 hash of their contents.
@@ -73,8 +73,8 @@ public abstract class ArtifactStore {
                         + " cannot be an artifact, because JSON loses the types of its elements. Put it into a record");
         return save(name, Optional.of(type), out -> {
             try {
-                JsonMapper.shared()
-                        .writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                JsonRules.writerForStorage()
+                        .with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                         .writeValue(out, value);
             } catch (JacksonException failure) {
                 if (failure.getCause() instanceof IOException unwritable) throw unwritable;

@@ -8,6 +8,7 @@ import io.mobula.run.exec.JsonShape.Node;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Type;
+import java.time.Month;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -77,8 +78,8 @@ final class JsonShapes {
     private Node node(JavaType type) {
         Class<?> raw = type.getRawClass();
         if (hasOwnRules(raw) || raw == byte[].class || raw == char[].class) return ANY;
-        if (raw.isEnum())
-            return new Node(
+        if (raw.isEnum() && raw != Month.class) // Jackson writes a month as a number, and also reads its name
+        return new Node(
                     Kind.ENUM,
                     Arrays.stream(raw.getEnumConstants())
                             .map(constant -> MAPPER.convertValue(constant, String.class))

@@ -1,5 +1,6 @@
 package io.mobula.run.exec;
 
+import java.time.Month;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -58,6 +59,7 @@ class JsonShapeTest {
             String text,
             BigDecimal decimal,
             DayOfWeek day,
+            Month month,
             LocalDate date,
             Instant time,
             OffsetDateTime offset,
@@ -94,6 +96,7 @@ class JsonShapeTest {
             "''",
             "'MONDAY'",
             "'monday'",
+            "'MARCH'",
             "'2026-01-31'",
             "'2026-02-30'",
             "'2026-01-31T23:00:00+01:00'",
