@@ -3,6 +3,7 @@ package io.mobula.tune;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.RunData;
+import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.Value;
 import io.mobula.tune.exec.FoundSweep;
 import io.mobula.tune.exec.LocalSweep;
@@ -63,6 +64,13 @@ final class SavedSweeps<C, M> {
                 || !known.get().toRetry().isEmpty();
         if (options.detached && !asksForMore && run.get().runsDetached())
             return new FoundSweep<>(run.get(), known.get(), options);
+        // A claim would end the run a second time, and so repeat its triggers and notifications.
+        if (!asksForMore
+                && run.get().whenFound().state() == State.SUCCEEDED
+                && known.get().isComplete()) {
+            announce(known.get());
+            return new FoundSweep<>(run.get(), known.get(), options);
+        }
         Value plan = options.detached
                 ? new Value(RunStorage.of(mobula).save(SearchPlan.of(setup, trials), "sweep " + name), false)
                 : Value.NOTHING;

@@ -14,6 +14,7 @@ import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.Value;
 import io.mobula.tune.SweepException.Code;
 import io.mobula.tune.Sweeps.Config;
@@ -106,6 +107,15 @@ class ResumedSweepTest {
         assertEquals(RunStatus.State.PAUSED, run().status().state());
         assertRefused(Code.SWEEP_LOST, "is paused", PLAIN.find(mobula, "s").orElseThrow()::results);
         assertResumesWithOneRepeatedEpoch();
+    }
+
+    @Test
+    void startingAFinishedSweepDoesNotEndItAgain() {
+        Results<Config, Epoch> first = SAVED.fit(mobula, "s", learning(4));
+        var feed = new RunFeed(RunStorage.of(mobula).journal());
+        long cursor = feed.present();
+        assertEquals(outcome(first), outcome(SAVED.fit(mobula, "s", learning(4))));
+        assertEquals(List.of(), feed.after(cursor, Optional.empty()).events());
     }
 
     @Test

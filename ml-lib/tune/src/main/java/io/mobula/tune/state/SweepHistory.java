@@ -6,6 +6,7 @@ import io.mobula.run.log.Values;
 import io.mobula.tune.Search;
 import io.mobula.tune.SearchSpace;
 import io.mobula.tune.SweepException;
+import io.mobula.tune.TrialStatus;
 import io.mobula.tune.rank.Scorer;
 import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.Proposals;
@@ -116,6 +117,15 @@ public final class SweepHistory<C, M> {
         return !started.isEmpty()
                 && (started.size() == trials || options.choosesOnDemand())
                 && started.stream().allMatch(trial -> trial.last.status().isFailure());
+    }
+
+    /** Whether another start with as many trials would run none of them. */
+    public boolean isComplete() {
+        return started.size() == trials
+                && !allFailed()
+                && started.stream()
+                        .map(trial -> trial.last.status())
+                        .allMatch(status -> status.hasEnded() && status != TrialStatus.CANCELLED);
     }
 
     /** The numbers of the trials that have failed. */
