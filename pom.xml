@@ -78,7 +78,8 @@
     <errorprone.absent>-Xep:ForOverride:OFF -Xep:FloggerArgumentToString:OFF -Xep:TruthIncompatibleType:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:FutureTransformAsync:OFF -Xep:DirectInvocationOnMock:OFF -Xep:JodaToSelf:OFF -Xep:MockNotUsedInProduction:OFF</errorprone.absent>
     <!-- MissingSummary: a comment that only explains a parameter is complete. -->
     <errorprone.flags>-Xep:MissingSummary:OFF ${errorprone.absent} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.*</errorprone.flags>
-    <!-- ml-lib/pom.xml turns NullAway on for the main sources of its modules. -->
+    <!-- The modules of ml-lib and runtime/bytecode set nullaway.flags to this, for their main sources. -->
+    <nullaway.on>-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</nullaway.on>
     <nullaway.flags>-Xep:NullAway:OFF</nullaway.flags>
     <!-- Tests run without the optimising compiler: it would take a third of their time and gain little. -->
     <surefire.compiler>-XX:TieredStopAtLevel=1</surefire.compiler>

@@ -29,6 +29,6 @@
   </modules>
 
   <properties>
-    <nullaway.flags>-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</nullaway.flags>
+    <nullaway.flags>${nullaway.on}</nullaway.flags>
   </properties>
 </project>

@@ -10,6 +10,10 @@
   <name>Mobula bytecode analysis</name>
   <description>Reads the class files of a program: hashes the code of a body, and finds the static fields and libraries that it uses.</description>
 
+  <properties>
+    <nullaway.flags>${nullaway.on}</nullaway.flags>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.mobula</groupId>

@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -207,8 +208,9 @@ final class ProgramCode {
     private Optional<String> onlyImplementation(String key) {
         int dot = key.indexOf('.');
         String signature = key.substring(dot);
-        List<String> found = methods.keySet().stream()
-                .filter(other -> other.endsWith(signature) && methods.get(other).hasCode)
+        List<String> found = methods.entrySet().stream()
+                .filter(other -> other.getKey().endsWith(signature) && other.getValue().hasCode)
+                .map(Map.Entry::getKey)
                 .filter(other -> isSubtype(other.substring(0, other.indexOf('.')), key.substring(0, dot)))
                 .toList();
         return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
@@ -240,7 +242,9 @@ final class ProgramCode {
     }
 
     List<StaticAccess> accesses(Collection<String> of) {
-        return of.stream().flatMap(key -> methods.get(key).accesses.stream()).toList();
+        return of.stream()
+                .flatMap(key -> Objects.requireNonNull(methods.get(key)).accesses.stream())
+                .toList();
     }
 
     /**
