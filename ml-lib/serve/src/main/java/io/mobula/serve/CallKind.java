@@ -10,6 +10,7 @@ import io.mobula.api.spi.BodyCode;
 import io.mobula.serve.Batches.Repeat;
 import io.mobula.serve.routing.StreamRelay;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,9 @@ sealed interface CallKind {
     Sent send(ActorHandle<Replica> replica, List<Object> items);
 
     /** Splits the result of the call into one answer for each item, in the same order. An item that failed has a {@link Batches.Failure}. */
-    List<?> answers(@Nullable Object result);
+    default List<?> answers(@Nullable Object result) {
+        return Collections.singletonList(result);
+    }
 
     /** A call that is under way. */
     record Sent(CompletableFuture<?> result, Runnable cancel) {
@@ -51,11 +54,6 @@ sealed interface CallKind {
             byte[] bytes = body.bytes();
             return Sent.of(replica.call(r -> r.serve(route, headerBytes, bytes)));
         }
-
-        @Override
-        public List<?> answers(@Nullable Object result) {
-            return single(result);
-        }
     }
 
     /** A call with an HTTP request whose answer streams. Its only item is a {@link StreamRelay}. */
@@ -73,11 +71,6 @@ sealed interface CallKind {
 
         private static Sent relayed(StreamRelay relay, ObjectStream<Object> elements) {
             return new Sent(relay.start(elements), () -> relay.cancel(elements));
-        }
-
-        @Override
-        public List<?> answers(@Nullable Object result) {
-            return single(result);
         }
     }
 
@@ -105,11 +98,6 @@ sealed interface CallKind {
             byte[] message = (byte[]) items.getFirst();
             return Sent.of(replica.call(r -> r.serveGrpc(message)));
         }
-
-        @Override
-        public List<?> answers(@Nullable Object result) {
-            return single(result);
-        }
     }
 
     /** A call through {@link Handle#call}. Its only item is the user's function. */
@@ -119,11 +107,6 @@ sealed interface CallKind {
         public Sent send(ActorHandle<Replica> replica, List<Object> items) {
             var call = (ActorCall<Object, Object>) items.getFirst();
             return Sent.of(replica.call(r -> r.invoke(call)));
-        }
-
-        @Override
-        public List<?> answers(@Nullable Object result) {
-            return single(result);
         }
     }
 
@@ -152,12 +135,6 @@ sealed interface CallKind {
         public int hashCode() {
             return code.hashCode();
         }
-    }
-
-    private static List<?> single(@Nullable Object result) {
-        var one = new ArrayList<@Nullable Object>(1);
-        one.add(result);
-        return one;
     }
 
     private static List<?> list(@Nullable Object result) {

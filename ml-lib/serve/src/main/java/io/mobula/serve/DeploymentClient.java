@@ -20,6 +20,7 @@ import io.mobula.serve.core.Split;
 import io.mobula.serve.core.Ticket;
 import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.LoadReports;
+import io.mobula.serve.routing.ModelVersions;
 import io.mobula.serve.routing.PendingRequest;
 import io.mobula.serve.routing.RequestErrors;
 import io.mobula.serve.routing.Timers;
@@ -37,6 +38,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -124,14 +126,9 @@ final class DeploymentClient {
         return Repeat.of(facts.limits());
     }
 
-    /** Whether requests are taken: a replica is ready, or the next request starts one. */
-    boolean isReady() {
-        return hasReplicas || facts.scalesToZero();
-    }
-
-    /** Whether requests for this version of the model are taken. */
+    /** Whether requests for this version of the model, or for any, are taken: a replica is ready, or the next request starts one. */
     boolean isReady(Optional<String> version) {
-        if (version.isEmpty()) return isReady();
+        if (version.isEmpty()) return hasReplicas || facts.scalesToZero();
         ModelVersions now = versions;
         return now.hasReplicas(version.get())
                 || (facts.scalesToZero() && now.find(version).isPresent());
@@ -169,7 +166,7 @@ final class DeploymentClient {
             return;
         }
         var entry = new Table.Entry(facts.forShadow(), candidate.get().ready());
-        ModelVersions ofEntry = ModelVersions.of(entry, Map.of());
+        ModelVersions ofEntry = entry.versions(Map.of());
         if (before != null) before.client.update(entry, ofEntry);
         shadow = new Shadow(
                 before == null ? new DeploymentClient(entry, ofEntry, notices, tracer) : before.client,
@@ -234,11 +231,11 @@ final class DeploymentClient {
         withLock(now -> core.cancelled(request.ticket(), now));
     }
 
-    private void withLock(LongAction action) {
+    private void withLock(LongConsumer action) {
         List<Runnable> given;
         lock.lock();
         try {
-            action.at(System.nanoTime());
+            action.accept(System.nanoTime());
             given = orders;
             if (!given.isEmpty()) orders = new ArrayList<>();
         } finally {
@@ -246,11 +243,6 @@ final class DeploymentClient {
         }
         if (given.isEmpty()) return;
         for (Runnable order : given) order.run();
-    }
-
-    @FunctionalInterface
-    private interface LongAction {
-        void at(long nowNanos);
     }
 
     // ---- orders of the dispatcher, which run without the lock

@@ -3,8 +3,6 @@ package io.mobula.serve;
 import io.mobula.serve.core.ErrorLimit;
 import io.mobula.serve.core.ScalingRule;
 import io.mobula.serve.core.Split;
-import io.mobula.serve.http.Answer;
-import io.mobula.serve.http.Request;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.routing.BearerToken;
 import java.time.Duration;
@@ -140,10 +138,5 @@ record Facts(
     List<String> postPaths() {
         return Stream.concat(routes.stream().map(Path::path), model.map(_ -> "/v2/models/" + name + "/infer").stream())
                 .toList();
-    }
-
-    /** The answer for a request that lacks the token; empty if the request may pass. */
-    Optional<Answer> refusal(Request request) {
-        return BearerToken.refusal(name, tokenHash, request);
     }
 }

@@ -8,6 +8,8 @@ import io.mobula.api.error.ActorException;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.api.spi.NodeSockets;
+import io.mobula.serve.endpoint.HttpEndpoints;
+import io.mobula.serve.endpoint.TestRequests;
 import io.mobula.serve.http.HttpHandler;
 import io.mobula.serve.http.HttpLimits;
 import io.mobula.serve.http.HttpListener;
@@ -88,7 +90,7 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
             listener = reopen(
                     here,
                     earlierPort(controller, settings),
-                    new HttpEndpoints(router),
+                    new HttpEndpoints(router::catalog),
                     patience,
                     sockets(mobula, here));
         } catch (IOException | InterruptedException e) {
@@ -222,7 +224,7 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
 
     @Override
     public CompletionStage<ServeMonitor.TestAnswer> test(ServeMonitor.TestRequest request) {
-        return TestRequests.send(router, request);
+        return TestRequests.send(router::catalog, request);
     }
 
     /** The current table. A restarted ingress uses it until the controller answers, because the controller may be restarting at the same time. */

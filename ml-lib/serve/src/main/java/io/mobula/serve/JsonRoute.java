@@ -1,6 +1,7 @@
 package io.mobula.serve;
 
 import io.mobula.serve.Batches.Repeat;
+import io.mobula.serve.endpoint.Inferences;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.infer.InferDecoder;
@@ -25,7 +26,9 @@ sealed interface JsonRoute {
     Answer one(int headerBytes, byte[] body);
 
     /** Answers a batch of requests, with one answer for each body in the same order. */
-    List<Answer> many(List<byte[]> bodies, Repeat repeat) throws InterruptedException;
+    default List<Answer> many(List<byte[]> bodies, Repeat repeat) throws InterruptedException {
+        return bodies.stream().map(body -> one(body.length, body)).toList();
+    }
 
     static JsonRoute of(RouteSpec spec, Route<?, ?, ?> body, Object user) {
         Applied applied = Applied.of(body, user);
@@ -58,11 +61,6 @@ sealed interface JsonRoute {
             } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
                 return Failures.of(path, type, body, e);
             }
-        }
-
-        @Override
-        public List<Answer> many(List<byte[]> bodies, Repeat repeat) {
-            return bodies.stream().map(body -> one(body.length, body)).toList();
         }
     }
 
@@ -129,11 +127,6 @@ sealed interface JsonRoute {
             if (!encoded.binary()) return Answer.json(200, encoded.body());
             return new Answer(200, "application/octet-stream", List.of(), encoded.body())
                     .with(Inferences.HEADER_LENGTH, Integer.toString(encoded.headerBytes()));
-        }
-
-        @Override
-        public List<Answer> many(List<byte[]> bodies, Repeat repeat) {
-            return bodies.stream().map(body -> one(body.length, body)).toList();
         }
     }
 }

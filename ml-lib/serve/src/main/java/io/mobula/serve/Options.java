@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The options of a {@link Deployment}. Only {@link #with} changes them, and only in a new copy, so that deployments stay immutable. */
-final class Options {
+final class Options implements Cloneable {
     int replicas = 1;
     Resources each = Resources.none();
     int maxOngoing = 16;
@@ -33,25 +33,13 @@ final class Options {
     Map<String, String> environment = Map.of();
 
     Options with(Consumer<Options> change) {
-        var copy = new Options();
-        copy.replicas = replicas;
-        copy.each = each;
-        copy.maxOngoing = maxOngoing;
-        copy.maxQueued = maxQueued;
-        copy.retries = retries;
-        copy.batchMax = batchMax;
-        copy.batchWait = batchWait;
-        copy.timeout = timeout;
-        copy.deployTimeout = deployTimeout;
-        copy.drainTimeout = drainTimeout;
-        copy.tokenHash = tokenHash;
-        copy.scaling = scaling;
-        copy.split = split;
-        copy.errorLimit = errorLimit;
-        copy.files = files;
-        copy.environment = environment;
-        change.accept(copy);
-        return copy;
+        try {
+            var copy = (Options) clone();
+            change.accept(copy);
+            return copy;
+        } catch (CloneNotSupportedException impossible) {
+            throw new AssertionError(impossible);
+        }
     }
 
     Facts.Limits limits() {

@@ -8,6 +8,7 @@ import io.mobula.api.spi.SecretMask;
 import io.mobula.serve.Batches.Repeat;
 import io.mobula.serve.core.Histogram;
 import io.mobula.serve.core.Window;
+import io.mobula.serve.endpoint.GrpcInferences;
 import io.mobula.serve.grpc.InferMessages;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.infer.InferDecoder;

@@ -8,9 +8,11 @@ import io.mobula.api.error.SessionException;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.Tracer;
 import io.mobula.serve.core.Load;
-import io.mobula.serve.grpc.ModelMessages;
+import io.mobula.serve.endpoint.Catalog;
+import io.mobula.serve.endpoint.ServedDeployment;
 import io.mobula.serve.http.RequestTarget;
 import io.mobula.serve.infer.ModelSignature;
+import io.mobula.serve.routing.ModelVersions;
 import io.mobula.serve.routing.Timers;
 import io.mobula.serve.util.Errors;
 import java.time.Duration;
@@ -58,32 +60,13 @@ final class Router implements DeploymentClient.Notices {
     /** A caller that waits for a table of at least this version. */
     private record Awaited(long version, CompletableFuture<Boolean> reached) {}
 
-    /** A table with the clients of its deployments, and the routes by their decoded paths. */
-    record View(Table table, Map<String, DeploymentClient> deployments, Map<String, RouteTarget> routes) {
+    /** A table with the clients of its deployments, and the catalog that listeners serve from it. */
+    record View(Table table, Map<String, DeploymentClient> deployments, Catalog catalog) {
         /** The version of the table; 0 before the first table has come. */
         long version() {
             return table.version();
         }
-
-        /** Lists each version of each model. */
-        List<ModelMessages.Listed> models(boolean onlyReady) {
-            var models = new ArrayList<ModelMessages.Listed>();
-            deployments.forEach((name, deployment) -> {
-                for (String version : deployment.versions().names()) {
-                    boolean ready = deployment.isReady(Optional.of(version));
-                    if (ready || !onlyReady) models.add(new ModelMessages.Listed(name, version, ready));
-                }
-            });
-            return models;
-        }
-
-        /** Whether the table has come and all deployments take requests. */
-        boolean isReady() {
-            return version() > 0 && deployments.values().stream().allMatch(DeploymentClient::isReady);
-        }
     }
-
-    record RouteTarget(DeploymentClient deployment, Facts.Path route) {}
 
     private final ActorHandle<Controller> controller;
     private final Consumer<Throwable> whenLost;
@@ -91,7 +74,7 @@ final class Router implements DeploymentClient.Notices {
     /** Open calls to the controller. They are cancelled when this router is closed. */
     private final Set<ObjectRef<?>> calls = ConcurrentHashMap.newKeySet();
 
-    private volatile View view = new View(new Table(0, List.of()), Map.of(), Map.of());
+    private volatile View view = new View(new Table(0, List.of()), Map.of(), new Catalog(0, Map.of(), Map.of()));
     /** The model of each replica, by its id. The table lacks them, because routers of earlier releases read it, too. */
     private Map<String, Optional<ModelSignature>> models = Map.of();
 
@@ -135,6 +118,10 @@ final class Router implements DeploymentClient.Notices {
         var made = new Router(controller, whenLost);
         made.follow();
         return made;
+    }
+
+    Catalog catalog() {
+        return view.catalog();
     }
 
     View view() {
@@ -222,18 +209,21 @@ final class Router implements DeploymentClient.Notices {
         if (table.version() < before.version() || (table.version() == before.version() && known.equals(models))) return;
         models = known;
         var deployments = new LinkedHashMap<String, DeploymentClient>();
-        var routes = new HashMap<String, RouteTarget>();
+        var served = new LinkedHashMap<String, ServedDeployment>();
+        var routes = new HashMap<String, Catalog.JsonPath>();
         for (Table.Entry entry : table.deployments()) {
             String name = entry.facts().name();
             DeploymentClient deployment = before.deployments().get(name);
-            ModelVersions versions = ModelVersions.of(entry, known);
+            ModelVersions versions = entry.versions(known);
             if (deployment == null) deployment = new DeploymentClient(entry, versions, this, Tracer.of(controller));
             else deployment.update(entry, versions);
             deployments.put(name, deployment);
+            var http = new HttpCalls(deployment);
+            served.put(name, http);
             for (Facts.Path route : entry.facts().routes())
-                routes.put(RequestTarget.decoded(route.path()), new RouteTarget(deployment, route));
+                routes.put(RequestTarget.decoded(route.path()), http.route(route));
         }
-        view = new View(table, deployments, routes);
+        view = new View(table, deployments, new Catalog(table.version(), served, routes));
         before.deployments().forEach((name, deployment) -> {
             if (!deployments.containsKey(name)) deployment.close();
         });

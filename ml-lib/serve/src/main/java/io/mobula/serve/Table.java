@@ -2,8 +2,13 @@ package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.serve.core.Split;
+import io.mobula.serve.infer.ModelSignature;
+import io.mobula.serve.routing.ModelVersions;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,6 +34,22 @@ record Table(long version, List<Entry> deployments) {
             this(facts, ready, Optional.empty());
         }
 
+        /** @param models the model of each replica, by its id. An unknown replica outside the canary counts as one of the version that serves */
+        ModelVersions versions(Map<String, Optional<ModelSignature>> models) {
+            var versions = new ModelVersions(new LinkedHashMap<>(), new HashMap<>());
+            Optional<ModelSignature> served = facts.model();
+            if (served.isEmpty()) return versions;
+            versions.add(served.get(), List.of());
+            for (Ready replica : ready)
+                models.getOrDefault(replica.id(), served)
+                        .ifPresent(model -> versions.add(model, List.of(replica.id())));
+            for (Ready replica :
+                    candidate(Split.Kind.CANARY).map(Candidate::ready).orElse(List.of()))
+                models.getOrDefault(replica.id(), Optional.empty())
+                        .ifPresent(model -> versions.add(model, List.of(replica.id())));
+            return versions;
+        }
+
         Optional<Candidate> candidate(Split.Kind kind) {
             return candidate.filter(there -> there.kind == kind);
         }
@@ -42,10 +63,6 @@ record Table(long version, List<Entry> deployments) {
 
     Table {
         deployments = List.copyOf(deployments);
-    }
-
-    Optional<Entry> deployment(String name) {
-        return deployments.stream().filter(d -> d.facts().name().equals(name)).findFirst();
     }
 
     /** The ids of the replicas of all deployments that have a model. */

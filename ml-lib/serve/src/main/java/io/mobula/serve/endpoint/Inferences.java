@@ -1,6 +1,5 @@
-package io.mobula.serve;
+package io.mobula.serve.endpoint;
 
-import io.mobula.serve.core.BatchGroup;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.Request;
@@ -13,23 +12,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Answers the requests of the Open Inference Protocol. Health and metadata are answered here; the bodies of inference requests go to replicas unchanged. */
-final class Inferences {
-    static final String HEADER_LENGTH = "Inference-Header-Content-Length";
+public final class Inferences {
+    public static final String HEADER_LENGTH = "Inference-Header-Content-Length";
 
-    private static final BatchGroup INFER = BatchGroup.single(new CallKind.SingleHttp(RouteSpec.Inference.PATH));
+    private final Supplier<Catalog> catalogs;
 
-    private final Router router;
-
-    Inferences(Router router) {
-        this.router = router;
+    Inferences(Supplier<Catalog> catalogs) {
+        this.catalogs = catalogs;
     }
 
-    void handle(Request request, Exchange exchange) {
+    public void handle(Request request, Exchange exchange) {
         List<String> path = parts(request.path());
         switch (path.isEmpty() ? "" : path.getFirst()) {
             case "" -> get(request, exchange, () -> json(ModelMetadata.server()));
@@ -48,15 +46,9 @@ final class Inferences {
         return parts;
     }
 
-    private interface Said {
-        Answer answer();
-    }
-
-    private static void get(Request request, Exchange exchange, Said said) {
-        if (request.method().equals("GET")) exchange.answer(said.answer());
-        else
-            exchange.answer(Answer.error(405, request.path() + " takes GET, not " + request.method())
-                    .with("Allow", "GET"));
+    private static void get(Request request, Exchange exchange, Supplier<Answer> answer) {
+        if (request.method().equals("GET")) exchange.answer(answer.get());
+        else exchange.answer(HttpEndpoints.wrongMethod(request, "GET"));
     }
 
     private static Answer json(Object value) {
@@ -72,7 +64,7 @@ final class Inferences {
         if (path.equals(List.of("health", "live"))) return json(Map.of("live", true));
         if (!path.equals(List.of("health", "ready")))
             return Answer.error(404, "Unknown health check: use /v2/health/live or /v2/health/ready");
-        return router.view().isReady()
+        return catalogs.get().isReady()
                 ? json(Map.of("ready", true))
                 : notReady(Map.of("ready", false, "error", "Some deployments have no replica that is ready"));
     }
@@ -99,7 +91,7 @@ final class Inferences {
         }
         if (!onlyReady.isMissingNode() && !onlyReady.isBoolean())
             return Answer.error(400, "\"ready\" must be true or false");
-        return json(router.view().models(onlyReady.asBoolean(false)).stream()
+        return json(catalogs.get().models(onlyReady.asBoolean(false)).stream()
                 .map(model -> Map.of(
                         "name",
                         model.name(),
@@ -124,20 +116,20 @@ final class Inferences {
             version = Optional.of(rest.get(1));
             rest = rest.subList(2, rest.size());
         }
-        Optional<NamedModel> found = NamedModel.find(router, name, version);
+        Optional<NamedModel> found = NamedModel.find(catalogs.get(), name, version);
         if (found.isEmpty()) {
             exchange.answer(unknownModel(name, version));
             return;
         }
         Optional<Answer> refusal = rest.equals(List.of("ready"))
                 ? Optional.empty()
-                : found.get().deployment().facts().refusal(request);
+                : found.get().deployment().refusal(request);
         if (refusal.isPresent()) exchange.answer(refusal.get());
         else action(found.get(), rest, request, exchange);
     }
 
     private Answer unknownModel(String name, Optional<String> version) {
-        List<String> versions = NamedModel.find(router, name, Optional.empty())
+        List<String> versions = NamedModel.find(catalogs.get(), name, Optional.empty())
                 .map(NamedModel::versions)
                 .orElse(List.of());
         if (versions.isEmpty() || version.isEmpty())
@@ -159,8 +151,7 @@ final class Inferences {
 
     private static void infer(NamedModel model, Request request, Exchange exchange) {
         if (!request.method().equals("POST")) {
-            exchange.answer(Answer.error(405, request.path() + " takes POST, not " + request.method())
-                    .with("Allow", "POST"));
+            exchange.answer(HttpEndpoints.wrongMethod(request, "POST"));
             return;
         }
         Optional<String> given = request.header(HEADER_LENGTH);
@@ -175,12 +166,6 @@ final class Inferences {
             }
         }
         var demands = new Demands(model.version(), RequestTimeout.of(request.body(), headerBytes));
-        HttpEndpoints.send(
-                model.deployment(),
-                INFER,
-                new CallKind.HttpBody(headerBytes, request.body()),
-                demands,
-                request,
-                exchange);
+        model.deployment().infer(headerBytes, demands, request, exchange);
     }
 }

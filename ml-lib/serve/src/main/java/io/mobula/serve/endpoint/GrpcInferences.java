@@ -1,6 +1,5 @@
-package io.mobula.serve;
+package io.mobula.serve.endpoint;
 
-import io.mobula.serve.core.BatchGroup;
 import io.mobula.serve.grpc.InferMessages;
 import io.mobula.serve.grpc.ModelMessages;
 import io.mobula.serve.http.Answer;
@@ -12,33 +11,33 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Answers the calls of the Open Inference Protocol over gRPC, like {@link Inferences} for HTTP. */
-record GrpcInferences(Router router) {
+public record GrpcInferences(Supplier<Catalog> catalogs) {
     private static final String SERVICE_NAME = "inference.GRPCInferenceService";
     private static final String SERVICE = "/" + SERVICE_NAME + "/";
     private static final String HEALTH_CHECK = "/grpc.health.v1.Health/Check";
     private static final Pattern DEADLINE = Pattern.compile("[0-9]{1,9}[HMSmun]");
-    private static final BatchGroup INFER = BatchGroup.single(new CallKind.GrpcInfer());
 
-    static Answer message(byte[] bytes) {
+    public static Answer message(byte[] bytes) {
         return new Answer(200, ModelMessages.MEDIA_TYPE, List.of(), bytes);
     }
 
-    void handle(Request call, Exchange exchange) {
+    public void handle(Request call, Exchange exchange) {
         String method = call.path().startsWith(SERVICE) ? call.path().substring(SERVICE.length()) : call.path();
         try {
             switch (method) {
                 case "ServerLive" -> exchange.answer(message(ModelMessages.truth(true)));
                 case "ServerReady" ->
-                    exchange.answer(message(ModelMessages.truth(router.view().isReady())));
+                    exchange.answer(message(ModelMessages.truth(catalogs.get().isReady())));
                 case "ServerMetadata" -> exchange.answer(message(ModelMessages.server()));
                 case HEALTH_CHECK ->
                     exchange.answer(health(ModelMessages.model(call.body()).name()));
                 case "RepositoryIndex" ->
                     exchange.answer(message(
-                            ModelMessages.index(router.view().models(ModelMessages.wantsOnlyReady(call.body())))));
+                            ModelMessages.index(catalogs.get().models(ModelMessages.wantsOnlyReady(call.body())))));
                 case "ModelReady" -> {
                     boolean ready = find(ModelMessages.model(call.body()))
                             .filter(NamedModel::isReady)
@@ -65,15 +64,16 @@ record GrpcInferences(Router router) {
     private Answer health(String service) {
         if (service.isEmpty() || service.equals(SERVICE_NAME))
             return message(ModelMessages.health(
-                    router.view().deployments().values().stream().anyMatch(DeploymentClient::isReady)));
-        return router.deployment(service)
+                    catalogs.get().deployments().values().stream().anyMatch(ServedDeployment::isReady)));
+        return catalogs.get()
+                .deployment(service)
                 .map(deployment -> message(ModelMessages.health(deployment.isReady())))
                 .orElseGet(() -> Answer.error(404, "No deployment has the name \"" + service + "\""));
     }
 
     private static void infer(NamedModel model, Request call, Exchange exchange) {
         var demands = new Demands(model.version(), InferMessages.timeout(call.body())).within(deadline(call));
-        HttpEndpoints.send(model.deployment(), INFER, call.body(), demands, call, exchange);
+        model.deployment().inferGrpc(demands, call, exchange);
     }
 
     /** Reads the header {@code grpc-timeout}: digits and a unit. */
@@ -95,7 +95,7 @@ record GrpcInferences(Router router) {
 
     private Optional<NamedModel> find(ModelMessages.Named wanted) {
         return NamedModel.find(
-                router, wanted.name(), Optional.of(wanted.version()).filter(version -> !version.isEmpty()));
+                catalogs.get(), wanted.name(), Optional.of(wanted.version()).filter(version -> !version.isEmpty()));
     }
 
     /** Returns the model that a call names. If there is none, or the call lacks its token, answers the call instead. */
@@ -103,7 +103,7 @@ record GrpcInferences(Router router) {
         ModelMessages.Named wanted = ModelMessages.model(call.body());
         Optional<NamedModel> found = find(wanted);
         Optional<Answer> refusal = found.isPresent()
-                ? found.get().deployment().facts().refusal(call)
+                ? found.get().deployment().refusal(call)
                 : Optional.of(Answer.error(
                         404,
                         "Model \"" + wanted.name() + "\""

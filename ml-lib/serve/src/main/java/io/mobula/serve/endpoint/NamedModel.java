@@ -1,4 +1,4 @@
-package io.mobula.serve;
+package io.mobula.serve.endpoint;
 
 import io.mobula.serve.infer.ModelSignature;
 import java.util.List;
@@ -10,9 +10,9 @@ import java.util.Optional;
  * @param version empty if the request names none
  * @param signature that of the named version, or else of the one that serves
  */
-record NamedModel(DeploymentClient deployment, Optional<String> version, ModelSignature signature) {
-    static Optional<NamedModel> find(Router router, String name, Optional<String> version) {
-        return router.deployment(name)
+record NamedModel(ServedDeployment deployment, Optional<String> version, ModelSignature signature) {
+    static Optional<NamedModel> find(Catalog catalog, String name, Optional<String> version) {
+        return catalog.deployment(name)
                 .flatMap(deployment -> deployment
                         .versions()
                         .find(version)
@@ -20,7 +20,7 @@ record NamedModel(DeploymentClient deployment, Optional<String> version, ModelSi
     }
 
     String name() {
-        return deployment.facts().name();
+        return deployment.name();
     }
 
     boolean isReady() {

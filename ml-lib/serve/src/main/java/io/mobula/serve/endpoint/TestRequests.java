@@ -1,4 +1,4 @@
-package io.mobula.serve;
+package io.mobula.serve.endpoint;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -19,9 +19,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Answers a test request of the dashboard like one that has come over HTTP, with the same check of the token. */
-final class TestRequests implements Exchange {
+public final class TestRequests implements Exchange {
     private static final Answer TOO_SLOW = Answer.error(
             504, "A test request may take " + ServeMonitor.TEST_LIMIT.toSeconds() + " s. Send longer ones over HTTP");
 
@@ -30,16 +31,17 @@ final class TestRequests implements Exchange {
 
     private TestRequests() {}
 
-    static CompletionStage<TestAnswer> send(Router router, TestRequest test) {
+    public static CompletionStage<TestAnswer> send(Supplier<Catalog> catalogs, TestRequest test) {
         long startNanos = System.nanoTime();
         var exchange = new TestRequests();
-        if (router.deployment(test.deployment())
-                .filter(deployment -> deployment.facts().postPaths().contains(test.path()))
+        if (catalogs.get()
+                .deployment(test.deployment())
+                .filter(deployment -> deployment.postPaths().contains(test.path()))
                 .isPresent()) {
             var headers = new DefaultHttpHeaders();
             if (BearerToken.isWellFormed(test.token())) headers.set("Authorization", "Bearer " + test.token());
             String path = RequestTarget.decoded(test.path());
-            new HttpEndpoints(router)
+            new HttpEndpoints(catalogs)
                     .handle(new Request("POST", path, "", headers, test.body().getBytes(UTF_8)), exchange);
         } else exchange.answer(Answer.error(404, "Deployment " + test.deployment() + " has no route " + test.path()));
         // The runtime's reaction may block, which the thread that completes the answer must not.

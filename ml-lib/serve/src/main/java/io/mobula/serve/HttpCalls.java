@@ -1,0 +1,115 @@
+package io.mobula.serve;
+
+import io.mobula.api.error.ActorException;
+import io.mobula.api.error.TaskFailedException;
+import io.mobula.api.error.TaskTimedOutException;
+import io.mobula.serve.core.BatchGroup;
+import io.mobula.serve.endpoint.Catalog;
+import io.mobula.serve.endpoint.ServedDeployment;
+import io.mobula.serve.http.Answer;
+import io.mobula.serve.http.Exchange;
+import io.mobula.serve.http.Request;
+import io.mobula.serve.replica.Failures;
+import io.mobula.serve.routing.BearerToken;
+import io.mobula.serve.routing.Demands;
+import io.mobula.serve.routing.ModelVersions;
+import io.mobula.serve.routing.PendingRequest;
+import io.mobula.serve.routing.RequestSpan;
+import io.mobula.serve.routing.StreamRelay;
+import io.mobula.serve.util.Errors;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the HTTP and gRPC requests for one deployment to its replicas, and turns failed calls into answers. */
+record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
+    private static final BatchGroup INFER = BatchGroup.single(new CallKind.SingleHttp(RouteSpec.Inference.PATH));
+    private static final BatchGroup INFER_GRPC = BatchGroup.single(new CallKind.GrpcInfer());
+
+    @Override
+    public String name() {
+        return deployment.facts().name();
+    }
+
+    @Override
+    public boolean isReady(Optional<String> version) {
+        return deployment.isReady(version);
+    }
+
+    @Override
+    public ModelVersions versions() {
+        return deployment.versions();
+    }
+
+    @Override
+    public List<String> postPaths() {
+        return deployment.facts().postPaths();
+    }
+
+    @Override
+    public Optional<Answer> refusal(Request request) {
+        return BearerToken.refusal(name(), deployment.facts().tokenHash(), request);
+    }
+
+    @Override
+    public void infer(int headerBytes, Demands demands, Request request, Exchange exchange) {
+        send(INFER, new CallKind.HttpBody(headerBytes, request.body()), demands, request, exchange);
+    }
+
+    @Override
+    public void inferGrpc(Demands demands, Request call, Exchange exchange) {
+        send(INFER_GRPC, call.body(), demands, call, exchange);
+    }
+
+    Catalog.JsonPath route(Facts.Path route) {
+        return new Catalog.JsonPath(this, (request, exchange) -> post(route, request, exchange));
+    }
+
+    private void post(Facts.Path route, Request request, Exchange exchange) {
+        String path = route.path();
+        if (route.streamed()) {
+            Duration timeout = deployment.facts().limits().timeout();
+            var relay = new StreamRelay(
+                    request.body(),
+                    StreamRelay.Format.wantedBy(request),
+                    timeout,
+                    StreamRelay.HEARTBEAT,
+                    exchange::stream);
+            send(BatchGroup.single(new CallKind.StreamedHttp(path)), relay, Demands.NONE, request, exchange);
+            return;
+        }
+        BatchGroup group = route.batched()
+                ? deployment.batched(new CallKind.BatchedHttp(path, deployment.repeat()))
+                : BatchGroup.single(new CallKind.SingleHttp(path));
+        send(group, new CallKind.HttpBody(request.body().length, request.body()), Demands.NONE, request, exchange);
+    }
+
+    private void send(BatchGroup group, Object item, Demands demands, Request http, Exchange exchange) {
+        Optional<RequestSpan> span = RequestSpan.begin(deployment.tracer, http);
+        PendingRequest request = deployment.submitHttp(item, group, demands, span.map(RequestSpan::context));
+        var _ = request.answer().whenComplete((value, error) -> {
+            Answer answer = demands.checked(name(), answer(value, error));
+            if (span.isPresent()) span.get().end(name(), answer.status());
+            exchange.answer(answer);
+        });
+        if (!request.answer().isDone())
+            exchange.onGone(() ->
+                    deployment.cancel(request, new CancellationException("the client has closed the connection")));
+    }
+
+    private Answer answer(@Nullable Object answer, @Nullable Throwable error) {
+        if (answer instanceof Answer given) return given;
+        Answer failure = switch (error == null ? new IllegalStateException("no answer") : Errors.unwrapped(error)) {
+            case TaskTimedOutException e -> Answer.error(504, e.detail());
+            case TaskFailedException e -> Failures.of(name(), e.getCause() == null ? e : e.getCause());
+            case ActorException e -> Answer.unavailable(e.detail());
+            case CancellationException _ -> Answer.error(499, "The client has closed the connection");
+            case Throwable other -> Failures.of(name(), other);
+        };
+        if (failure.status() == 503 || failure.status() == 504)
+            deployment.refused().incrementAndGet();
+        return failure;
+    }
+}

@@ -1,0 +1,34 @@
+package io.mobula.serve.endpoint;
+
+import io.mobula.serve.http.Answer;
+import io.mobula.serve.http.Exchange;
+import io.mobula.serve.http.Request;
+import io.mobula.serve.routing.Demands;
+import io.mobula.serve.routing.ModelVersions;
+import java.util.List;
+import java.util.Optional;
+
+/** A deployment as the endpoints of a listener see it. Thread safety: all methods from any thread. */
+public interface ServedDeployment {
+    String name();
+
+    /** Whether it takes requests for this version of its model, or for any. */
+    boolean isReady(Optional<String> version);
+
+    default boolean isReady() {
+        return isReady(Optional.empty());
+    }
+
+    ModelVersions versions();
+
+    /** All paths that take requests with {@code POST}. */
+    List<String> postPaths();
+
+    /** The answer for a request that lacks the token; empty if the request may pass. */
+    Optional<Answer> refusal(Request request);
+
+    /** @param headerBytes the length of the JSON at the start of the body */
+    void infer(int headerBytes, Demands demands, Request request, Exchange exchange);
+
+    void inferGrpc(Demands demands, Request call, Exchange exchange);
+}
