@@ -207,6 +207,7 @@ class LibraryArchitectureTest {
             "io.mobula.train.(*)..",
             "io.mobula.tune.(*)..",
             "io.mobula.run.(*)..",
+            "io.mobula.workflow.(*)..",
             "io.mobula.trigger.(*)..",
             "io.mobula.notification.(*).."
         }) slices().matching(inner).namingSlices("$1").should().beFreeOfCycles().check(all);

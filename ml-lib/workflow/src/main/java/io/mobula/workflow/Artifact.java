@@ -7,7 +7,9 @@ import io.mobula.json.JsonRules;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Value;
-import io.mobula.workflow.internal.VerifiedInput;
+import io.mobula.workflow.artifact.ArtifactErrors;
+import io.mobula.workflow.artifact.ArtifactLineage;
+import io.mobula.workflow.artifact.VerifiedInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,11 +54,7 @@ public final class Artifact<T> {
     }
 
     /** An artifact that a step has read, with the run and step that saved it. Both are empty if no step is known. */
-    public record Input(String name, String sha256, long sizeBytes, String location, String run, String step) {
-        static Input of(ArtifactUse use, ArtifactUse.Origin origin) {
-            return new Input(use.name(), use.sha256(), use.sizeBytes(), use.location(), origin.run(), origin.step());
-        }
-    }
+    public record Input(String name, String sha256, long sizeBytes, String location, String run, String step) {}
 
     // Runs store these fields.
     private final ArtifactStore store;
@@ -116,19 +114,18 @@ public final class Artifact<T> {
     @CanIgnoreReturnValue
     public <R extends @Nullable Object> R read(Reader<R> reader) throws IOException {
         R result;
-        try (InputStream source =
-                store.get(ArtifactStore.key(sha256)).orElseThrow(() -> ArtifactErrors.missing(this))) {
+        try (InputStream source = store.get(ArtifactStore.key(sha256)).orElseThrow(this::missing)) {
             var verified = new VerifiedInput(source);
             try {
                 result = reader.readFrom(new BufferedInputStream(verified));
             } catch (IOException | RuntimeException failure) {
-                if (isDamaged(verified, failure)) throw ArtifactErrors.damaged(this);
+                if (isDamaged(verified, failure)) throw damaged();
                 throw failure;
             }
-            if (!verified.hasHash(sha256)) throw ArtifactErrors.damaged(this);
+            if (!verified.hasHash(sha256)) throw damaged();
         }
         Optional<ArtifactTracker> step = ArtifactTracker.find();
-        if (step.isPresent()) step.get().add(use(origin(), Value.NOTHING));
+        if (step.isPresent()) step.get().add(use(ArtifactLineage.origin(this), Value.NOTHING));
         return result;
     }
 
@@ -148,14 +145,17 @@ public final class Artifact<T> {
         return store;
     }
 
-    ArtifactUse.Origin origin() throws IOException {
-        return producer()
-                .map(producer -> new ArtifactUse.Origin(producer.run(), producer.step()))
-                .orElse(ArtifactUse.Origin.UNKNOWN);
-    }
-
     ArtifactUse use(ArtifactUse.Origin origin, Value savedStore) {
         return new ArtifactUse(name, sha256, sizeBytes, location(), origin, savedStore);
+    }
+
+    private WorkflowException missing() {
+        return new WorkflowException(
+                WorkflowException.Code.ARTIFACT_MISSING, ArtifactErrors.missing(this, store instanceof FolderStore));
+    }
+
+    private WorkflowException damaged() {
+        return new WorkflowException(WorkflowException.Code.ARTIFACT_DAMAGED, ArtifactErrors.damaged(this));
     }
 
     /** Whether damage explains the failure of a reader. After a failure of the store, the rest cannot be trusted. */

@@ -24,9 +24,4 @@ public record ArtifactStatus(
     public ArtifactStatus {
         inputs = List.copyOf(inputs);
     }
-
-    /** This artifact as it appears among the inputs of others. */
-    Artifact.Input asInput() {
-        return new Artifact.Input(name, sha256, sizeBytes, location, run, step);
-    }
 }

@@ -6,7 +6,7 @@ import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Values;
-import io.mobula.workflow.internal.VerifiedInput;
+import io.mobula.workflow.artifact.VerifiedInput;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,14 +1,12 @@
 package io.mobula.workflow;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.Secret;
 import io.mobula.api.Task;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.log.StepPaths;
 import io.mobula.workflow.internal.MapWithContents;
+import io.mobula.workflow.io.CommandRun;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
@@ -55,17 +53,6 @@ public record Command(
      * with {@link #output} and {@link #file}.
      */
     public record Result(String text, Map<String, byte[]> files, Map<String, Artifact<byte[]>> artifacts) {
-        static Result of(Content output, Map<String, Content> written, Map<String, Artifact<byte[]>> artifacts) {
-            var small = new TreeMap<String, byte[]>();
-            var large = new TreeMap<String, Content>();
-            written.forEach((name, content) -> {
-                if (content.isSmall()) small.put(name, content.bytes());
-                else large.put(name, content);
-            });
-            boolean isText = output.isSmall() && output.isText(UTF_8);
-            Optional<Content> raw = isText ? Optional.empty() : Optional.of(output);
-            return new Result(isText ? output.text() : "", MapWithContents.of(small, large, raw), artifacts);
-        }
 
         /** The whole standard output. Fails like {@link Content#text()} if it is not UTF-8, or too large for the heap. */
         @Override
@@ -123,7 +110,7 @@ public record Command(
         for (var names :
                 List.of(files.keySet(), outputs, inputArtifacts.keySet(), outputArtifacts.keySet(), contents.keySet()))
             names.forEach(Command::checkInFolder);
-        for (String name : outputArtifacts.keySet()) StepPaths.checkName(artifactName(name));
+        for (String name : outputArtifacts.keySet()) StepPaths.checkName(CommandRun.artifactName(name));
     }
 
     public static Command of(String... words) {
@@ -171,20 +158,6 @@ public record Command(
         return MapWithContents.allFiles(files);
     }
 
-    /** Writes the files and the artifacts into the program's folder. */
-    void writeInputs(Path folder) throws IOException {
-        for (var file : MapWithContents.entries(files).entrySet())
-            Files.write(inputFile(folder, file.getKey()), file.getValue());
-        for (var file : MapWithContents.files(files).entrySet())
-            file.getValue().copyTo(inputFile(folder, file.getKey()));
-        for (var file : inputArtifacts.entrySet()) file.getValue().copyTo(inputFile(folder, file.getKey()));
-    }
-
-    private static Path inputFile(Path folder, String name) throws IOException {
-        Files.createDirectories(folder.resolve(name).getParent());
-        return folder.resolve(name);
-    }
-
     /** Puts a copy of an artifact into the program's folder. */
     public Command file(String name, Artifact<?> artifact) {
         var all = new HashMap<>(inputArtifacts);
@@ -223,7 +196,7 @@ public record Command(
     record WithSecrets(Command command, Map<String, String> secrets) implements Task<Result> {
         @Override
         public Result call() throws IOException, InterruptedException {
-            return CommandRun.run(command, secrets);
+            return CommandRun.run(command, command.files, secrets);
         }
 
         @Override
@@ -240,11 +213,7 @@ public record Command(
 
     @Override
     public Result call() throws IOException, InterruptedException {
-        return CommandRun.run(this, Map.of());
-    }
-
-    static String artifactName(String file) {
-        return Path.of(file).normalize().getFileName().toString();
+        return CommandRun.run(this, files, Map.of());
     }
 
     private static void checkInFolder(String name) {

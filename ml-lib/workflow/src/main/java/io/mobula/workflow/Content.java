@@ -3,18 +3,17 @@ package io.mobula.workflow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.SecretMask;
+import io.mobula.workflow.io.Spool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -37,8 +36,6 @@ import org.jspecify.annotations.Nullable;
  * @param memory the bytes, which must not change
  */
 public record Content(MemorySegment memory) {
-    /** Larger contents are read in place from their files. */
-    static final int MAX_HEAP_BYTES = 1 << 20;
 
     private static final int PIECE_BYTES = 1 << 16;
     private static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
@@ -72,14 +69,6 @@ public record Content(MemorySegment memory) {
     public static Content of(Path file) throws IOException {
         try (InputStream bytes = Files.newInputStream(file)) {
             return Spool.read(bytes, "The file " + file.getFileName());
-        }
-    }
-
-    /** The bytes of a file that nobody changes any more. It may be deleted afterwards. */
-    static Content take(Path file) throws IOException {
-        if (Files.size(file) <= MAX_HEAP_BYTES) return new Content(MemorySegment.ofArray(Files.readAllBytes(file)));
-        try (FileChannel channel = FileChannel.open(file)) {
-            return new Content(channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), Arena.ofAuto()));
         }
     }
 
@@ -157,12 +146,13 @@ public record Content(MemorySegment memory) {
 
     /** Whether the size is at most 1 MiB, up to which results are kept on the heap. */
     public boolean isSmall() {
-        return sizeBytes() <= MAX_HEAP_BYTES;
+        return sizeBytes() <= Spool.MAX_HEAP_BYTES;
     }
 
     /** The first characters for a message, without secrets. */
     String beginning(Charset charset, int maxChars) {
-        byte[] first = memory.asSlice(0, Math.min(sizeBytes(), MAX_HEAP_BYTES)).toArray(ValueLayout.JAVA_BYTE);
+        byte[] first =
+                memory.asSlice(0, Math.min(sizeBytes(), Spool.MAX_HEAP_BYTES)).toArray(ValueLayout.JAVA_BYTE);
         String text = SecretMask.ofProcess().apply(new String(first, charset));
         return text.length() <= maxChars ? text : text.substring(0, maxChars) + "…";
     }

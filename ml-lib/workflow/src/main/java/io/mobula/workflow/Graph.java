@@ -2,7 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
-import io.mobula.workflow.internal.Mermaid;
+import io.mobula.workflow.graph.Mermaid;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;

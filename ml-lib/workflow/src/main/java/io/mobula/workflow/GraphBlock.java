@@ -3,6 +3,8 @@ package io.mobula.workflow;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.run.exec.Blocks;
 import io.mobula.run.log.StepPaths;
+import io.mobula.workflow.graph.NodeOptions;
+import io.mobula.workflow.graph.Subgraph;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,6 +4,10 @@ import io.mobula.api.spi.Body;
 import io.mobula.run.exec.KeepsDecimals;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
+import io.mobula.workflow.graph.AssetFlow;
+import io.mobula.workflow.graph.GraphNode;
+import io.mobula.workflow.graph.NodeOptions;
+import io.mobula.workflow.graph.Subgraph;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -80,8 +84,10 @@ final class GraphBuilder {
         current().facts.code(current().id(step.name()), name, value);
     }
 
-    void announce(String name) {
-        unfinished.add(name);
+    /** The options of a step whose wiring has begun. */
+    static NodeOptions begin(String name) {
+        current().unfinished.add(StepPaths.checkName(name));
+        return NodeOptions.plain(name);
     }
 
     /** Wires nodes that only the given steps can use. */
@@ -158,7 +164,15 @@ final class GraphBuilder {
             (behind.isEmpty() ? constants : steps).add(dependency);
             sources.addAll(behind);
         }
-        levels.getFirst().nodes().add(new GraphNode(id, options, kind, steps, constants, action));
+        levels.getFirst()
+                .nodes()
+                .add(new GraphNode(
+                        id,
+                        options,
+                        kind,
+                        steps,
+                        constants,
+                        (scope, ends) -> new NodeCall(scope, ends).execute(options, action)));
         visible.put(id, kind.isPresent() ? Set.of(id) : sources);
         kind.ifPresent(shape -> {
             drawing.add(new Graph.Node(id, shape, List.copyOf(sources)));

@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.exec.TaskOptions;
 import io.mobula.workflow.Fingerprint.Fact;
+import io.mobula.workflow.graph.NodeOptions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

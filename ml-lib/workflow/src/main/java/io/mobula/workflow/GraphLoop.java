@@ -3,6 +3,8 @@ package io.mobula.workflow;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Fn;
 import io.mobula.run.exec.Loops;
+import io.mobula.workflow.graph.NodeOptions;
+import io.mobula.workflow.graph.Subgraph;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -4,6 +4,8 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.run.exec.FanOut;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.log.Value;
+import io.mobula.workflow.graph.NodeOptions;
+import io.mobula.workflow.graph.Subgraph;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;

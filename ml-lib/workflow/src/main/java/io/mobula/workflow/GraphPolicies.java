@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import io.mobula.api.CheckReturnValue;
 import io.mobula.api.Task;
 import io.mobula.run.exec.Policy;
+import io.mobula.workflow.graph.NodeOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;

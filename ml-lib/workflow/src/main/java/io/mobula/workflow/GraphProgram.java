@@ -2,6 +2,10 @@ package io.mobula.workflow;
 
 import io.mobula.run.exec.Scope;
 import io.mobula.run.log.Value;
+import io.mobula.workflow.graph.AssetFlow;
+import io.mobula.workflow.graph.GraphExecution;
+import io.mobula.workflow.graph.NodeEnd;
+import io.mobula.workflow.graph.Subgraph;
 import java.util.List;
 import java.util.Map;
 

@@ -10,6 +10,9 @@ import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.TaskStep;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
+import io.mobula.workflow.graph.AssetFlow;
+import io.mobula.workflow.graph.NodeOptions;
+import io.mobula.workflow.graph.Subgraph;
 import io.mobula.workflow.internal.SignalWait;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -130,7 +133,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
             Workflow<I, O> inner, Out<? extends I> input) {
         GraphBuilder graph = GraphBuilder.current();
         graph.signals.addAll(inner.program().signals());
-        graph.assets.addWorkflow(graph.id(options.name()), inner);
+        graph.assets.addWorkflow(graph.id(options.name()), inner.program()::assetCode);
         GraphBuilder.noteSetting(options, "graph of the workflow", inner);
         GraphBuilder.noteCode(options, "workflow", inner);
         GraphBuilder.noteCode(options, "input", Optional.ofNullable(input));
@@ -165,7 +168,8 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
         GraphBuilder graph = GraphBuilder.current();
         AssetFlow flow = graph.assets;
         String id = graph.id(options.name());
-        flow.addTask(id, assets, body);
+        if (!assets.produces().isEmpty()) flow.addProducer(id, () -> assets.outputs(body));
+        if (!assets.reads().isEmpty()) flow.addReader(id);
         if (!assets.equals(DeclaredAssets.NONE)) GraphBuilder.noteSetting(options, "assets", assets);
         return add(Graph.Kind.TASK, reads, call -> {
             String path = StepPaths.child(call.scope().path(), options.name());

@@ -9,6 +9,7 @@ import io.mobula.api.spi.RetryAfter;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.run.host.StepTimeout;
 import io.mobula.workflow.internal.MapWithContents;
+import io.mobula.workflow.io.HttpBody;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

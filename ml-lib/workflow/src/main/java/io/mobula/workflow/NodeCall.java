@@ -4,6 +4,7 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Fn;
 import io.mobula.api.spi.Body;
 import io.mobula.run.exec.Blocks;
+import io.mobula.run.exec.LocalSteps;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.StepFailure;
@@ -13,6 +14,10 @@ import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
+import io.mobula.workflow.graph.GraphExecution;
+import io.mobula.workflow.graph.NodeEnd;
+import io.mobula.workflow.graph.NodeOptions;
+import io.mobula.workflow.graph.Subgraph;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +27,20 @@ import org.jspecify.annotations.Nullable;
 
 /** One execution of a node: its scope, and the ends of the nodes that it may read. */
 record NodeCall(Scope scope, Function<String, NodeEnd> ends) {
+    /** Runs the action of a node with its pool key and files. Empty if the node's condition is false. */
+    Optional<Value> execute(NodeOptions options, Function<NodeCall, Optional<Value>> action) {
+        if (options.when().isPresent()) {
+            String path = StepPaths.child(scope.path(), options.name());
+            if (!test(path + "!when", options.when().get())) {
+                LocalSteps.skip(scope, path, "its condition is false");
+                return Optional.empty();
+            }
+        }
+        NodeCall own = options.poolKey().map(this::withPoolKey).orElse(this);
+        for (Out<?> file : options.files()) own = own.withFile(file);
+        return action.apply(own);
+    }
+
     /** Runs an action under the step's path and policies. */
     Optional<Value> within(NodeOptions options, Function<NodeCall, Optional<Value>> action) {
         return Blocks.run(

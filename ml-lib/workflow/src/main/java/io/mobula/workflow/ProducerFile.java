@@ -2,6 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
+import io.mobula.workflow.artifact.ArtifactLineage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ final class ProducerFile {
         List<Artifact.Input> inputs = tracker.uses().stream()
                 .filter(ArtifactUse::isRead)
                 .limit(MOST_INPUTS)
-                .map(use -> Artifact.Input.of(use, use.origin()))
+                .map(use -> ArtifactLineage.input(use, use.origin()))
                 .toList();
         var producer =
                 new Artifact.Producer(tracker.step().run(), tracker.step().step(), inputs);

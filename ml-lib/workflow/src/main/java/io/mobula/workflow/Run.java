@@ -23,6 +23,8 @@ import io.mobula.run.view.RunView;
 import io.mobula.run.view.StepLog;
 import io.mobula.run.view.StepView;
 import io.mobula.workflow.WorkflowException.Code;
+import io.mobula.workflow.artifact.ArtifactLineage;
+import io.mobula.workflow.internal.RunWaits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -341,7 +343,11 @@ public final class Run<O extends @Nullable Object> {
             if (code.isPresent() && client.isOrphaned(run.summary())) continued();
             else waits.logNote(run.summary());
             client.ensureDecider(run.summary());
-            waits.awaitChange(run, limitNanos - (System.nanoTime() - startNanos));
+            if (!waits.awaitChange(run, limitNanos - (System.nanoTime() - startNanos)))
+                throw new WorkflowException(
+                        Code.RUN_NOT_ENDED,
+                        "Run " + id + " has not ended in time, and continues. " + hints().runs("show")
+                                + " says what it waits for");
         }
     }
 

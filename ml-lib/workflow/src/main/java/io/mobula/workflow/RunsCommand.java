@@ -60,11 +60,5 @@ public final class RunsCommand implements CommandProvider {
         public Comparison compareWithRegistered(RunClient client, String id) {
             return RunUpgrade.toRegistered(client, id).check().get();
         }
-
-        @Override
-        public Lineage lineage(RunClient client) {
-            var records = new ArtifactLineage(client.store());
-            return new Lineage(records::artifacts, records::lineage, records::resolve);
-        }
     }
 }

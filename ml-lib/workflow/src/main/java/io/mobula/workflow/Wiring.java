@@ -41,7 +41,7 @@ public final class Wiring {
     /** Options for a task, a sleep, a signal or another workflow: {@code w.task("train").cpus(2).run(body)}. */
     @CheckReturnValue
     public GraphTask task(String name) {
-        return new GraphTask(NodeOptions.named(name));
+        return new GraphTask(GraphBuilder.begin(name));
     }
 
     /** Runs the wired steps for all items at the same time, and gives their results in the order of the items. */
@@ -54,7 +54,7 @@ public final class Wiring {
     /** Options for a map: {@code w.map("fit", rates).concurrency(4).each(steps)}. */
     @CheckReturnValue
     public <T extends @Nullable Object> GraphMap<T> map(String name, Out<? extends List<T>> items) {
-        return new GraphMap<>(NodeOptions.named(name), FanOut.DEFAULT, items, false);
+        return new GraphMap<>(GraphBuilder.begin(name), FanOut.DEFAULT, items, false);
     }
 
     /** Runs the condition as a task, and then the steps of one side. */
@@ -70,13 +70,13 @@ public final class Wiring {
     /** Options for a loop: {@code w.loop("refine", model).atMost(10).until(Model::isGood).repeat(steps)}. */
     @CheckReturnValue
     public <T extends @Nullable Object> GraphLoop<T> loop(String name, Out<T> first) {
-        return new GraphLoop<>(NodeOptions.named(name), first, Long.MAX_VALUE, Optional.empty());
+        return new GraphLoop<>(GraphBuilder.begin(name), first, Long.MAX_VALUE, Optional.empty());
     }
 
     /** Policies and handlers for several steps together. */
     @CheckReturnValue
     public GraphBlock block(String name) {
-        return new GraphBlock(NodeOptions.named(name), Optional.empty(), Optional.empty());
+        return new GraphBlock(GraphBuilder.begin(name), Optional.empty(), Optional.empty());
     }
 
     /** A step with the signal's name that waits for it. */

@@ -53,6 +53,8 @@
  *
  * <h2>Implementation</h2>
  *
+ * <p>The package also holds the internal classes that stored runs name, and those that need them or the hidden members of its public classes. All others are in subpackages.
+ *
  * <p>Depends on the API and on {@code io.mobula.run}, the engine.
  */
 @NullMarked

@@ -15,6 +15,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.run.host.StepTimeout;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunStore;
+import io.mobula.workflow.io.Spool;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.InetAddress;

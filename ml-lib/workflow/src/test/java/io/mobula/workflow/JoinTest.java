@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
+import io.mobula.workflow.graph.JoinTally;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -118,12 +119,12 @@ class JoinTest {
         assertEquals(
                 expected,
                 Stream.of("oo", "os", "of", "ok", "ss", "sf", "sk", "ff", "fk", "kk")
-                        .filter(ends -> rule.decide(tally(ends)) == Join.Decision.RUN)
+                        .filter(ends -> tally(ends).decide(rule) == JoinTally.Decision.RUN)
                         .collect(Collectors.joining(" ")));
     }
 
-    private static Join.Tally tally(String ends) {
-        return new Join.Tally(count(ends, 'o'), count(ends, 's'), count(ends, 'f'), 0, count(ends, 'k'));
+    private static JoinTally tally(String ends) {
+        return new JoinTally(count(ends, 'o'), count(ends, 's'), count(ends, 'f'), 0, count(ends, 'k'));
     }
 
     private static int count(String ends, char state) {

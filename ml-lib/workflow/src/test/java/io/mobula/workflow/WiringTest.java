@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.workflow.graph.JoinTally;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -81,13 +82,13 @@ class WiringTest {
     })
     void joinRulesDecide(Join rule, String expected) {
         var tallies = List.of(
-                new Join.Tally(1, 1, 0, 0, 0),
-                new Join.Tally(0, 1, 1, 0, 0),
-                new Join.Tally(0, 1, 0, 0, 1),
-                new Join.Tally(0, 0, 1, 0, 0),
-                new Join.Tally(0, 0, 0, 0, 1));
+                new JoinTally(1, 1, 0, 0, 0),
+                new JoinTally(0, 1, 1, 0, 0),
+                new JoinTally(0, 1, 0, 0, 1),
+                new JoinTally(0, 0, 1, 0, 0),
+                new JoinTally(0, 0, 0, 0, 1));
         assertEquals(
                 expected,
-                tallies.stream().map(tally -> rule.decide(tally).name()).collect(Collectors.joining(" ")));
+                tallies.stream().map(tally -> tally.decide(rule).name()).collect(Collectors.joining(" ")));
     }
 }

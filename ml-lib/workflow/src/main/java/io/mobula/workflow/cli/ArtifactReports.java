@@ -6,6 +6,7 @@ import io.mobula.run.view.RunHints;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.ArtifactStatus;
 import io.mobula.workflow.Run;
+import io.mobula.workflow.artifact.ArtifactLineage;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -36,33 +37,33 @@ record ArtifactReports(Console console, boolean json) {
     }
 
     /** @param name selects artifacts; without it, all that no other artifact of the run was made from */
-    void lineage(RunsAccess.Lineage records, RunHints run, Optional<String> name) {
-        List<ArtifactStatus> all = records.ofRun().apply(run.id());
+    void lineage(ArtifactLineage records, RunHints run, Optional<String> name) {
+        List<ArtifactStatus> all = records.artifacts(run.id());
         Set<Artifact.Input> inputs =
                 all.stream().flatMap(artifact -> artifact.inputs().stream()).collect(Collectors.toSet());
         List<ArtifactStatus> roots = all.stream()
-                .filter(artifact ->
-                        name.map(artifact.name()::equals).orElseGet(() -> !inputs.contains(asInput(artifact))))
+                .filter(artifact -> name.map(artifact.name()::equals)
+                        .orElseGet(() -> !inputs.contains(ArtifactLineage.asInput(artifact))))
                 .toList();
         if (name.isPresent() && roots.isEmpty())
             throw new IllegalArgumentException("Run %s has no artifact '%s'. %s lists them"
                     .formatted(run.id(), PrintableText.of(name.get()), run.runs("artifacts")));
         if (json) {
             var found = new LinkedHashSet<ArtifactStatus>();
-            roots.forEach(root -> found.addAll(records.withSources().apply(root)));
+            roots.forEach(root -> found.addAll(records.lineage(root)));
             console.printJson(found);
         } else if (roots.isEmpty()) console.print("Run " + run.id() + " has no artifacts.");
         else printTrees(records, roots);
     }
 
-    private void printTrees(RunsAccess.Lineage records, List<ArtifactStatus> roots) {
+    private void printTrees(ArtifactLineage records, List<ArtifactStatus> roots) {
         var shown = new HashSet<Artifact.Input>();
         var open = new ArrayDeque<Line>();
         roots.forEach(root -> open.add(new Line(root, 0)));
         while (!open.isEmpty()) {
             Line line = open.pop();
             ArtifactStatus artifact = line.artifact();
-            boolean isNew = shown.add(asInput(artifact));
+            boolean isNew = shown.add(ArtifactLineage.asInput(artifact));
             console.print("%s%s  %s  %s  %s%s"
                     .formatted(
                             "  ".repeat(Math.min(line.depth(), MOST_INDENTS)),
@@ -73,7 +74,7 @@ record ArtifactReports(Console console, boolean json) {
                             isNew || artifact.inputs().isEmpty() ? "" : "  (inputs above)"));
             if (isNew)
                 for (Artifact.Input input : artifact.inputs().reversed())
-                    open.push(new Line(records.resolve().apply(input), line.depth() + 1));
+                    open.push(new Line(records.resolve(input), line.depth() + 1));
         }
     }
 
@@ -86,9 +87,5 @@ record ArtifactReports(Console console, boolean json) {
         if (bytes < 1024) return bytes + " B";
         int unit = (63 - Long.numberOfLeadingZeros(bytes)) / 10;
         return String.format(Locale.ROOT, "%.1f %siB", bytes / Math.pow(1024, unit), "KMGTPE".charAt(unit - 1));
-    }
-
-    private static Artifact.Input asInput(ArtifactStatus of) {
-        return new Artifact.Input(of.name(), of.sha256(), of.sizeBytes(), of.location(), of.run(), of.step());
     }
 }

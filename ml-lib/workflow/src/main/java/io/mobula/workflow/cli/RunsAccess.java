@@ -2,13 +2,9 @@ package io.mobula.workflow.cli;
 
 import io.mobula.run.RunClient;
 import io.mobula.run.log.RunCommand;
-import io.mobula.workflow.Artifact;
-import io.mobula.workflow.ArtifactStatus;
 import io.mobula.workflow.Comparison;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.WorkflowException;
-import java.util.List;
-import java.util.function.Function;
 
 /** The operations that {@code mobula runs} needs, and that the package of workflows does not make public. */
 public interface RunsAccess {
@@ -21,16 +17,4 @@ public interface RunsAccess {
 
     /** Compares the run with the code that is registered under the name of its workflow. */
     Comparison compareWithRegistered(RunClient client, String id);
-
-    Lineage lineage(RunClient client);
-
-    /**
-     * Look-ups that read the events of each run only once.
-     *
-     * @param withSources gives an artifact and all that it was made from
-     */
-    record Lineage(
-            Function<String, List<ArtifactStatus>> ofRun,
-            Function<ArtifactStatus, List<ArtifactStatus>> withSources,
-            Function<Artifact.Input, ArtifactStatus> resolve) {}
 }

@@ -12,6 +12,7 @@ import io.mobula.run.view.Words;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.RunStatus;
 import io.mobula.workflow.Workflows;
+import io.mobula.workflow.artifact.ArtifactLineage;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -108,7 +109,7 @@ public record RunsActions(Console console, RunsAccess access) {
             @Option(names = "--json", description = Actions.JSON) boolean json) {
         RunReports reports = connect();
         new ArtifactReports(console, json)
-                .lineage(access.lineage(reports.client()), reports.hints(reports.find(id)), name);
+                .lineage(new ArtifactLineage(reports.client().store()), reports.hints(reports.find(id)), name);
     }
 
     @Command(name = "workflows", description = "List the registered workflows.")

@@ -1,4 +1,4 @@
-/** Helpers of steps, artifacts and graphs that need only the public API of workflows. Internal. */
+/** The waits for signals and runs, and the map in which public records carry large contents. Internal. */
 @NullMarked
 package io.mobula.workflow.internal;
 

@@ -1,4 +1,4 @@
-package io.mobula.workflow;
+package io.mobula.workflow.graph;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,14 +17,14 @@ import java.util.Set;
  * @param outer the ids of the nodes outside that are used here
  * @param essential the ids of the nodes whose failure makes the subgraph fail, whatever the other nodes do
  */
-record Subgraph(
+public record Subgraph(
         List<String> parameters,
         List<GraphNode> nodes,
         Map<String, List<Integer>> dependents,
         Set<String> outer,
         Set<String> essential,
         String result) {
-    static Subgraph of(List<String> parameters, List<GraphNode> nodes, String result) {
+    public static Subgraph of(List<String> parameters, List<GraphNode> nodes, String result) {
         var dependents = new HashMap<String, List<Integer>>();
         var outer = new LinkedHashSet<String>();
         for (int position = 0; position < nodes.size(); position++) {
@@ -43,7 +43,7 @@ record Subgraph(
                     || Objects.requireNonNull(dependents.get(node.id())).isEmpty()) essential.add(node.id());
             if (!essential.contains(node.id())) continue;
             essential.addAll(node.constants());
-            if (node.options().join().failsWithAnyDependency()) essential.addAll(node.steps());
+            if (JoinTally.failsWithAnyDependency(node.options().join())) essential.addAll(node.steps());
         }
         return new Subgraph(parameters, nodes, dependents, outer, essential, result);
     }

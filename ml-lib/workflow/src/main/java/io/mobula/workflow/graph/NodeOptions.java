@@ -1,14 +1,15 @@
-package io.mobula.workflow;
+package io.mobula.workflow.graph;
 
 import io.mobula.api.spi.Body;
 import io.mobula.run.exec.Policy;
-import io.mobula.run.log.StepPaths;
+import io.mobula.workflow.Join;
+import io.mobula.workflow.Out;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The options that all steps of a graph have. */
-record NodeOptions(
+public record NodeOptions(
         String name,
         Policy policy,
         List<Out<?>> after,
@@ -16,38 +17,33 @@ record NodeOptions(
         Optional<Body> when,
         Optional<Out<?>> poolKey,
         List<Out<?>> files) {
-    /** The options of a step whose wiring has begun. */
-    static NodeOptions named(String name) {
-        GraphBuilder.current().announce(StepPaths.checkName(name));
-        return plain(name);
-    }
 
-    static NodeOptions plain(String name) {
+    public static NodeOptions plain(String name) {
         return new NodeOptions(
                 name, Policy.NONE, List.of(), Join.ALL_SUCCEEDED, Optional.empty(), Optional.empty(), List.of());
     }
 
-    NodeOptions withPolicy(Policy next) {
+    public NodeOptions withPolicy(Policy next) {
         return new NodeOptions(name, next, after, join, when, poolKey, files);
     }
 
-    NodeOptions alsoAfter(List<Out<?>> steps) {
+    public NodeOptions alsoAfter(List<Out<?>> steps) {
         return new NodeOptions(name, policy, joined(after, steps), join, when, poolKey, files);
     }
 
-    NodeOptions withJoin(Join rule) {
+    public NodeOptions withJoin(Join rule) {
         return new NodeOptions(name, policy, after, rule, when, poolKey, files);
     }
 
-    NodeOptions withCondition(Body condition) {
+    public NodeOptions withCondition(Body condition) {
         return new NodeOptions(name, policy, after, join, Optional.of(condition), poolKey, files);
     }
 
-    NodeOptions withPoolKey(Out<?> key) {
+    public NodeOptions withPoolKey(Out<?> key) {
         return new NodeOptions(name, policy, after, join, when, Optional.of(key), files);
     }
 
-    NodeOptions alsoReading(Out<?> path) {
+    public NodeOptions alsoReading(Out<?> path) {
         return new NodeOptions(name, policy, after, join, when, poolKey, joined(files, List.of(path)));
     }
 

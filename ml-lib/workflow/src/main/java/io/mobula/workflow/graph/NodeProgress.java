@@ -1,9 +1,10 @@
-package io.mobula.workflow;
+package io.mobula.workflow.graph;
 
 import io.mobula.run.exec.LocalSteps;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.StepFailure;
 import io.mobula.run.log.StepPaths;
+import io.mobula.workflow.Join;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,20 +20,20 @@ import java.util.stream.Stream;
 final class NodeProgress {
     final GraphNode node;
     final Scope scope;
-    Join.Decision decision = Join.Decision.WAIT;
+    JoinTally.Decision decision = JoinTally.Decision.WAIT;
 
     private final Map<String, NodeEnd> seen = new LinkedHashMap<>();
     private final Optional<String> earlierWinner;
-    private Join.Tally steps;
+    private JoinTally steps;
     private int openConstants;
     private boolean constantFailed;
 
     NodeProgress(GraphNode node, Scope scope) {
         this.node = node;
         this.scope = scope;
-        this.steps = Join.Tally.ofOpen(node.steps().size());
+        this.steps = JoinTally.ofOpen(node.steps().size());
         this.openConstants = node.constants().size();
-        this.earlierWinner = rule().isEarly()
+        this.earlierWinner = JoinTally.isEarly(rule())
                 ? LocalSteps.recall(scope, winnerPath()).filter(node.steps()::contains)
                 : Optional.empty();
     }
@@ -50,9 +51,9 @@ final class NodeProgress {
     /** Returns whether the node is due now. */
     boolean decide() {
         if (openConstants > 0 || !earlierWinner.map(seen::containsKey).orElse(true)) return false;
-        decision = constantFailed ? Join.Decision.FAIL : rule().decide(steps);
-        if (decision == Join.Decision.WAIT) return false;
-        if (decision == Join.Decision.RUN && rule().isEarly()) keepOnlyWinner();
+        decision = constantFailed ? JoinTally.Decision.FAIL : steps.decide(rule());
+        if (decision == JoinTally.Decision.WAIT) return false;
+        if (decision == JoinTally.Decision.RUN && JoinTally.isEarly(rule())) keepOnlyWinner();
         seen.values().forEach(end -> scope.follow(end.scope()));
         return true;
     }
@@ -64,8 +65,8 @@ final class NodeProgress {
 
     /** The end of the node after this failure. A derived value stands for the steps that it reads, and ends as they do. */
     NodeEnd failedWith(StepFailure failure) {
-        boolean isUpstream =
-                decision == Join.Decision.FAIL && (node.kind().isPresent() || (steps.failed() == 0 && !constantFailed));
+        boolean isUpstream = decision == JoinTally.Decision.FAIL
+                && (node.kind().isPresent() || (steps.failed() == 0 && !constantFailed));
         return new NodeEnd(scope, Optional.empty(), Optional.of(failure), isUpstream);
     }
 
@@ -88,7 +89,10 @@ final class NodeProgress {
     private boolean meetsRule(String id) {
         return rule() != Join.ALWAYS
                 && node.steps().contains(id)
-                && rule().decide(Objects.requireNonNull(seen.get(id)).count(Join.Tally.ofOpen(1))) == Join.Decision.RUN;
+                && Objects.requireNonNull(seen.get(id))
+                                .count(JoinTally.ofOpen(1))
+                                .decide(rule())
+                        == JoinTally.Decision.RUN;
     }
 
     private Join rule() {

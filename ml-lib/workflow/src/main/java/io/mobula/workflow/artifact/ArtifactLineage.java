@@ -1,4 +1,4 @@
-package io.mobula.workflow;
+package io.mobula.workflow.artifact;
 
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.ArtifactUse.Origin;
@@ -6,6 +6,9 @@ import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunHistory;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.StepHistory;
+import io.mobula.workflow.Artifact;
+import io.mobula.workflow.ArtifactStatus;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,30 +20,30 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads from the journal which artifacts the steps of runs have saved and read. It reads each run once. */
-final class ArtifactLineage {
+public final class ArtifactLineage {
     private final RunStore store;
     private final Map<String, Map<Artifact.Input, ArtifactStatus>> runs = new HashMap<>();
 
-    ArtifactLineage(RunStore store) {
+    public ArtifactLineage(RunStore store) {
         this.store = store;
     }
 
-    List<ArtifactStatus> artifacts(String run) {
+    public List<ArtifactStatus> artifacts(String run) {
         return List.copyOf(ofRun(run).values());
     }
 
     /** The artifact and its ancestors, the nearest first. */
-    List<ArtifactStatus> lineage(ArtifactStatus artifact) {
-        var found = new LinkedHashMap<>(Map.of(artifact.asInput(), artifact));
+    public List<ArtifactStatus> lineage(ArtifactStatus artifact) {
+        var found = new LinkedHashMap<>(Map.of(asInput(artifact), artifact));
         for (var open = new ArrayDeque<>(artifact.inputs()); !open.isEmpty(); ) {
             ArtifactStatus next = resolve(open.remove());
-            if (found.putIfAbsent(next.asInput(), next) == null) open.addAll(next.inputs());
+            if (found.putIfAbsent(asInput(next), next) == null) open.addAll(next.inputs());
         }
         return List.copyOf(found.values());
     }
 
     /** Finds the record of an input. If its run no longer has it, the result lists no inputs. */
-    ArtifactStatus resolve(Artifact.Input input) {
+    public ArtifactStatus resolve(Artifact.Input input) {
         return Optional.ofNullable(ofRun(input.run()).get(input)).orElseGet(() -> status(input, false, List.of()));
     }
 
@@ -70,11 +73,11 @@ final class ArtifactLineage {
             for (ArtifactUse use : ofStep) {
                 Origin origin = savers.getOrDefault(identity(use), use.origin());
                 if (!use.isRead()) saved.add(use);
-                else if (!origin.equals(new Origin(run, path))) inputs.add(Artifact.Input.of(use, origin));
+                else if (!origin.equals(new Origin(run, path))) inputs.add(input(use, origin));
             }
             List<Artifact.Input> shared = List.copyOf(inputs);
             for (ArtifactUse use : saved) {
-                var own = Artifact.Input.of(use, new Origin(run, path));
+                var own = input(use, new Origin(run, path));
                 artifacts.put(own, status(own, success.cached(), shared));
                 savers.put(identity(use), new Origin(run, path));
             }
@@ -89,5 +92,22 @@ final class ArtifactLineage {
     private static ArtifactStatus status(Artifact.Input of, boolean cached, List<Artifact.Input> inputs) {
         return new ArtifactStatus(
                 of.name(), of.sha256(), of.sizeBytes(), of.location(), of.run(), of.step(), cached, inputs);
+    }
+
+    /** An artifact that a step has used, as the input of another one. */
+    public static Artifact.Input input(ArtifactUse use, Origin origin) {
+        return new Artifact.Input(
+                use.name(), use.sha256(), use.sizeBytes(), use.location(), origin.run(), origin.step());
+    }
+
+    public static Artifact.Input asInput(ArtifactStatus of) {
+        return new Artifact.Input(of.name(), of.sha256(), of.sizeBytes(), of.location(), of.run(), of.step());
+    }
+
+    /** The step that the store names as the producer of an artifact. */
+    public static Origin origin(Artifact<?> artifact) throws IOException {
+        return artifact.producer()
+                .map(producer -> new Origin(producer.run(), producer.step()))
+                .orElse(Origin.UNKNOWN);
     }
 }

@@ -1,11 +1,12 @@
-package io.mobula.workflow;
+package io.mobula.workflow.graph;
 
-import io.mobula.api.spi.Body;
 import io.mobula.run.asset.Producer;
 import io.mobula.run.exec.TaskAssets;
 import io.mobula.run.log.StepPaths;
+import io.mobula.workflow.Graph;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Infers the inputs of the steps of a graph that produce assets. A step passes on the assets that it produces; a step that
@@ -21,7 +23,7 @@ import java.util.function.Consumer;
  *
  * <p>Thread safety: one thread wires it and calls {@link #infer}; afterwards any thread may read.
  */
-final class AssetFlow {
+public final class AssetFlow {
     /**
      * The wiring of a step.
      *
@@ -30,7 +32,8 @@ final class AssetFlow {
     private record Wired(List<String> uses, List<Subgraph> parts) {}
 
     private final Map<String, Wired> steps = new HashMap<>();
-    private final Map<String, DeclaredAssets> declared = new HashMap<>();
+    private final Set<String> producers = new HashSet<>();
+    private final Set<String> readers = new HashSet<>();
     private final List<Consumer<Map<String, String>>> code = new ArrayList<>();
 
     /** For each node, the entries with the versions that it passes on, such as {@code load!made}. */
@@ -38,25 +41,26 @@ final class AssetFlow {
 
     private final Map<String, Set<String>> received = new HashMap<>();
 
-    void addStep(String id, List<String> uses, List<Subgraph> parts) {
+    public void addStep(String id, List<String> uses, List<Subgraph> parts) {
         steps.put(id, new Wired(uses, parts));
     }
 
-    void addTask(String id, DeclaredAssets assets, Body body) {
-        if (assets.equals(DeclaredAssets.NONE)) return;
-        declared.put(id, assets);
-        code.add(all ->
-                assets.outputs(body).forEach(output -> all.put(Producer.codeKey(id, output.name()), output.code())));
+    public void addProducer(String id, Supplier<List<TaskAssets.Output>> outputs) {
+        producers.add(id);
+        code.add(all -> outputs.get().forEach(output -> all.put(Producer.codeKey(id, output.name()), output.code())));
     }
 
-    void addWorkflow(String id, Workflow<?, ?> inner) {
-        code.add(all ->
-                inner.program().assetCode().forEach((key, version) -> all.put(StepPaths.child(id, key), version)));
+    public void addReader(String id) {
+        readers.add(id);
+    }
+
+    public void addWorkflow(String id, Supplier<Map<String, String>> innerCode) {
+        code.add(all -> innerCode.get().forEach((key, version) -> all.put(StepPaths.child(id, key), version)));
     }
 
     /** Call it when the whole graph is wired. */
-    void infer(Subgraph root) {
-        if (!declared.isEmpty()) walk(root, Set.of());
+    public void infer(Subgraph root) {
+        if (!producers.isEmpty()) walk(root, Set.of());
     }
 
     /**
@@ -64,15 +68,15 @@ final class AssetFlow {
      *
      * @param path the step's path in its run, which is longer than its id within an inner workflow
      */
-    List<String> sources(String id, String path) {
+    public List<String> sources(String id, String path) {
         if (!received.containsKey(id)) return List.of();
         String label = StepPaths.label(path);
         String outer = label.substring(0, label.length() - id.length());
         return received.get(id).stream().map(entry -> outer + entry).toList();
     }
 
-    /** See {@link WorkflowProgram#assetCode}. */
-    Map<String, String> code() {
+    /** The version of the code of each step that produces an asset, by {@link Producer#codeKey}. */
+    public Map<String, String> code() {
         var all = new TreeMap<String, String>();
         code.forEach(step -> step.accept(all));
         return all;
@@ -92,12 +96,11 @@ final class AssetFlow {
     }
 
     private Set<String> afterStep(String id, Set<String> in) {
-        DeclaredAssets assets = declared.getOrDefault(id, DeclaredAssets.NONE);
-        if (!assets.produces().isEmpty()) {
+        if (producers.contains(id)) {
             received.put(id, in);
             return Set.of(id + TaskAssets.MADE);
         }
-        if (!assets.reads().isEmpty()) in.add(id + TaskAssets.READ);
+        if (readers.contains(id)) in.add(id + TaskAssets.READ);
         return in;
     }
 

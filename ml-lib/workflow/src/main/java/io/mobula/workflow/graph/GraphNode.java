@@ -1,10 +1,13 @@
-package io.mobula.workflow;
+package io.mobula.workflow.graph;
 
+import io.mobula.run.exec.Scope;
 import io.mobula.run.log.Value;
+import io.mobula.workflow.Graph;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -14,16 +17,16 @@ import java.util.function.Function;
  * @param kind empty for a derived value
  * @param steps the nodes that it reads or waits for and that its join rule counts
  * @param constants the nodes that it reads and that depend on no step, such as a part of the input
- * @param action gives the result; empty if the step is skipped
+ * @param action gets the ends of the nodes that it may read, and gives the result; empty if the step is skipped
  */
-record GraphNode(
+public record GraphNode(
         String id,
         NodeOptions options,
         Optional<Graph.Kind> kind,
         Set<String> steps,
         Set<String> constants,
-        Function<NodeCall, Optional<Value>> action) {
-    List<String> dependencies() {
+        BiFunction<Scope, Function<String, NodeEnd>, Optional<Value>> action) {
+    public List<String> dependencies() {
         var all = new ArrayList<>(constants);
         all.addAll(steps);
         return all;

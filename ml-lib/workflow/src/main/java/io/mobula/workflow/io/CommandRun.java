@@ -1,4 +1,4 @@
-package io.mobula.workflow;
+package io.mobula.workflow.io;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,7 +6,11 @@ import io.mobula.api.Secret;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.run.host.KeptFolders;
 import io.mobula.run.host.ProcessGroup;
-import io.mobula.workflow.internal.CommandOutput;
+import io.mobula.workflow.Artifact;
+import io.mobula.workflow.Command;
+import io.mobula.workflow.Content;
+import io.mobula.workflow.StepContext;
+import io.mobula.workflow.internal.MapWithContents;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** One attempt of a {@link Command}. */
-final class CommandRun {
+public final class CommandRun {
     private static final Duration POLL = Duration.ofMillis(10);
 
     /** The time that children such as {@code tee} get to finish the standard output after the program has ended. */
@@ -56,11 +60,15 @@ final class CommandRun {
         this.outputFile = Files.createFile(group.folder().resolve("output"));
     }
 
-    /** @param secrets the name of the secret for each variable */
-    static Command.Result run(Command command, Map<String, String> secrets) throws IOException, InterruptedException {
+    /**
+     * @param files the component of the command, whose accessor would copy large files into the heap
+     * @param secrets the name of the secret for each variable
+     */
+    public static Command.Result run(Command command, Map<String, byte[]> files, Map<String, String> secrets)
+            throws IOException, InterruptedException {
         try (var group = ProcessGroup.open()) {
             var run = new CommandRun(command, group);
-            command.writeInputs(run.folder);
+            run.writeInputs(files);
             try {
                 run.execute(run.builder(secrets));
                 return run.result();
@@ -180,14 +188,22 @@ final class CommandRun {
     }
 
     private Command.Result result() throws IOException {
-        var written = new TreeMap<String, Content>();
-        for (String name : command.outputs()) written.put(name, Content.of(writtenFile(name)));
+        var small = new TreeMap<String, byte[]>();
+        var large = new TreeMap<String, Content>();
+        for (String name : command.outputs()) {
+            Content content = Content.of(writtenFile(name));
+            if (content.isSmall()) small.put(name, content.bytes());
+            else large.put(name, content);
+        }
         var saved = new TreeMap<String, Artifact<byte[]>>();
         for (var output : command.outputArtifacts().entrySet()) {
             String name = output.getKey();
-            saved.put(name, output.getValue().saveFile(Command.artifactName(name), writtenFile(name)));
+            saved.put(name, output.getValue().saveFile(artifactName(name), writtenFile(name)));
         }
-        return Command.Result.of(Content.take(outputFile), written, saved);
+        Content output = Spool.take(outputFile);
+        boolean isText = output.isSmall() && output.isText(UTF_8);
+        Optional<Content> raw = isText ? Optional.empty() : Optional.of(output);
+        return new Command.Result(isText ? output.text() : "", MapWithContents.of(small, large, raw), saved);
     }
 
     private Path writtenFile(String name) throws IOException {
@@ -206,5 +222,22 @@ final class CommandRun {
         } catch (IOException notKept) {
             failure.addSuppressed(notKept);
         }
+    }
+
+    /** Writes the files and the artifacts into the program's folder. */
+    private void writeInputs(Map<String, byte[]> files) throws IOException {
+        for (var file : MapWithContents.entries(files).entrySet())
+            Files.write(inputFile(file.getKey()), file.getValue());
+        for (var file : MapWithContents.files(files).entrySet()) file.getValue().copyTo(inputFile(file.getKey()));
+        for (var file : command.inputArtifacts().entrySet()) file.getValue().copyTo(inputFile(file.getKey()));
+    }
+
+    private Path inputFile(String name) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return folder.resolve(name);
+    }
+
+    public static String artifactName(String file) {
+        return Path.of(file).normalize().getFileName().toString();
     }
 }

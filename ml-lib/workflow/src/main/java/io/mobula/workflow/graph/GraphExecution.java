@@ -1,4 +1,4 @@
-package io.mobula.workflow;
+package io.mobula.workflow.graph;
 
 import io.mobula.run.exec.FailureGuard;
 import io.mobula.run.exec.LocalSteps;
@@ -6,6 +6,7 @@ import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.StepFailure;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
+import io.mobula.workflow.Join;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ import java.util.function.Function;
  * One execution of a subgraph. A node gets a thread when its join rule has decided; a thread that ends a node continues
  * with one of those that this makes due.
  */
-final class GraphExecution {
+public final class GraphExecution {
     private final FailureGuard guard;
     private final Scope scope;
     private final Subgraph graph;
@@ -40,7 +41,8 @@ final class GraphExecution {
     }
 
     /** Runs all nodes. Fails if the result has failed, or a node whose failure no other node has handled. */
-    static Optional<Value> run(Scope scope, Subgraph graph, Function<String, NodeEnd> outer, List<Value> arguments) {
+    public static Optional<Value> run(
+            Scope scope, Subgraph graph, Function<String, NodeEnd> outer, List<Value> arguments) {
         return FailureGuard.around(scope, guard -> new GraphExecution(guard, graph, outer, arguments).run());
     }
 
@@ -118,24 +120,18 @@ final class GraphExecution {
     }
 
     private Optional<Value> execute(NodeProgress progress) {
-        if (progress.decision == Join.Decision.FAIL) throw StepFailure.combine(scope.path(), progress.failures());
+        if (progress.decision == JoinTally.Decision.FAIL) throw StepFailure.combine(scope.path(), progress.failures());
         NodeOptions options = progress.node.options();
         String path = StepPaths.child(scope.path(), options.name());
-        var call =
-                new NodeCall(progress.scope, id -> progress.hides(id) ? NodeEnd.of(scope, Optional.empty()) : end(id));
-        if (progress.decision == Join.Decision.SKIP) {
+
+        if (progress.decision == JoinTally.Decision.SKIP) {
             if (progress.node.kind().isPresent())
                 LocalSteps.skip(progress.scope, path, "its rule " + options.join() + " is not met");
             return Optional.empty();
         }
-        if (options.when().isPresent()
-                && !call.test(path + "!when", options.when().get())) {
-            LocalSteps.skip(progress.scope, path, "its condition is false");
-            return Optional.empty();
-        }
-        NodeCall own = options.poolKey().map(call::withPoolKey).orElse(call);
-        for (Out<?> file : options.files()) own = own.withFile(file);
-        return progress.node.action().apply(own);
+        return progress.node
+                .action()
+                .apply(progress.scope, id -> progress.hides(id) ? NodeEnd.of(scope, Optional.empty()) : end(id));
     }
 
     /** Returns the nodes that this end makes due. */
@@ -146,7 +142,7 @@ final class GraphExecution {
         var due = new ArrayList<NodeProgress>();
         for (int position : graph.dependentsOf(id)) {
             NodeProgress dependent = nodes.get(position);
-            if (dependent.decision != Join.Decision.WAIT) continue;
+            if (dependent.decision != JoinTally.Decision.WAIT) continue;
             dependent.count(id, end);
             if (dependent.decide()) due.add(dependent);
         }

@@ -1,4 +1,4 @@
-package io.mobula.workflow.internal;
+package io.mobula.workflow.artifact;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,8 @@
-package io.mobula.workflow;
+package io.mobula.workflow.io;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.workflow.Content;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -17,7 +18,7 @@ import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
 /** Applies the headers that say how the body of an HTTP message is compressed and encoded. */
-final class HttpBody {
+public final class HttpBody {
     private static final Pattern CHARSET = Pattern.compile("(?i);\\s*charset\\s*=\\s*[\"']?([^\"';\\s]+)");
     private static final List<String> KNOWN_CODINGS = List.of("gzip", "x-gzip", "deflate");
     private static final int PIECE_BYTES = 1 << 16;
@@ -26,7 +27,7 @@ final class HttpBody {
     private HttpBody() {}
 
     /** Reads an answer, and undoes its {@code Content-Encoding} if that is gzip or deflate. */
-    static Content read(InputStream body, Map<String, List<String>> headers) throws IOException {
+    public static Content read(InputStream body, Map<String, List<String>> headers) throws IOException {
         Content content = Spool.read(body, "The answer");
         if (content.sizeBytes() == 0 || unknownCoding(headers).isPresent()) return content;
         for (String coding : codings(headers).reversed())
@@ -68,7 +69,7 @@ final class HttpBody {
     }
 
     /** Throws {@link IllegalStateException} if the answer is not valid text in the charset that it declares. */
-    static String text(Content body, Map<String, List<String>> headers) {
+    public static String text(Content body, Map<String, List<String>> headers) {
         if (body.sizeBytes() == 0) return "";
         unknownCoding(headers).ifPresent(coding -> {
             throw new IllegalStateException("The answer is compressed with " + coding + ", and only gzip and deflate"
@@ -78,7 +79,7 @@ final class HttpBody {
     }
 
     /** The declared charset, or else UTF-8. Throws {@link IllegalStateException} if Java does not know it. */
-    static Charset charset(String contentType) {
+    public static Charset charset(String contentType) {
         Matcher declared = CHARSET.matcher(contentType);
         try {
             return declared.find() ? Charset.forName(declared.group(1)) : UTF_8;

@@ -1,39 +1,40 @@
-package io.mobula.workflow;
+package io.mobula.workflow.artifact;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse.Origin;
 import io.mobula.run.log.RunHistory;
 import io.mobula.run.log.RunStore;
+import io.mobula.workflow.Artifact;
+import io.mobula.workflow.ArtifactStatus;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The exceptions for an artifact that cannot be read. They name the command that makes it again. */
-final class ArtifactErrors {
+/** The messages for an artifact that cannot be read. They name the command that makes it again. */
+public final class ArtifactErrors {
     private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./-]+");
 
     private ArtifactErrors() {}
 
-    static WorkflowException missing(Artifact<?> artifact) {
+    public static String missing(Artifact<?> artifact, boolean isInFolder) {
         boolean onCluster = ArtifactTracker.find()
                 .filter(step -> !step.values().storage().isEmbedded())
                 .isPresent();
-        String cause = onCluster && artifact.store() instanceof FolderStore
+        String cause = onCluster && isInFolder
                 ? "does not exist on this machine. If the cluster has several, they must all share that folder"
                 : "does not exist";
-        return error(WorkflowException.Code.ARTIFACT_MISSING, artifact, "missing", cause);
+        return message(artifact, "missing", cause);
     }
 
-    static WorkflowException damaged(Artifact<?> artifact) {
-        return error(WorkflowException.Code.ARTIFACT_DAMAGED, artifact, "damaged", "has changed since it was saved");
+    public static String damaged(Artifact<?> artifact) {
+        return message(artifact, "damaged", "has changed since it was saved");
     }
 
-    private static WorkflowException error(
-            WorkflowException.Code code, Artifact<?> artifact, String state, String cause) {
+    private static String message(Artifact<?> artifact, String state, String cause) {
         String message = "Artifact %s is %s: %s %s. %s"
                 .formatted(artifact.name(), state, artifact.location(), cause, remedy(artifact));
-        return new WorkflowException(code, PrintableText.of(message));
+        return PrintableText.of(message);
     }
 
     private static String remedy(Artifact<?> artifact) {
@@ -58,7 +59,7 @@ final class ArtifactErrors {
 
     private static Origin origin(Artifact<?> artifact) {
         try {
-            return artifact.origin();
+            return ArtifactLineage.origin(artifact);
         } catch (IOException unreadable) {
             return Origin.UNKNOWN;
         }

@@ -1,4 +1,4 @@
-package io.mobula.workflow;
+package io.mobula.workflow.graph;
 
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.StepFailure;
@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param scope the scope in which the node ran
  * @param isUpstreamFailure whether the step did not run, and only passes on the failure of an earlier one
  */
-record NodeEnd(Scope scope, Optional<Value> value, Optional<StepFailure> failure, boolean isUpstreamFailure) {
+public record NodeEnd(Scope scope, Optional<Value> value, Optional<StepFailure> failure, boolean isUpstreamFailure) {
     static NodeEnd of(Scope scope, Optional<Value> value) {
         return new NodeEnd(scope, value, Optional.empty(), false);
     }
@@ -22,13 +22,13 @@ record NodeEnd(Scope scope, Optional<Value> value, Optional<StepFailure> failure
         return value.isEmpty() && failure.isEmpty();
     }
 
-    Optional<Value> orThrow() {
+    public Optional<Value> orThrow() {
         if (failure.isPresent()) throw failure.get();
         return value;
     }
 
     /** This end as a body sees it. */
-    Ending asInput(String node) {
+    public Ending asInput(String node) {
         if (value.isPresent()) return new Ending.Succeeded(value.get());
         return new Ending.Failed(
                 failure.map(StepFailure::failure)
@@ -40,9 +40,9 @@ record NodeEnd(Scope scope, Optional<Value> value, Optional<StepFailure> failure
     }
 
     /** The tally after one of its open dependencies has ended like this. */
-    Join.Tally count(Join.Tally before) {
+    public JoinTally count(JoinTally before) {
 
-        return new Join.Tally(
+        return new JoinTally(
                 before.open() - 1,
                 before.succeeded() + (value.isPresent() ? 1 : 0),
                 before.failed() + (failure.isPresent() && !isUpstreamFailure ? 1 : 0),

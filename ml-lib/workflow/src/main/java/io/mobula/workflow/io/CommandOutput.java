@@ -1,4 +1,4 @@
-package io.mobula.workflow.internal;
+package io.mobula.workflow.io;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -15,7 +15,7 @@ import java.util.Locale;
  * Prints the output of a running program as that of the task, with its secrets masked. The standard output is read from
  * the file that becomes the result, so nothing here changes the result. Confined to the task's thread.
  */
-public final class CommandOutput implements AutoCloseable {
+final class CommandOutput implements AutoCloseable {
     /** More standard output is data, of which the log shows only the end. */
     private static final long MAX_SHOWN_BYTES = 64L << 20;
 
@@ -36,13 +36,13 @@ public final class CommandOutput implements AutoCloseable {
     private final MaskedStream shownErrors = new MaskedStream(new Sink(this::showErrors));
     private long outputBytes;
 
-    public CommandOutput(Path output, InputStream errors) throws IOException {
+    CommandOutput(Path output, InputStream errors) throws IOException {
         this.output = new RandomAccessFile(output.toFile(), "r");
         this.errors = errors;
     }
 
     /** Prints a piece of the new output without blocking. Returns whether there was any. */
-    public boolean show() throws IOException {
+    boolean show() throws IOException {
         boolean printed = outputBytes < MAX_SHOWN_BYTES && copyOutput();
         int warned = errors.readNBytes(piece, 0, Math.min(piece.length, errors.available()));
         shownErrors.write(piece, 0, warned);
@@ -68,7 +68,7 @@ public final class CommandOutput implements AutoCloseable {
     }
 
     /** The end of the standard error, for a message. */
-    public String lastErrors() {
+    String lastErrors() {
         return (errorTail.dropped() > 0 ? "…" : "") + new String(errorTail.toBytes(), UTF_8);
     }
 

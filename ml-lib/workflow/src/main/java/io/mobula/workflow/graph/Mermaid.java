@@ -1,4 +1,4 @@
-package io.mobula.workflow.internal;
+package io.mobula.workflow.graph;
 
 import io.mobula.run.log.StepPaths;
 import io.mobula.workflow.Graph;
