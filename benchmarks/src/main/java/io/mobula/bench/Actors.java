@@ -31,10 +31,7 @@ public final class Actors {
             return;
         }
         int nodes = arguments.length > 0 ? Integer.parseInt(arguments[0]) : NODES;
-        try (LocalCluster cluster = LocalCluster.start(nodes, CPUS_OF_NODE);
-                ChildProcess driver = ChildProcess.java(Actors.class, cluster.environment())) {
-            for (var line = driver.line(); line.isPresent(); line = driver.line()) System.out.println(line.get());
-        }
+        LocalCluster.runAndPrint(nodes, CPUS_OF_NODE, Actors.class);
     }
 
     private static void measure() {
@@ -71,7 +68,7 @@ public final class Actors {
                     throw new IllegalStateException("Actor " + (first + i) + " answered " + answer);
             }
         }
-        double perSecond = count / ((System.nanoTime() - began) / 1e9);
+        double perSecond = count / Timing.secondsSince(began);
         List<ObjectRef<Void>> ends = actors.stream().map(ActorHandle::stop).toList();
         ends.forEach(ObjectRef::get);
         return perSecond;

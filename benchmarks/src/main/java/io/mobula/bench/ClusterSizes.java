@@ -48,12 +48,12 @@ public final class ClusterSizes {
     private static long measure(int nodes, String[] options, Console console) throws IOException, InterruptedException {
         long begunNanos = System.nanoTime();
         try (var cluster = LocalCluster.start(nodes, 1, Map.of(), options)) {
-            double startSeconds = secondsSince(begunNanos);
+            double startSeconds = Timing.secondsSince(begunNanos);
             List<SupervisorState.Node> before = cluster.nodes();
             try (Mobula mobula = Mobula.connect(cluster.options())) {
                 long submitNanos = System.nanoTime();
                 Set<Long> hosts = runTasks(mobula);
-                double taskSeconds = secondsSince(submitNanos);
+                double taskSeconds = Timing.secondsSince(submitNanos);
                 double mebibytes = ProcessMemory.idle(List.of(cluster.process()));
                 // A dead node or executor ends, so its process id shows the death.
                 var pids = new HashSet<>(hosts);
@@ -82,9 +82,5 @@ public final class ClusterSizes {
         for (int i = 0; i < TASKS; i++)
             refs.add(mobula.submit(() -> ProcessHandle.current().pid()));
         return new HashSet<>(mobula.getAll(refs));
-    }
-
-    private static double secondsSince(long nanos) {
-        return (System.nanoTime() - nanos) / 1e9;
     }
 }

@@ -1,12 +1,11 @@
 package io.mobula.bench;
 
+import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** A temporary folder on a disk. Closing it deletes the folder. */
 record DiskFolder(Path path) implements AutoCloseable {
@@ -24,14 +23,8 @@ record DiskFolder(Path path) implements AutoCloseable {
                 + " is a writable folder on a disk. Name one with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=FOLDER");
     }
 
-    static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(file);
-        }
-    }
-
     @Override
     public void close() throws IOException {
-        delete(path);
+        FileTrees.delete(path);
     }
 }

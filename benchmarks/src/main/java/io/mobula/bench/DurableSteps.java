@@ -90,7 +90,7 @@ final class DurableSteps {
         long start = System.nanoTime();
         do {
             values.add(run.getAsDouble());
-        } while ((System.nanoTime() - start) / 1e9 < seconds);
+        } while (Timing.secondsSince(start) < seconds);
         return Spread.of(values).median();
     }
 
@@ -98,7 +98,7 @@ final class DurableSteps {
     static double fanOutRate(Workflows workflows, int steps) {
         long start = System.nanoTime();
         List<Integer> items = workflows.start(FAN_OUT, steps).result();
-        double seconds = (System.nanoTime() - start) / 1e9;
+        double seconds = Timing.secondsSince(start);
         checkItems(items, steps);
         return steps / seconds;
     }

@@ -49,7 +49,7 @@ final class DurableSweeps {
         var results = tuner.fit(mobula, name, (point, trial) -> {
             for (int step = trial.iteration(); step < REPORTS; step++) trial.report(new Metrics(step, point.x()));
         });
-        double seconds = (System.nanoTime() - start) / 1e9;
+        double seconds = Timing.secondsSince(start);
         int reported = results.all().stream()
                 .mapToInt(result -> result.reports().size())
                 .sum();

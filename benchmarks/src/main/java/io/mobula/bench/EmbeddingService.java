@@ -75,7 +75,7 @@ final class EmbeddingService {
                 results.add(EMBEDDED, example.run(Map.of(), false));
                 long start = System.nanoTime();
                 try (LocalCluster cluster = MobulaSystem.cluster()) {
-                    double clusterSeconds = secondsSince(start);
+                    double clusterSeconds = Timing.secondsSince(start);
                     double seconds = example.run(cluster.environment(), false);
                     results.add(FROM_NOTHING, clusterSeconds + seconds);
                     results.add(NEW_CLUSTER, seconds);
@@ -129,7 +129,8 @@ final class EmbeddingService {
     private double firstAnswer(ChildProcess server, long startNanos) throws IOException, InterruptedException {
         while (server.process().isAlive() && System.nanoTime() - startNanos < START_LIMIT_NANOS) {
             try {
-                if (new HttpLoad("/embed", BODY, 1).run(port, 0).failure().isEmpty()) return secondsSince(startNanos);
+                if (new HttpLoad("/embed", BODY, 1).run(port, 0).failure().isEmpty())
+                    return Timing.secondsSince(startNanos);
             } catch (SocketException notListening) {
                 // asks again below
             }
@@ -151,9 +152,5 @@ final class EmbeddingService {
                 results.add(name(clients, "succeeded"), answers.succeededPercent());
             }
         }
-    }
-
-    private static double secondsSince(long startNanos) {
-        return (System.nanoTime() - startNanos) / 1e9;
     }
 }

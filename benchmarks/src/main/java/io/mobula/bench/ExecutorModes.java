@@ -92,7 +92,7 @@ public final class ExecutorModes {
                         }))
                         .toList();
                 mobula.getAll(refs);
-                System.out.println(SECONDS_PREFIX + (System.nanoTime() - start) / 1e9);
+                System.out.println(SECONDS_PREFIX + Timing.secondsSince(start));
                 System.in.readAllBytes();
             }
         }

@@ -62,15 +62,11 @@ public final class FirstCalls {
     public static void main(String[] arguments) throws Exception {
         try (LocalCluster cluster = LocalCluster.start(1, CPUS_OF_NODE)) {
             for (Class<?> program : List.of(Tasks.class, Calls.class))
-                for (int i = 0; i < PROGRAMS; i++)
-                    try (ChildProcess driver = ChildProcess.java(program, cluster.environment())) {
-                        for (var line = driver.line(); line.isPresent(); line = driver.line())
-                            System.out.println(line.get());
-                    }
+                for (int i = 0; i < PROGRAMS; i++) cluster.runAndPrint(program);
         }
     }
 
     private static void print(String what, int count, long beganNanos) {
-        System.out.printf("%,d %s: %,.0f /s%n", count, what, count / ((System.nanoTime() - beganNanos) / 1e9));
+        System.out.printf("%,d %s: %,.0f /s%n", count, what, count / Timing.secondsSince(beganNanos));
     }
 }

@@ -39,10 +39,7 @@ public final class Groups {
             measure(Strategy.SPREAD);
             return;
         }
-        try (LocalCluster cluster = LocalCluster.start(NODES, CPUS_OF_NODE);
-                ChildProcess driver = ChildProcess.java(Groups.class, cluster.environment())) {
-            for (var line = driver.line(); line.isPresent(); line = driver.line()) System.out.println(line.get());
-        }
+        LocalCluster.runAndPrint(NODES, CPUS_OF_NODE, Groups.class);
     }
 
     private static void measure(Strategy strategy) throws Exception {

@@ -80,7 +80,7 @@ public final class LargeSweep {
                     for (int epoch = 0; epoch < REPORTS; epoch++)
                         trial.report(new Epoch(epoch, config.rate() + config.dropout() / (epoch + 1)));
                 });
-        return (System.nanoTime() - startNanos) / 1e9;
+        return Timing.secondsSince(startNanos);
     }
 
     private static void printTimes(HttpClient http, String url) throws IOException, InterruptedException {

@@ -4,6 +4,7 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.config.ApiConfig;
+import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -125,6 +126,19 @@ public final class LocalCluster implements AutoCloseable {
     @Override
     public void close() throws IOException {
         supervisor.close();
-        DiskFolder.delete(folder);
+        FileTrees.delete(folder);
+    }
+
+    /** Runs a program on a cluster of its own, and prints the program's output. */
+    static void runAndPrint(int nodes, int cpus, Class<?> main) throws IOException {
+        try (LocalCluster cluster = start(nodes, cpus)) {
+            cluster.runAndPrint(main);
+        }
+    }
+
+    void runAndPrint(Class<?> main) throws IOException {
+        try (ChildProcess driver = ChildProcess.java(main, environment())) {
+            for (var line = driver.line(); line.isPresent(); line = driver.line()) System.out.println(line.get());
+        }
     }
 }

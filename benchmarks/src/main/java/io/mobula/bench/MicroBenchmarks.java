@@ -310,20 +310,16 @@ final class MicroBenchmarks {
     private void measure(String name, double units, Step step) throws Exception {
         if (!selection.has(name)) return;
         long calls = 0;
-        for (long start = System.nanoTime(); secondsSince(start) < timing.warmUpSeconds(); calls++) step.run();
+        for (long start = System.nanoTime(); Timing.secondsSince(start) < timing.warmUpSeconds(); calls++) step.run();
         long batch = calls / 10 + 1;
         for (int repeat = 0; repeat < timing.repeats(); repeat++) {
             long start = System.nanoTime();
             long done = 0;
-            while (secondsSince(start) < timing.seconds()) {
+            while (Timing.secondsSince(start) < timing.seconds()) {
                 for (int i = 0; i < batch; i++) step.run();
                 done += batch;
             }
-            Results.report(name, units * done / secondsSince(start));
+            Results.report(name, units * done / Timing.secondsSince(start));
         }
-    }
-
-    private static double secondsSince(long startNanos) {
-        return (System.nanoTime() - startNanos) / 1e9;
     }
 }

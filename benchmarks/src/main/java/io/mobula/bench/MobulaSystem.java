@@ -45,7 +45,7 @@ record MobulaSystem(String name, Path programs) implements MeasuredSystem {
         try (LocalCluster cluster = cluster();
                 ChildProcess driver = ChildProcess.plain(FirstResult.class.getName(), cluster.environment())) {
             driver.lineWith(FirstResult.DONE_LINE);
-            results.add(Benchmark.START, (System.nanoTime() - start) / 1e9);
+            results.add(Benchmark.START, Timing.secondsSince(start));
             results.add(Benchmark.MEMORY, ProcessMemory.idle(List.of(cluster.process(), driver.process())));
         }
     }
@@ -78,7 +78,7 @@ record MobulaSystem(String name, Path programs) implements MeasuredSystem {
         long start = System.nanoTime();
         try (ChildProcess driver = ChildProcess.plain(FirstResult.class.getName(), Map.of())) {
             driver.lineWith(FirstResult.DONE_LINE);
-            results.add(Benchmark.EMBEDDED_START, (System.nanoTime() - start) / 1e9);
+            results.add(Benchmark.EMBEDDED_START, Timing.secondsSince(start));
         }
     }
 

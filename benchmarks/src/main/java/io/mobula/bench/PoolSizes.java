@@ -119,6 +119,6 @@ public final class PoolSizes {
     }
 
     private static void print(String what, long startNanos) {
-        System.out.printf(Locale.ROOT, "%s: %.2f s%n", what, (System.nanoTime() - startNanos) / 1e9);
+        System.out.printf(Locale.ROOT, "%s: %.2f s%n", what, Timing.secondsSince(startNanos));
     }
 }

@@ -29,7 +29,7 @@ record RaySystem(PythonPeer python) implements MeasuredSystem {
         long start = System.nanoTime();
         try (ChildProcess program = python.program("first")) {
             program.lineWith(FirstResult.DONE_LINE);
-            results.add(Benchmark.START, (System.nanoTime() - start) / 1e9);
+            results.add(Benchmark.START, Timing.secondsSince(start));
             results.add(Benchmark.MEMORY, ProcessMemory.idle(List.of(program.process())));
         } catch (IOException e) {
             throw python.withLastLogLine(e);

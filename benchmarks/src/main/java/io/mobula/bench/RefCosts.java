@@ -31,10 +31,7 @@ final class RefCosts {
     }
 
     static void measure() throws Exception {
-        try (LocalCluster cluster = LocalCluster.start(1, 2);
-                ChildProcess driver = ChildProcess.java(RefCosts.class, cluster.environment())) {
-            for (var line = driver.line(); line.isPresent(); line = driver.line()) System.out.println(line.get());
-        }
+        LocalCluster.runAndPrint(1, 2, RefCosts.class);
     }
 
     /** Runs in the driver's process. */

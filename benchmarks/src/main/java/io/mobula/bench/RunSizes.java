@@ -71,7 +71,7 @@ public final class RunSizes {
                         Locale.ROOT,
                         "%,d live runs: started in %.2f s; heap after GC %,.0f MB, before them %,.0f MB%n",
                         count,
-                        secondsSince(start),
+                        Timing.secondsSince(start),
                         heapMegabytes(),
                         before);
             }
@@ -87,13 +87,14 @@ public final class RunSizes {
             Run<?>[] runs = new Run<?>[ids.length];
             inThreads(ids.length, i -> runs[i] = workflows.find(WAITING, ids[i]).orElseThrow());
             awaitArrivals(ids.length);
-            System.out.printf(Locale.ROOT, "  all wait again in a new session after %.2f s%n", secondsSince(start));
+            System.out.printf(
+                    Locale.ROOT, "  all wait again in a new session after %.2f s%n", Timing.secondsSince(start));
             long signalled = System.nanoTime();
             inThreads(ids.length, i -> runs[i].send(GO, 1));
             inThreads(ids.length, i -> {
                 if (!runs[i].result().equals(i + 1)) throw new IllegalStateException(ids[i] + " has a wrong result");
             });
-            System.out.printf(Locale.ROOT, "  all signalled and ended in %.2f s%n", secondsSince(signalled));
+            System.out.printf(Locale.ROOT, "  all signalled and ended in %.2f s%n", Timing.secondsSince(signalled));
         }
     }
 
@@ -118,7 +119,7 @@ public final class RunSizes {
                     Locale.ROOT,
                     "a step result of %,d MB: made, stored and read in %.2f s%n",
                     megabytes,
-                    secondsSince(start));
+                    Timing.secondsSince(start));
         }
     }
 
@@ -150,9 +151,5 @@ public final class RunSizes {
     private static double heapMegabytes() {
         System.gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1e6;
-    }
-
-    private static double secondsSince(long startNanos) {
-        return (System.nanoTime() - startNanos) / 1e9;
     }
 }

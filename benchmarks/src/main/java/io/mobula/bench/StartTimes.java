@@ -1,10 +1,10 @@
 package io.mobula.bench;
 
+import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -56,8 +56,6 @@ record StartTimes(String folder) {
     }
 
     void delete() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of(folder))) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(file);
-        }
+        FileTrees.delete(Path.of(folder));
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.bench;
 
+import io.mobula.system.FileTrees;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ record TemporalServer(Path program, String version) {
                             "Cannot measure Temporal: neither 'temporal' nor 'micromamba' is on the PATH. Install"
                                     + " the Temporal CLI, or micromamba, which then gets it from conda-forge."));
             progress.accept("Installing Temporal's server into " + folder + " (once, 600 MB) ...");
-            if (Files.exists(folder)) DiskFolder.delete(folder); // left by an interrupted installation
+            if (Files.exists(folder)) FileTrees.delete(folder); // left by an interrupted installation
             ChildProcess.lastLineOf(List.of(
                     micromamba.toString(),
                     "create",

@@ -27,4 +27,8 @@ record Timing(double warmUpSeconds, int repeats, double seconds) {
     int starts() {
         return Math.min(3, repeats);
     }
+
+    static double secondsSince(long startNanos) {
+        return (System.nanoTime() - startNanos) / 1e9;
+    }
 }

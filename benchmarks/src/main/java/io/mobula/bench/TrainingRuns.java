@@ -63,7 +63,7 @@ final class TrainingRuns {
             long first = run.nextCheckpoint(0).step();
             long startNanos = System.nanoTime();
             long steps = run.nextCheckpoint(seconds).step() - first;
-            return steps * TrainedNetwork.BATCH_ROWS / secondsSince(startNanos);
+            return steps * TrainedNetwork.BATCH_ROWS / Timing.secondsSince(startNanos);
         }
     }
 
@@ -88,12 +88,8 @@ final class TrainingRuns {
             all.forEach(ProcessHandle::destroyForcibly);
             run.next(Progress.Started.class);
             run.next(Progress.Reported.class);
-            return secondsSince(startNanos);
+            return Timing.secondsSince(startNanos);
         }
-    }
-
-    private static double secondsSince(long startNanos) {
-        return (System.nanoTime() - startNanos) / 1e9;
     }
 
     /** A training run on a thread of its own. */
@@ -130,7 +126,7 @@ final class TrainingRuns {
         Report nextCheckpoint(double seconds) throws IOException, InterruptedException {
             long startNanos = System.nanoTime();
             do next(Progress.Committed.class);
-            while (secondsSince(startNanos) < seconds);
+            while (Timing.secondsSince(startNanos) < seconds);
             return next(Progress.Reported.class).report();
         }
 

@@ -53,7 +53,7 @@ final class ConfigBuilder {
                 store(call, node.dataDir()),
                 driver(control),
                 new PlacementConfig(values.duration(
-                        "placement.infeasible-grace", time(Duration.ofMillis(100), Duration.ofHours(1)))),
+                        "placement.infeasible-grace", Range.time(Duration.ofMillis(100), Duration.ofHours(1)))),
                 new TaskConfig(values.bytes("task.lineage-bytes", Range.bytes(0, TIB))),
                 new CodeConfig(
                         values.isAuto("code.cache-dir")
@@ -74,7 +74,7 @@ final class ConfigBuilder {
                 values.isAuto("durable.folder") ? node.dataDir().resolve("durable") : values.path("durable.folder"),
                 values.bytes("durable.capacity", Range.bytes(0, 1024 * TIB)),
                 values.bytes("durable.min-free", Range.bytes(0, 64 * TIB)),
-                values.duration("durable.unclaimed", time(Duration.ofMinutes(1), Duration.ofDays(30))));
+                values.duration("durable.unclaimed", Range.time(Duration.ofMinutes(1), Duration.ofDays(30))));
     }
 
     private JobsConfig jobs() {
@@ -221,7 +221,7 @@ final class ConfigBuilder {
                 values.texts("executor.flags"),
                 values.integer("executor.niceness", Range.of(0, 19)),
                 values.integer("executor.spares", Range.of(0, 16)),
-                values.duration("executor.interrupt-grace", time(Duration.ofMillis(100), Duration.ofHours(1))),
+                values.duration("executor.interrupt-grace", Range.time(Duration.ofMillis(100), Duration.ofHours(1))),
                 values.number("executor.memory-floor", Range.of(0.0, 0.5)));
     }
 
@@ -250,9 +250,10 @@ final class ConfigBuilder {
                 keeper,
                 values.integer("control.pekko-port", PORT),
                 values.integer("control.raft-port", PORT),
-                values.duration("control.node-timeout", time(Duration.ofMillis(500), Duration.ofMinutes(10))),
-                values.duration("control.heartbeat-interval", time(Duration.ofMillis(100), Duration.ofSeconds(10))),
-                values.duration("control.gossip-interval", time(Duration.ofMillis(500), Duration.ofMinutes(10))));
+                values.duration("control.node-timeout", Range.time(Duration.ofMillis(500), Duration.ofMinutes(10))),
+                values.duration(
+                        "control.heartbeat-interval", Range.time(Duration.ofMillis(100), Duration.ofSeconds(10))),
+                values.duration("control.gossip-interval", Range.time(Duration.ofMillis(500), Duration.ofMinutes(10))));
     }
 
     private CallConfig call() {
@@ -270,7 +271,7 @@ final class ConfigBuilder {
                 inOneFrame("store.inline-limit", Range.bytes(0, MIB), call),
                 values.number("store.argument-share", Range.of(0.1, 0.95)),
                 arenaFolder(),
-                values.duration("store.wait", time(Duration.ZERO, Duration.ofHours(1))),
+                values.duration("store.wait", Range.time(Duration.ZERO, Duration.ofHours(1))),
                 new StoreConfig.Spill(
                         spillFolders(dataDir),
                         values.isAuto("store.spill.capacity")
@@ -310,11 +311,7 @@ final class ConfigBuilder {
         return new DriverConfig(
                 values.isAuto("driver.grace")
                         ? DriverConfig.graceFor(control.nodeTimeout())
-                        : values.duration("driver.grace", time(Duration.ofSeconds(1), Duration.ofHours(1))),
+                        : values.duration("driver.grace", Range.time(Duration.ofSeconds(1), Duration.ofHours(1))),
                 values.bytes("driver.submit-queue-bytes", Range.bytes(MIB, 16 * GIB)));
-    }
-
-    static Range<Duration> time(Duration least, Duration most) {
-        return Range.time(least, most);
     }
 }

@@ -25,8 +25,7 @@ public record MonitoringConfig(Optional<URI> otlpEndpoint, Duration otlpInterval
             values.refuse("log.format", "which is not a format. Allowed are text and json.");
         return new MonitoringConfig(
                 endpoint(values, "metrics"),
-                values.duration(
-                        "metrics.otlp-interval", ConfigBuilder.time(Duration.ofSeconds(1), Duration.ofHours(1))),
+                values.duration("metrics.otlp-interval", Range.time(Duration.ofSeconds(1), Duration.ofHours(1))),
                 json ? LogFormat.JSON : LogFormat.TEXT,
                 new Traces(
                         endpoint(values, "traces"),

@@ -29,10 +29,6 @@ final class SourceMerger {
         this.problems = problems;
     }
 
-    KnownSettings keys() {
-        return keys;
-    }
-
     Config merged(ConfigSources sources) {
         Config top = overrides(sources.overrides())
                 .withFallback(systemProperties(sources.systemProperties()))

@@ -3,7 +3,6 @@ package io.mobula.bench.chaos;
 import io.mobula.bench.LocalCluster;
 import io.mobula.boot.ActorsService;
 import io.mobula.boot.StatusService;
-import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.job.Target;
 import io.mobula.report.ClusterStatus;
@@ -44,9 +43,5 @@ final class IdleCheck {
             if (node.storeUsedBytes() > 0) found.add(node.name() + ": " + node.storeUsedBytes() + " bytes of objects");
         }
         return found;
-    }
-
-    List<SupervisorState.Node> nodes() {
-        return cluster.nodes();
     }
 }

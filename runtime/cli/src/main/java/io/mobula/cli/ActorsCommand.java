@@ -4,13 +4,9 @@ import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.job.ActorSource.Actor;
 import io.mobula.cli.job.ActorsReport;
 import io.mobula.cli.job.ActorsReport.Which;
-import io.mobula.cli.text.Console;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.json.JsonMapper;
 
 @Command(
         name = "actors",
@@ -28,23 +24,12 @@ import tools.jackson.databind.json.JsonMapper;
             "",
             "Exit codes: 0 success, 1 the cluster did not answer, 2 wrong usage."
         })
-final class ActorsCommand implements Callable<Integer> {
-    private final Services services;
-    private final Console console;
-
-    @Mixin
-    private TargetOption cluster;
-
+final class ActorsCommand extends TargetedCommand {
     @Option(names = "--all", description = "Also list dead actors.")
     private boolean all;
 
     @Option(names = "--json", description = "Print JSON instead of a table.")
     private boolean json;
-
-    ActorsCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
 
     @Override
     public Integer call() {
@@ -53,7 +38,7 @@ final class ActorsCommand implements Callable<Integer> {
             var shown = actors.stream()
                     .filter(actor -> all || actor.state() != ActorSource.State.DEAD)
                     .toList();
-            console.line(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(shown));
+            printJson(shown);
         } else {
             ActorsReport.print(actors, all ? Which.ALL : Which.LIVING, console);
         }

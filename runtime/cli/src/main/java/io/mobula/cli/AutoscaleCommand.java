@@ -6,7 +6,6 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.control.TimeOption;
 import io.mobula.cli.job.Target;
-import io.mobula.cli.text.Console;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -16,16 +15,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "autoscale",
@@ -37,17 +31,11 @@ import picocli.CommandLine.Spec;
                     + " of the first node and logs in DIR/logs; they are drained and stopped when the command ends."
         },
         footer = {"", "Example:", "", "  mobula autoscale --min 1 --max 8 --set node.cpus=2"})
-final class AutoscaleCommand implements Callable<Integer> {
+final class AutoscaleCommand extends TargetedCommand {
     private static final int MOST_NODES = 1_000;
     private static final Duration LONGEST = Duration.ofDays(365);
     private static final Duration ROUND = Duration.ofSeconds(1);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
-
-    private final Services services;
-    private final Console console;
-
-    @Mixin
-    private TargetOption cluster;
 
     @Option(names = "--min", paramLabel = "N", description = "Smallest number of nodes. Default: 0.")
     private int min;
@@ -100,14 +88,6 @@ final class AutoscaleCommand implements Callable<Integer> {
             paramLabel = "KEY=VALUE",
             description = "A setting for the provider; for `local`, a setting of the nodes. Can be repeated.")
     private Map<String, String> settings = new LinkedHashMap<>();
-
-    @Spec
-    private CommandSpec spec;
-
-    AutoscaleCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -185,9 +165,5 @@ final class AutoscaleCommand implements Callable<Integer> {
 
     private void say(String sentence) {
         console.line(TIME.format(LocalDateTime.now(ZoneId.systemDefault())) + "  " + PrintableText.of(sentence));
-    }
-
-    private ParameterException misused(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

@@ -1,7 +1,6 @@
 package io.mobula.cli;
 
 import io.mobula.cli.cluster.ClusterArchive;
-import io.mobula.cli.text.Console;
 import io.mobula.cli.text.Figures;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -16,18 +15,12 @@ import picocli.CommandLine.Parameters;
             "",
             "Saves the settings, the token, the certificates, the control log, the journal of runs and the durable values of a cluster on this machine. Stop it first with `mobula cluster down`."
         })
-final class ClusterBackup implements Callable<Integer> {
-    private final Console console;
-
+final class ClusterBackup extends Subcommand implements Callable<Integer> {
     @Mixin
     private FolderOption folder;
 
     @Parameters(paramLabel = "FILE", description = "The ZIP file to create.")
     private Path file;
-
-    ClusterBackup(Console console) {
-        this.console = console;
-    }
 
     @Override
     public Integer call() {

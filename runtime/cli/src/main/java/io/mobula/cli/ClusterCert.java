@@ -4,7 +4,6 @@ import io.mobula.cli.certificate.Certificates;
 import io.mobula.cli.certificate.NodeSubject;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.text.Console;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,9 +22,7 @@ import picocli.CommandLine.Parameters;
                     + " ca.crt, and restart the node. A renewed certificate has a new key. It keeps the old"
                     + " certificate's hosts unless you pass --host."
         })
-final class ClusterCert implements Runnable {
-    private final Console console;
-
+final class ClusterCert extends Subcommand implements Runnable {
     @Mixin
     private FolderOption folder;
 
@@ -48,10 +45,6 @@ final class ClusterCert implements Runnable {
             paramLabel = "N",
             description = "Days until the certificate expires. Default: 730. It never outlives the CA.")
     private int days = Math.toIntExact(Certificates.NODE_LIFE.toDays());
-
-    ClusterCert(Console console) {
-        this.console = console;
-    }
 
     @Override
     public void run() {

@@ -4,9 +4,6 @@ import io.mobula.cli.control.ControlCommand;
 import io.mobula.cli.control.RestartCommand;
 import io.mobula.cli.control.UpgradeCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "cluster",
@@ -24,14 +21,9 @@ import picocli.CommandLine.Spec;
             ClusterBackup.class,
             ClusterRestore.class
         })
-final class ClusterCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
+final class ClusterCommand extends Subcommand implements Runnable {
     @Override
     public void run() {
-        throw new ParameterException(
-                spec.commandLine(),
-                "Add a command: init, cert, up, down, restart, upgrade, control, backup or restore.");
+        throw misused("Add a command: init, cert, up, down, restart, upgrade, control, backup or restore.");
     }
 }

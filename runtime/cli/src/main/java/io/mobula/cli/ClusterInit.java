@@ -3,7 +3,6 @@ package io.mobula.cli;
 import io.mobula.cli.certificate.Certificates;
 import io.mobula.cli.certificate.NodeSubject;
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.text.Console;
 import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine.Command;
@@ -21,9 +20,7 @@ import picocli.CommandLine.Parameters;
                     + " tls/NODE.crt and NODE.key to each machine. Keep ca.key here. The command never overwrites an"
                     + " existing cluster."
         })
-final class ClusterInit implements Runnable {
-    private final Console console;
-
+final class ClusterInit extends Subcommand implements Runnable {
     @Mixin
     private FolderOption folder;
 
@@ -32,10 +29,6 @@ final class ClusterInit implements Runnable {
             description = "A node that gets a certificate, with the host names and IP addresses where others reach it."
                     + " Default host: the node's name. `mobula cluster cert` makes more certificates later.")
     private List<String> nodes = List.of();
-
-    ClusterInit(Console console) {
-        this.console = console;
-    }
 
     @Override
     public void run() {

@@ -1,7 +1,6 @@
 package io.mobula.cli;
 
 import io.mobula.cli.cluster.ClusterArchive;
-import io.mobula.cli.text.Console;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -15,18 +14,12 @@ import picocli.CommandLine.Parameters;
             "",
             "DIR must not contain a cluster. The restored cluster has the identity and the ports of the saved one."
         })
-final class ClusterRestore implements Callable<Integer> {
-    private final Console console;
-
+final class ClusterRestore extends Subcommand implements Callable<Integer> {
     @Mixin
     private FolderOption folder;
 
     @Parameters(paramLabel = "FILE", description = "A file that `mobula cluster backup` has written.")
     private Path file;
-
-    ClusterRestore(Console console) {
-        this.console = console;
-    }
 
     @Override
     public Integer call() {

@@ -1,7 +1,6 @@
 package io.mobula.cli;
 
 import io.mobula.cli.cluster.ClusterDown;
-import io.mobula.cli.text.Console;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,15 +12,9 @@ import picocli.CommandLine.Mixin;
             "",
             "Stops all nodes and returns when they have ended. The cluster's data stays in DIR, and the next `mobula cluster up` continues with it."
         })
-final class ClusterStop implements Callable<Integer> {
-    private final Console console;
-
+final class ClusterStop extends Subcommand implements Callable<Integer> {
     @Mixin
     private FolderOption folder;
-
-    ClusterStop(Console console) {
-        this.console = console;
-    }
 
     @Override
     public Integer call() throws InterruptedException {

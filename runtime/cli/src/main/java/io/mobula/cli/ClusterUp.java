@@ -8,7 +8,6 @@ import io.mobula.cli.cluster.StoredWork;
 import io.mobula.cli.cluster.StoredWorkWait;
 import io.mobula.cli.cluster.UpRequest;
 import io.mobula.cli.control.TimeOption;
-import io.mobula.cli.text.Console;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,11 +30,8 @@ import picocli.CommandLine.Option;
                     + " restarts a node that dies, at most 3 times in 60 seconds. Logs are in DIR/logs. To change"
                     + " settings for all nodes, edit DIR/cluster.conf or use --set."
         })
-final class ClusterUp implements Callable<Integer> {
+final class ClusterUp extends Subcommand implements Callable<Integer> {
     private static final int DEFAULT_NODES = 3;
-
-    private final Services services;
-    private final Console console;
 
     @Mixin
     private FolderOption folder;
@@ -76,11 +72,6 @@ final class ClusterUp implements Callable<Integer> {
 
     @Option(names = "--until-stdin-ends", hidden = true)
     private boolean untilStdinEnds;
-
-    ClusterUp(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
 
     @Override
     public Integer call() throws InterruptedException {

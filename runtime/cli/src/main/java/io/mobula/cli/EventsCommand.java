@@ -1,7 +1,6 @@
 package io.mobula.cli;
 
 import io.mobula.api.spi.PrintableText;
-import io.mobula.cli.text.Console;
 import io.mobula.cli.text.Console.Style;
 import io.mobula.cli.watch.Since;
 import io.mobula.cli.watch.WatchSource;
@@ -13,13 +12,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
 @Command(
@@ -41,18 +36,9 @@ import tools.jackson.databind.json.JsonMapper;
             "",
             "Exit codes: 0 success, 1 the cluster did not answer, 2 wrong usage, 130 ended by Ctrl-C."
         })
-final class EventsCommand implements Callable<Integer> {
+final class EventsCommand extends TargetedCommand {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
     private static final Duration LOOK_AGAIN_AFTER = Duration.ofMillis(500);
-
-    private final Services services;
-    private final Console console;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private TargetOption cluster;
 
     @Option(
             names = {"-f", "--follow"},
@@ -68,11 +54,6 @@ final class EventsCommand implements Callable<Integer> {
 
     @Option(names = "--json", description = "Print one JSON object per line.")
     private boolean json;
-
-    EventsCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
 
     @Override
     public Integer call() throws InterruptedException {

@@ -6,14 +6,10 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.cli.job.ExplainSource.Explained;
 import io.mobula.cli.job.Explanations;
 import io.mobula.cli.job.Target;
-import io.mobula.cli.text.Console;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.json.JsonMapper;
 
 @Command(
         name = "explain",
@@ -35,26 +31,15 @@ import tools.jackson.databind.json.JsonMapper;
             "",
             "Exit codes: 0 success, 1 not found or no answer, 2 wrong usage."
         })
-final class ExplainCommand implements Callable<Integer> {
+final class ExplainCommand extends TargetedCommand {
     /** Limit on the lines printed for one match, because a job can have ten thousand actors. */
     private static final int MAX_REASONS = 50;
-
-    private final Services services;
-    private final Console console;
-
-    @Mixin
-    private TargetOption cluster;
 
     @Parameters(paramLabel = "WHAT", description = "A name, an id, or the first characters of an id.")
     private String word;
 
     @Option(names = "--json", description = "Print JSON instead of text.")
     private boolean json;
-
-    ExplainCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
 
     @Override
     public Integer call() {
@@ -71,7 +56,7 @@ final class ExplainCommand implements Callable<Integer> {
                             .formatted(word),
                     null);
         if (json) {
-            console.line(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(found));
+            printJson(found);
             return Main.OK;
         }
         console.line("");

@@ -3,14 +3,10 @@ package io.mobula.cli;
 import io.mobula.cli.job.JobList;
 import io.mobula.cli.job.JobsReport;
 import io.mobula.cli.job.JobsReport.Which;
-import io.mobula.cli.text.Console;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.json.JsonMapper;
 
 @Command(
         name = "jobs",
@@ -30,23 +26,12 @@ import tools.jackson.databind.json.JsonMapper;
             "",
             "Exit codes: 0 success, 1 the cluster did not answer, 2 wrong usage."
         })
-final class JobsCommand implements Callable<Integer> {
-    private final Services services;
-    private final Console console;
-
-    @Mixin
-    private TargetOption cluster;
-
+final class JobsCommand extends TargetedCommand {
     @Option(names = "--all", description = "Also list jobs that have ended.")
     private boolean all;
 
     @Option(names = "--json", description = "Print JSON instead of a table.")
     private boolean json;
-
-    JobsCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
 
     @Override
     public Integer call() {
@@ -54,9 +39,7 @@ final class JobsCommand implements Callable<Integer> {
         if (json) {
             var shown =
                     list.jobs().stream().filter(job -> all || !job.hasEnded()).toList();
-            console.line(JsonMapper.shared()
-                    .writerWithDefaultPrettyPrinter()
-                    .writeValueAsString(new JobList(shown, list.nodes(), list.silent())));
+            printJson(new JobList(shown, list.nodes(), list.silent()));
         } else {
             new JobsReport(Instant.now(), ZoneId.systemDefault()).print(list, all ? Which.ALL : Which.RUNNING, console);
         }

@@ -6,7 +6,6 @@ import io.mobula.cli.job.JobChoice;
 import io.mobula.cli.job.JobList;
 import io.mobula.cli.job.JobsReport;
 import io.mobula.cli.job.Target;
-import io.mobula.cli.text.Console;
 import io.mobula.cli.watch.ListKind;
 import io.mobula.cli.watch.ListKind.Filter;
 import io.mobula.cli.watch.WatchReport;
@@ -21,16 +20,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 @Command(
         name = "list",
@@ -48,18 +42,9 @@ import tools.jackson.databind.json.JsonMapper;
             "  mobula list tasks --job driver-7 --name fit --limit 1000",
             "  mobula list objects --node node-2 --json",
             "",
-            "Exit codes: 0 success, 1 the cluster did not answer, 2 wrong usage."
+            "Exit codes: 0 success, 1 the cluster did not answer or the list is incomplete, 2 wrong usage."
         })
-final class ListCommand implements Callable<Integer> {
-    private final Services services;
-    private final Console console;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private TargetOption cluster;
-
+final class ListCommand extends TargetedCommand {
     @Parameters(paramLabel = "WHAT", description = "One of: tasks, actors, objects, nodes, jobs, placement-groups.")
     private String word;
 
@@ -87,11 +72,6 @@ final class ListCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON instead of a table.")
     private boolean json;
 
-    ListCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
-
     @Override
     public Integer call() {
         ListKind kind = kind();
@@ -103,7 +83,7 @@ final class ListCommand implements Callable<Integer> {
                 name,
                 limit);
         var report = new WatchReport(console, ZoneId.systemDefault());
-        switch (kind) {
+        List<String> silent = switch (kind) {
             case TASKS ->
                 show(
                         services.watch()
@@ -116,10 +96,13 @@ final class ListCommand implements Callable<Integer> {
             case ACTORS -> actors(services.actors().get().actors(target), query, report);
             case JOBS -> jobs(services.jobs().get().jobs(target), query, report);
             case NODES -> nodes(services.status().get().status(target), query, report);
-        }
+        };
+        if (!silent.isEmpty())
+            console.failure("No answer from %s: %s entries are missing."
+                    .formatted(String.join(", ", silent), silent.size() == 1 ? "its" : "their"));
         if (!json) waits(kind, target, query);
         node.ifPresent(wanted -> warnIfUnknown(wanted, target));
-        return Main.OK;
+        return silent.isEmpty() ? Main.OK : Main.FAILED;
     }
 
     /** Not a failure: jobs and actors may name a node that has left, and a script may wait for one to join. */
@@ -167,42 +150,38 @@ final class ListCommand implements Callable<Integer> {
                     .formatted(filter.option(), kind.word(), kind.options()));
     }
 
-    private <T> void show(Found<T> found, Consumer<Found<T>> table) {
-        if (json) json(found);
+    /** Prints the entries. Returns the names of the nodes and drivers that did not answer. */
+    private <T> List<String> show(Found<T> found, Consumer<Found<T>> table) {
+        if (json) printJson(found);
         else table.accept(found);
-        if (!found.silent().isEmpty())
-            console.failure("No answer from %s: its entries are missing.".formatted(String.join(", ", found.silent())));
+        return found.silent().stream().distinct().toList(); // several processes of a node have its name
     }
 
-    private void json(Object found) {
-        console.line(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(found));
-    }
-
-    private void actors(List<Actor> all, Query query, WatchReport report) {
+    private List<String> actors(List<Actor> all, Query query, WatchReport report) {
         List<Actor> matching = all.stream().filter(query::matches).toList();
         List<Actor> shown = matching.stream().limit(limit).toList();
-        show(new Found<>(shown, matching.size(), List.of()), found -> {
+        return show(new Found<>(shown, matching.size(), List.of()), found -> {
             ActorsReport.print(shown, ActorsReport.Which.ALL, console);
             report.more(shown.size(), matching.size(), ListKind.ACTORS);
         });
     }
 
-    private void jobs(JobList list, Query query, WatchReport report) {
+    private List<String> jobs(JobList list, Query query, WatchReport report) {
         List<Job> matching = list.jobs().stream().filter(query::matches).toList();
         List<Job> shown = matching.stream().limit(limit).toList();
-        show(new Found<>(shown, matching.size(), list.silent()), found -> {
+        return show(new Found<>(shown, matching.size(), list.silent()), found -> {
             new JobsReport(Instant.now(), ZoneId.systemDefault())
                     .print(new JobList(shown, list.nodes(), list.silent()), JobsReport.Which.ALL, console);
             report.more(shown.size(), matching.size(), ListKind.JOBS);
         });
     }
 
-    private void nodes(ClusterStatus status, Query query, WatchReport report) {
+    private List<String> nodes(ClusterStatus status, Query query, WatchReport report) {
         List<ClusterStatus.Node> matching = status.nodes().stream()
                 .filter(each -> fits(query.node(), each.name()))
                 .toList();
         List<ClusterStatus.Node> shown = matching.stream().limit(limit).toList();
-        show(new Found<>(shown, matching.size(), List.of()), found -> {
+        return show(new Found<>(shown, matching.size(), List.of()), found -> {
             console.line("");
             StatusReport.nodes(shown).print(console);
             report.more(shown.size(), matching.size(), ListKind.NODES);

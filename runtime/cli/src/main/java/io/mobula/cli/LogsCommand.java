@@ -11,19 +11,13 @@ import io.mobula.cli.job.JobService.Source;
 import io.mobula.cli.job.LogCopy;
 import io.mobula.cli.job.Target;
 import io.mobula.cli.job.TaskOutputCopy;
-import io.mobula.cli.text.Console;
 import io.mobula.report.Job;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "logs",
@@ -46,16 +40,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exit codes: 0 success, 1 not found or no answer, 2 wrong usage, 130 ended by Ctrl-C."
         })
-final class LogsCommand implements Callable<Integer> {
-    private final Services services;
-    private final Console console;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private TargetOption cluster;
-
+final class LogsCommand extends TargetedCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "JOB|NODE|ACTOR",
@@ -86,18 +71,12 @@ final class LogsCommand implements Callable<Integer> {
             description = "With a node's name: show the output of this job's tasks and actors on that node.")
     private Optional<String> job = Optional.empty();
 
-    LogsCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
-
     /** An output, and the node that keeps it. */
     private record Place(Target node, Source source) {}
 
     @Override
     public Integer call() throws InterruptedException {
-        if (tail.isPresent() && tail.get() < 0)
-            throw new ParameterException(spec.commandLine(), "--tail " + tail.get() + " is negative. Pass 0 or more.");
+        if (tail.isPresent() && tail.get() < 0) throw misused("--tail " + tail.get() + " is negative. Pass 0 or more.");
         JobService jobs = services.jobs().get();
         Target target = cluster.target();
         JobList list = jobs.jobs(target);
@@ -136,9 +115,7 @@ final class LogsCommand implements Callable<Integer> {
                 list.nodes().stream().filter(each -> each.name().equals(named)).toList();
         if (job.isPresent()) {
             if (node.isEmpty() || tasks)
-                throw new ParameterException(
-                        spec.commandLine(),
-                        "--job needs a node's name. To see all nodes, run mobula logs JOB --tasks.");
+                throw misused("--job needs a node's name. To see all nodes, run mobula logs JOB --tasks.");
             return Optional.of(new TaskLogs(node, driverOf(list, job.get()), ""));
         }
         if (tasks)

@@ -1,15 +1,8 @@
 package io.mobula.cli;
 
-import io.mobula.cli.text.Console;
 import io.mobula.report.ClusterMemory;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 @Command(
         name = "memory",
@@ -30,16 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
             "",
             "Exit codes: 0 success, 1 the cluster did not answer, 2 wrong usage."
         })
-final class MemoryCommand implements Callable<Integer> {
-    private final Services services;
-    private final Console console;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private TargetOption cluster;
-
+final class MemoryCommand extends TargetedCommand {
     @Option(
             names = "--top",
             paramLabel = "N",
@@ -50,17 +34,12 @@ final class MemoryCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON instead of tables.")
     private boolean json;
 
-    MemoryCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
-
     @Override
     public Integer call() {
-        if (top < 0) throw new ParameterException(spec.commandLine(), "--top " + top + " is negative. Pass 0 or more.");
+        if (top < 0) throw misused("--top " + top + " is negative. Pass 0 or more.");
         ClusterMemory memory = services.memory().get().memory(cluster.target(), top);
         if (json) {
-            console.line(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(memory));
+            printJson(memory);
         } else {
             MemoryReport.print(memory, console);
         }

@@ -2,7 +2,6 @@ package io.mobula.cli;
 
 import io.mobula.cli.cluster.JvmCommand;
 import io.mobula.cli.cluster.UpRequest.Lifetime;
-import io.mobula.cli.text.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +19,7 @@ import picocli.CommandLine.Option;
             "Use this command for a cluster of several machines, for example under systemd or in a container. For a cluster on one machine, use `mobula cluster up`, which starts all nodes. "
                     + "SIGTERM or Ctrl-C stops the node."
         })
-final class NodeCommand implements Callable<Integer> {
-    private final Services services;
-    private final Console console;
-
+final class NodeCommand extends Subcommand implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "FILE",
@@ -42,11 +38,6 @@ final class NodeCommand implements Callable<Integer> {
 
     @Option(names = "--command-to", hidden = true)
     private Optional<Path> commandFile = Optional.empty();
-
-    NodeCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
 
     @Override
     public Integer call() throws InterruptedException, IOException {

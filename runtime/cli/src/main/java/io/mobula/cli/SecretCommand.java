@@ -5,7 +5,6 @@ import io.mobula.api.Secrets;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SecretStore;
 import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.text.Console;
 import io.mobula.cli.text.Table;
 import io.mobula.cli.text.Table.Column;
 import java.nio.file.Path;
@@ -22,7 +21,6 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
-import tools.jackson.databind.json.JsonMapper;
 
 @Command(
         name = "secret",
@@ -39,13 +37,10 @@ import tools.jackson.databind.json.JsonMapper;
             SecretCommand.Remove.class,
             SecretCommand.Rekey.class
         })
-final class SecretCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
+final class SecretCommand extends Subcommand implements Runnable {
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Add a command: set, list, remove or rekey.");
+        throw misused("Add a command: set, list, remove or rekey.");
     }
 
     /** The options that choose between a cluster and embedded programs. */
@@ -91,10 +86,7 @@ final class SecretCommand implements Runnable {
                 "Reads the value from FILE, from standard input, or at a prompt that does not show it."
                         + " One line break at its end is removed."
             })
-    static final class Set implements Runnable {
-        private final ChangeRecorder changes;
-        private final Console console;
-
+    static final class Set extends Subcommand implements Runnable {
         @Mixin
         private StoreOption store;
 
@@ -108,44 +100,29 @@ final class SecretCommand implements Runnable {
         @Unmatched
         private List<String> others;
 
-        @Spec
-        private CommandSpec spec;
-
-        Set(ChangeRecorder changes, Console console) {
-            this.changes = changes;
-            this.console = console;
-        }
-
         @Override
         public void run() {
             if (others != null || name.contains("="))
-                throw new ParameterException(
-                        spec.commandLine(),
+                throw misused(
                         "Unknown argument. The value cannot be an argument, because process lists and the shell's history would"
                                 + " show it: type it at the prompt, or use standard input or --file.");
             String value = file.map(SecretInput::fromFile).orElseGet(() -> SecretInput.fromStandardInput(name));
             store.use(secrets -> secrets.set(name, value));
-            store.recordChange(changes, "setSecret", name);
+            store.recordChange(changes(), "setSecret", name);
             console.line("Stored %s for %s.".formatted(name, store.owner()));
         }
     }
 
     @Command(name = "list", description = "Show the names of the secrets, and when each was set.")
-    static final class ListNames implements Runnable {
+    static final class ListNames extends Subcommand implements Runnable {
         private static final DateTimeFormatter TIME =
                 DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
-
-        private final Console console;
 
         @Mixin
         private StoreOption store;
 
         @Option(names = "--json", description = "Print JSON instead of a table.")
         private boolean json;
-
-        ListNames(Console console) {
-            this.console = console;
-        }
 
         @Override
         public void run() {
@@ -154,8 +131,7 @@ final class SecretCommand implements Runnable {
 
         private void print(List<Secrets.Entry> entries) {
             if (json) {
-                console.line(
-                        JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(entries));
+                printJson(entries);
             } else if (entries.isEmpty()) {
                 console.line("There are no secrets for %s.".formatted(store.owner()));
             } else {
@@ -171,20 +147,12 @@ final class SecretCommand implements Runnable {
     }
 
     @Command(name = "remove", description = "Remove a secret. Programs that have read it keep its value.")
-    static final class Remove implements Runnable {
-        private final ChangeRecorder changes;
-        private final Console console;
-
+    static final class Remove extends Subcommand implements Runnable {
         @Mixin
         private StoreOption store;
 
         @Parameters(paramLabel = "NAME", description = "Name of the secret.")
         private String name;
-
-        Remove(ChangeRecorder changes, Console console) {
-            this.changes = changes;
-            this.console = console;
-        }
 
         @Override
         public void run() {
@@ -193,16 +161,13 @@ final class SecretCommand implements Runnable {
                     throw new CommandFailed("There is no secret %s for %s. `mobula secret list` shows the names."
                             .formatted(name, store.owner()));
             });
-            store.recordChange(changes, "removeSecret", name);
+            store.recordChange(changes(), "removeSecret", name);
             console.line("Removed %s from %s.".formatted(name, store.owner()));
         }
     }
 
     @Command(name = "rekey", description = "Encrypt the secrets again, after the cluster's token was replaced.")
-    static final class Rekey implements Runnable {
-        private final ChangeRecorder changes;
-        private final Console console;
-
+    static final class Rekey extends Subcommand implements Runnable {
         @Mixin
         private StoreOption store;
 
@@ -211,17 +176,12 @@ final class SecretCommand implements Runnable {
                 description = "File with the earlier token; for embedded programs, the earlier secrets.key.")
         private Path file;
 
-        Rekey(ChangeRecorder changes, Console console) {
-            this.changes = changes;
-            this.console = console;
-        }
-
         @Override
         public void run() {
             String earlier = SecretInput.fromFile(file).strip();
             store.use(secrets -> {
                 secrets.reencrypt(earlier).forEach(name -> console.line("Encrypted %s again.".formatted(name)));
-                store.recordChange(changes, "rekeySecrets", "");
+                store.recordChange(changes(), "rekeySecrets", "");
                 List<String> left = secrets.list().stream()
                         .filter(entry -> !entry.readable())
                         .map(Secrets.Entry::name)

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.SecretStore;
 import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.text.FileErrors;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +23,7 @@ final class SecretInput {
         try (InputStream bytes = Files.newInputStream(file)) {
             return read(bytes);
         } catch (IOException failed) {
-            throw new CommandFailed("Cannot read %s: %s.".formatted(file, FileErrors.reason(failed)), failed);
+            throw CommandFailed.of("Cannot read " + file, failed);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.mobula.cli;
 
 import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.text.Console;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -17,14 +16,11 @@ import picocli.CommandLine.Option;
             "",
             "With --nodes or --drivers, it simulates one cluster of that size without faults, in which drivers come, start actors and go. It prints the messages, bytes and decision time of each kind of event."
         })
-final class SimCommand implements Callable<Integer> {
+final class SimCommand extends Subcommand implements Callable<Integer> {
     private static final int MIN_NODES = 3;
     private static final int MAX_NODES = 5_000;
     private static final int MAX_DRIVERS = 50_000;
     private static final int MAX_DRIVERS_PER_NODE = 1_000;
-
-    private final Services services;
-    private final Console console;
 
     @Option(
             names = "--seeds",
@@ -52,11 +48,6 @@ final class SimCommand implements Callable<Integer> {
             description =
                     "Measure a cluster with N drivers, at most 50000, and 1000 for each node. Default with --nodes: 10 for each node.")
     private @Nullable Integer drivers;
-
-    SimCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
 
     @Override
     public Integer call() {

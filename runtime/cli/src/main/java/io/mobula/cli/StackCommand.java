@@ -3,7 +3,6 @@ package io.mobula.cli;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.cli.job.JobChoice;
 import io.mobula.cli.job.Target;
-import io.mobula.cli.text.Console;
 import io.mobula.cli.text.Console.Style;
 import io.mobula.cli.watch.WatchSource.Inspected;
 import io.mobula.cli.watch.WatchSource.ProcessChoice;
@@ -12,13 +11,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.json.JsonMapper;
 
 @Command(
         name = "stack",
@@ -37,14 +33,8 @@ import tools.jackson.databind.json.JsonMapper;
             "",
             "Exit codes: 0 success, 1 not found or no answer, 2 wrong usage."
         })
-final class StackCommand implements Callable<Integer> {
+final class StackCommand extends TargetedCommand {
     private static final int MOST_NAMES = 3;
-
-    private final Services services;
-    private final Console console;
-
-    @Mixin
-    private TargetOption cluster;
 
     @Parameters(paramLabel = "NODE", description = "Name of the node.")
     private String node;
@@ -58,11 +48,6 @@ final class StackCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON instead of text.")
     private boolean json;
 
-    StackCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
-
     @Override
     public Integer call() {
         Target target = cluster.target();
@@ -70,7 +55,7 @@ final class StackCommand implements Callable<Integer> {
                 job.map(word -> JobChoice.driver(() -> services.jobs().get().jobs(target), word));
         Inspected<List<ThreadStack>> dump = services.watch().get().stacks(target, new ProcessChoice(node, driver));
         if (json) {
-            console.line(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(dump.value()));
+            printJson(dump.value());
             return Main.OK;
         }
         console.line("Threads of " + dump.process());

@@ -5,12 +5,9 @@ import io.mobula.cli.job.JobChoice;
 import io.mobula.cli.job.JobService;
 import io.mobula.cli.job.JobsReport;
 import io.mobula.cli.job.Target;
-import io.mobula.cli.text.Console;
 import io.mobula.report.Job;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -30,25 +27,14 @@ import picocli.CommandLine.Parameters;
             "",
             "Exit codes: 0 the job has ended, 1 not found or no answer, 2 wrong usage."
         })
-final class StopCommand implements Callable<Integer> {
+final class StopCommand extends TargetedCommand {
     /** Time to wait for the job's end: longer than the node waits before it kills the driver. */
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     private static final Duration POLL_EVERY = Duration.ofMillis(100);
 
-    private final Services services;
-    private final Console console;
-
-    @Mixin
-    private TargetOption cluster;
-
     @Parameters(paramLabel = "JOB", description = "The job's name, its id, or the first characters of its id.")
     private String word;
-
-    StopCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -61,7 +47,7 @@ final class StopCommand implements Callable<Integer> {
             return Main.OK;
         }
         Job now = jobs.stop(node, job.id());
-        new ChangeRecorder(services, console).record(target, "stopJob", job.id());
+        changes().record(target, "stopJob", job.id());
         long end = System.nanoTime() + LIMIT.toNanos();
         while (!now.hasEnded()) {
             if (System.nanoTime() > end)

@@ -19,16 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "submit",
@@ -54,17 +49,8 @@ import picocli.CommandLine.Spec;
             "Exit codes: that of the program; also 0 with --detach, 1 if the program was not submitted or its node was"
                     + " lost, 2 wrong usage, 130 stopped with Ctrl-C."
         })
-final class SubmitCommand implements Callable<Integer> {
+final class SubmitCommand extends TargetedCommand {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
-
-    private final Services services;
-    private final Console console;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private TargetOption cluster;
 
     @Parameters(index = "0", paramLabel = "APP.jar", description = "Jar file of the program.")
     private Path jar;
@@ -116,18 +102,13 @@ final class SubmitCommand implements Callable<Integer> {
     @Option(names = "--detach", description = "Print the job's id and return at once; the program keeps running.")
     private boolean detach;
 
-    SubmitCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         SubmitRequest request = request();
         JobService jobs = services.jobs().get();
         Target target = cluster.target();
         Job job = jobs.submit(target, request);
-        new ChangeRecorder(services, console).record(target, "submitJob", job.id());
+        changes().record(target, "submitJob", job.id());
         if (detach) {
             console.line(job.id());
             console.err().println(job.name() + " runs on " + job.node() + ". " + nextCommands(job));
@@ -196,9 +177,5 @@ final class SubmitCommand implements Callable<Integer> {
         } catch (IllegalArgumentException noSize) {
             throw misused(String.valueOf(noSize.getMessage()));
         }
-    }
-
-    private ParameterException misused(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

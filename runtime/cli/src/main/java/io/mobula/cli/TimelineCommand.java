@@ -1,7 +1,6 @@
 package io.mobula.cli;
 
 import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.text.Console;
 import io.mobula.cli.text.Figures;
 import io.mobula.cli.text.FileErrors;
 import io.mobula.cli.watch.TraceFile;
@@ -17,9 +16,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -38,14 +35,8 @@ import picocli.CommandLine.Option;
             "",
             "Exit codes: 0 success, 1 the cluster did not answer or the file cannot be written, 2 wrong usage."
         })
-final class TimelineCommand implements Callable<Integer> {
+final class TimelineCommand extends TargetedCommand {
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
-
-    private final Services services;
-    private final Console console;
-
-    @Mixin
-    private TargetOption cluster;
 
     @Option(
             names = {"-o", "--output"},
@@ -53,11 +44,6 @@ final class TimelineCommand implements Callable<Integer> {
             description =
                     "File to write, or - for standard output. Default: timeline-DATE-TIME.json in the current folder.")
     private Optional<String> file = Optional.empty();
-
-    TimelineCommand(Services services, Console console) {
-        this.services = services;
-        this.console = console;
-    }
 
     @Override
     public Integer call() {

@@ -1,17 +1,10 @@
 package io.mobula.cli;
 
-import io.mobula.cli.text.Console;
 import io.mobula.release.ThisRelease;
 import picocli.CommandLine.Command;
 
 @Command(name = "version", description = "Print the versions of Mobula and Java.")
-final class VersionCommand implements Runnable {
-    private final Console console;
-
-    VersionCommand(Console console) {
-        this.console = console;
-    }
-
+final class VersionCommand extends Subcommand implements Runnable {
     @Override
     public void run() {
         console.line("mobula %s, Java %s, %s %s"

@@ -33,7 +33,8 @@ final class FakeWatch implements WatchSource {
 
     @Override
     public TaskPage tasks(Target target, Query query, TaskPosition after) {
-        return new TaskPage(new Found<>(List.of(RUNNING), 901, List.of("right")), Optional.empty());
+        List<String> silent = query.node().isPresent() ? List.of("right", "right") : List.of("right", "driver-8");
+        return new TaskPage(new Found<>(List.of(RUNNING), 901, silent), Optional.empty());
     }
 
     @Override

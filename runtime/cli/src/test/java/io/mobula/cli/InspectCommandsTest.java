@@ -46,10 +46,17 @@ class InspectCommandsTest extends CommandTests {
 
     @Test
     void listsSayHowMuchTheyLeaveOut() throws IOException {
-        assertEquals(0, asked("list", "tasks"));
+        assertEquals(1, asked("list", "tasks"));
         assertTrue(
                 out.toString().contains("00112233  fit   driver-7  left  RUNNING    1   12s      -"), out.toString());
         assertTrue(out.toString().contains("… 900 more: add --limit 901"), out.toString());
+        assertEquals("mobula: No answer from right, driver-8: their entries are missing.\n", err.toString());
+    }
+
+    @Test
+    void anIncompleteListIsPrintedAndFails() throws IOException {
+        assertEquals(1, asked("list", "tasks", "--json", "--node", "right"));
+        assertTrue(out.toString().contains("\"total\" : 901"), out.toString());
         assertTrue(err.toString().contains("No answer from right: its entries are missing."), err.toString());
     }
 

@@ -1,6 +1,7 @@
 package io.mobula.apirelay;
 
 import io.mobula.config.ApiConfig;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
@@ -59,11 +60,7 @@ public final class ApiListener implements AutoCloseable {
                 continue;
             }
             var opened = new ApiListener(channel, server);
-            Thread.ofPlatform()
-                    .inheritInheritableThreadLocals(false)
-                    .daemon()
-                    .name("mobula-api-listener")
-                    .start(opened::accept);
+            Threads.daemon("mobula-api-listener").start(opened::accept);
             return opened;
         }
         throw failure;
@@ -144,10 +141,7 @@ public final class ApiListener implements AutoCloseable {
     }
 
     private static Thread start(Runnable work) {
-        return Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("api-relay")
-                .start(work);
+        return Threads.virtual("api-relay").start(work);
     }
 
     /** Also stops the server, which ends all connections. */

@@ -1,5 +1,6 @@
 package io.mobula.apirelay;
 
+import io.mobula.system.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -67,20 +68,16 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Starts the server without waiting for a connection, and again whenever it has ended. Does not block. */
     public void keepRunning() {
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("mobula-api-restart")
-                .start(() -> {
-                    while (!isClosed()) {
-                        try {
-                            running().process.onExit().join();
-                        } catch (IOException e) {
-                            if (!isClosed())
-                                LOG.warn("Could not start the server of the control API: {}", e.toString());
-                        }
-                        LockSupport.parkNanos(START_INTERVAL.toNanos());
-                    }
-                });
+        Threads.virtual("mobula-api-restart").start(() -> {
+            while (!isClosed()) {
+                try {
+                    running().process.onExit().join();
+                } catch (IOException e) {
+                    if (!isClosed()) LOG.warn("Could not start the server of the control API: {}", e.toString());
+                }
+                LockSupport.parkNanos(START_INTERVAL.toNanos());
+            }
+        });
     }
 
     /** Tells the server whether it runs the cluster's duties, and starts it for that. Call it again after its end. */
@@ -125,11 +122,7 @@ public final class ServerProcess implements AutoCloseable {
         Process process = command.apply(socket).redirectErrorStream(true).start();
         started = new Started(process, socket, System.nanoTime());
         LOG.info("Started the server of the control API, pid {}", process.pid());
-        Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("mobula-api-output")
-                .start(() -> watch(process));
+        Threads.daemon("mobula-api-output").start(() -> watch(process));
         return started;
     }
 

@@ -144,12 +144,7 @@ final class AttachCodec {
         if (start.jobShare().weight() != Share.EQUAL)
             proto.setWeight(start.jobShare().weight());
         if (start.jobShare().isCapped()) proto.setQuota(start.jobShare().quota());
-        for (Manifest.Entry entry : start.code().entries()) {
-            proto.addCode(CodePartProto.newBuilder()
-                    .setName(entry.name())
-                    .setSha256(entry.sha256())
-                    .setSizeBytes(entry.sizeBytes()));
-        }
+        proto.addAllCode(code(start.code()));
         ClassVersion newest = start.newest();
         if (!newest.equals(ClassVersion.NONE)) {
             proto.setNewestClass(ClassVersionProto.newBuilder()
@@ -161,17 +156,31 @@ final class AttachCodec {
     }
 
     private static ToNode.StartJob startJob(ToNodeProto.StartJob proto) {
-        List<Manifest.Entry> entries = proto.getCodeList().stream()
-                .map(part -> new Manifest.Entry(part.getName(), part.getSha256(), part.getSizeBytes()))
-                .toList();
+
         ClassVersionProto newest = proto.getNewestClass();
         return new ToNode.StartJob(
                 proto.getName(),
-                new Manifest(entries),
+                code(proto.getCodeList()),
                 proto.hasNewestClass()
                         ? new ClassVersion(newest.getName(), newest.getMajor(), newest.getMinor())
                         : ClassVersion.NONE,
                 JobShare.fromMessage(proto.getWeight(), proto.getQuota()));
+    }
+
+    static List<CodePartProto> code(Manifest code) {
+        return code.entries().stream()
+                .map(entry -> CodePartProto.newBuilder()
+                        .setName(entry.name())
+                        .setSha256(entry.sha256())
+                        .setSizeBytes(entry.sizeBytes())
+                        .build())
+                .toList();
+    }
+
+    static Manifest code(List<CodePartProto> parts) {
+        return new Manifest(parts.stream()
+                .map(part -> new Manifest.Entry(part.getName(), part.getSha256(), part.getSizeBytes()))
+                .toList());
     }
 
     private static ToNodeProto.ResumeJob resumeJob(ToNode.ResumeJob resume) {

@@ -6,6 +6,7 @@ import io.mobula.call.ConnectionConsumer;
 import io.mobula.call.Hello;
 import io.mobula.control.ControlClient;
 import io.mobula.core.control.ControlEvent;
+import io.mobula.system.Threads;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -62,10 +63,7 @@ public final class AttachServer implements ConnectionConsumer, AutoCloseable {
 
     @Override
     public void accept(Conduit channel, Hello hello) {
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("attach-" + hello.from())
-                .start(() -> serve(channel, hello));
+        Threads.virtual("attach-" + hello.from()).start(() -> serve(channel, hello));
     }
 
     private void serve(Conduit channel, Hello hello) {

@@ -23,6 +23,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
+import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -237,9 +238,7 @@ public final class Attachment implements AutoCloseable {
                     case ToDriver.Printed(ProcessId from, var lines) -> listener.printed(from, lines);
                     case ToDriver.Dial(ProcessId by, DriverNeed need) -> listener.dialWanted(by, need);
                     case ToDriver.ListPending(long question, var ask) ->
-                        Thread.ofVirtual()
-                                .inheritInheritableThreadLocals(false)
-                                .name("attach-pending-tasks")
+                        Threads.virtual("attach-pending-tasks")
                                 .start(() -> home.tell(new ToNode.PendingListed(question, listener.pendingTasks(ask))));
                 }
             });
@@ -284,14 +283,11 @@ public final class Attachment implements AutoCloseable {
     /** Reports the peers that this driver cannot reach, for {@code mobula status}, now and to each new home. Does not block. */
     public void tellBrokenPairs(Supplier<List<BrokenPair>> latest) {
         brokenPairs = latest;
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("attach-report")
-                .start(() -> {
-                    synchronized (reporting) {
-                        current().tell(new ToNode.BrokenPairs(latest.get()));
-                    }
-                });
+        Threads.virtual("attach-report").start(() -> {
+            synchronized (reporting) {
+                current().tell(new ToNode.BrokenPairs(latest.get()));
+            }
+        });
     }
 
     /**
@@ -329,11 +325,7 @@ public final class Attachment implements AutoCloseable {
     private void watch(Link watched) {
         var _ = watched.broken().thenAccept(reason -> {
             if (closed || lost.isDone()) return;
-            Thread.ofPlatform()
-                    .inheritInheritableThreadLocals(false)
-                    .daemon()
-                    .name("mobula-rehoming")
-                    .start(() -> rehome(watched.node(), reason));
+            Threads.daemon("mobula-rehoming").start(() -> rehome(watched.node(), reason));
         });
     }
 

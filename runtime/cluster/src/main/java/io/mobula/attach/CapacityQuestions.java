@@ -5,7 +5,6 @@ import io.mobula.call.Access;
 import io.mobula.call.Address;
 import io.mobula.control.ListedJob;
 import io.mobula.core.control.ClusterView;
-import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.waiting.JobNote;
 import io.mobula.core.waiting.ResourceUsers;
@@ -89,7 +88,7 @@ public record CapacityQuestions(
                                         ListedJob::driver, job -> new JobNote(job.name(), job.jobShare()))),
                         all.actors().stream().filter(actor -> !actor.isDead()).toList(),
                         all.groups().stream()
-                                .filter(group -> !(group.state() instanceof GroupRecord.Removed))
+                                .filter(group -> !group.isRemoved())
                                 .toList());
             } catch (ConnectionException | IllegalArgumentException e) {
                 LOG.debug("{} does not list the jobs: {}", node.name(), e.getMessage());

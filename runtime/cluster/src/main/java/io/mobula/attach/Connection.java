@@ -1,5 +1,6 @@
 package io.mobula.attach;
 
+import io.mobula.system.Threads;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -56,14 +57,8 @@ final class Connection implements AutoCloseable {
 
     /** Starts to send pings and to expect messages. */
     void startPings(byte[] ping) {
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("attach-ping")
-                .start(() -> ping(ping));
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("attach-watch")
-                .start(this::watch);
+        Threads.virtual("attach-ping").start(() -> ping(ping));
+        Threads.virtual("attach-watch").start(this::watch);
     }
 
     private void ping(byte[] ping) {
@@ -156,7 +151,8 @@ final class Connection implements AutoCloseable {
             throw new AttachProtocolException(
                     "a message of " + message.length + " bytes is too long, allowed are " + MAX_MESSAGE_BYTES);
         ByteBuffer frame = frame(message);
-        Optional<IOException> failure = CompletableFuture.supplyAsync(() -> write(frame), Connection::start)
+        Optional<IOException> failure = CompletableFuture.supplyAsync(
+                        () -> write(frame), Threads.virtual("attach-writer")::start)
                 .join();
         if (failure.isPresent()) throw new IOException(failure.get().getMessage(), failure.get());
     }
@@ -166,13 +162,6 @@ final class Connection implements AutoCloseable {
                 .putInt(message.length)
                 .put(message)
                 .flip();
-    }
-
-    private static void start(Runnable work) {
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("attach-writer")
-                .start(work);
     }
 
     private Optional<IOException> write(ByteBuffer frame) {

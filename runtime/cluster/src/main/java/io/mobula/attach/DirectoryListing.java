@@ -3,7 +3,6 @@ package io.mobula.attach;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
-import io.mobula.call.ClusterGate;
 import io.mobula.control.ListedJob;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.directory.ActorRecord;
@@ -35,8 +34,7 @@ public record DirectoryListing(
      * @throws ConnectionException if it does not answer in time, or cannot, with the cause and the remedy
      */
     public static DirectoryListing list(Address node, Access access, Duration timeout) {
-        try (Link link =
-                Link.open(StatusClient.dialer(ClusterGate.ANY, access), node, timeout, AttachTiming.DEFAULT, _ -> {})) {
+        try (Link link = Link.open(node, access, timeout)) {
             return link.ask(new ToNode.ListDirectory(), timeout, ToDriver.Listed.class)
                     .listing();
         }

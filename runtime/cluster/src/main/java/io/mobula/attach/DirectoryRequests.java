@@ -7,6 +7,7 @@ import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
+import io.mobula.system.Threads;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,10 +31,8 @@ final class DirectoryRequests implements AutoCloseable {
     static final int LIMIT = 10_000;
 
     /** Sends the requests in order. Writing may block until the node reads. */
-    private final ExecutorService sender = Executors.newSingleThreadExecutor(Thread.ofVirtual()
-            .inheritInheritableThreadLocals(false)
-            .name("attach-directory")
-            .factory());
+    private final ExecutorService sender = Executors.newSingleThreadExecutor(
+            Threads.virtual("attach-directory").factory());
 
     private final ExecutorService answers = Executors.newVirtualThreadPerTaskExecutor();
 

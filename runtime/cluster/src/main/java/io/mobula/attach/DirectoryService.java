@@ -63,16 +63,12 @@ final class DirectoryService {
 
     private static List<GroupRecord> groups(DirectoryView directory) {
         var list = new ArrayList<GroupRecord>();
-        for (GroupRecord group : directory.groups().values()) if (!isRemoved(group)) list.add(group);
+        for (GroupRecord group : directory.groups().values()) if (!group.isRemoved()) list.add(group);
         directory.groups().values().stream()
-                .filter(DirectoryService::isRemoved)
+                .filter(GroupRecord::isRemoved)
                 .sorted(Comparator.comparingLong(GroupRecord::version).reversed())
                 .limit(DirectoryListing.ENDED_LISTED)
                 .forEach(list::add);
         return list;
-    }
-
-    private static boolean isRemoved(GroupRecord group) {
-        return group.state() instanceof GroupRecord.Removed;
     }
 }

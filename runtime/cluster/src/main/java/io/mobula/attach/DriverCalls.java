@@ -7,6 +7,7 @@ import io.mobula.control.ControlClient;
 import io.mobula.control.JobSpec;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,7 @@ public final class DriverCalls implements AutoCloseable {
     public void askToDial(ProcessId driver, DriverNeed need, BooleanSupplier missing) {
         var call = new ToNode.CallDriver(driver, need);
         if (!calling.add(call)) return;
-        start("call-" + driver, () -> {
+        Threads.virtual("call-" + driver).start(() -> {
             try {
                 pause(HEAD_START);
                 while (reach(call, missing).isPresent()) pause(TIME_TO_DIAL);
@@ -82,7 +83,8 @@ public final class DriverCalls implements AutoCloseable {
 
     /** Asks the driver for one connection that this node can forward (ATT-8). Returns at once. */
     public void askToCallBack(ProcessId driver, BooleanSupplier wanted) {
-        start("call-" + driver, () -> reach(new ToNode.CallDriver(driver, DriverNeed.CALL_BACK), wanted));
+        Threads.virtual("call-" + driver)
+                .start(() -> reach(new ToNode.CallDriver(driver, DriverNeed.CALL_BACK), wanted));
     }
 
     /** Repeats the call until the driver's home answers. Empty if the driver is dead or the call is no longer wanted. */
@@ -147,14 +149,10 @@ public final class DriverCalls implements AutoCloseable {
         CompletableFuture<?>[] asked = nodes().stream()
                 .map(node -> CompletableFuture.runAsync(
                         () -> callAt(node, call).ifPresent(home -> found.complete(Optional.of(home))),
-                        work -> start("call-" + call.driver(), work)))
+                        work -> Threads.virtual("call-" + call.driver()).start(work)))
                 .toArray(CompletableFuture[]::new);
         var _ = CompletableFuture.allOf(asked).whenComplete((_, _) -> found.complete(Optional.empty()));
         return found.join();
-    }
-
-    static void start(String name, Runnable work) {
-        Thread.ofVirtual().inheritInheritableThreadLocals(false).name(name).start(work);
     }
 
     static void pause(Duration time) {

@@ -9,6 +9,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.probe.LocalProcesses;
+import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -36,11 +36,7 @@ public final class DriverLeases implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DriverLeases.class);
 
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
-            .inheritInheritableThreadLocals(false)
-            .daemon()
-            .name("mobula-driver-leases")
-            .factory());
+    private final ScheduledExecutorService scheduler = Threads.scheduler("mobula-driver-leases");
 
     private final ControlClient control;
 
@@ -140,11 +136,7 @@ public final class DriverLeases implements AutoCloseable {
         public void connectionLost() {
             synchronized (DriverLeases.this) {
                 if (!table.connectionLost(driver, holder, System.nanoTime())) return;
-                holders.remove(driver);
-                confirmed.remove(driver);
-                waits.remove(driver);
-                queued.remove(driver);
-                brokenPairs.remove(driver);
+                forget(driver);
                 if (!table.outlastsConnection(driver)) control.release(driver);
                 look(); // check at once, because the process may have ended with its connection
             }
@@ -181,11 +173,7 @@ public final class DriverLeases implements AutoCloseable {
     /** Removes a driver that the control log has declared dead. */
     synchronized void died(ProcessId driver) {
         table.died(driver);
-        holders.remove(driver);
-        confirmed.remove(driver);
-        waits.remove(driver);
-        queued.remove(driver);
-        brokenPairs.remove(driver);
+        forget(driver);
         if (!driver.isNode()) control.release(driver); // a confirmation may have been sent meanwhile
     }
 
@@ -245,5 +233,13 @@ public final class DriverLeases implements AutoCloseable {
     @Override
     public void close() {
         scheduler.shutdownNow();
+    }
+
+    private void forget(ProcessId driver) {
+        holders.remove(driver);
+        confirmed.remove(driver);
+        waits.remove(driver);
+        queued.remove(driver);
+        brokenPairs.remove(driver);
     }
 }

@@ -5,14 +5,17 @@ import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.attach.AttachCodec.Numbered;
+import io.mobula.call.Access;
 import io.mobula.call.Address;
 import io.mobula.call.Answer;
+import io.mobula.call.ClusterGate;
 import io.mobula.call.Dialer;
 import io.mobula.call.Purpose;
 import io.mobula.core.control.DeathSelection;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -64,14 +67,21 @@ final class Link implements AutoCloseable {
         return over(dialer.dial(node, new Purpose.Attach(), timeout), node, timing, events);
     }
 
+    /** A link for questions alone: the node pushes no events over it. */
+    static Link open(Dialer dialer, Address node, Duration timeout) {
+        return open(dialer, node, timeout, AttachTiming.DEFAULT, _ -> {});
+    }
+
+    /** A link of the command line, to a node of any cluster. */
+    static Link open(Address node, Access access, Duration timeout) {
+        return open(StatusClient.dialer(ClusterGate.ANY, access), node, timeout);
+    }
+
     /** Uses a connection after its handshake. */
     static Link over(Dialer.Dialed dialed, Address node, AttachTiming timing, Consumer<StateUpdate> events) {
         var link = new Link(node, dialed.welcome(), new Connection(dialed.channel(), timing), events);
         link.connection.startPings(AttachCodec.encode(AttachCodec.NO_ID, new ToNode.Ping()));
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("attach-to-" + node)
-                .start(link::read);
+        Threads.virtual("attach-to-" + node).start(link::read);
         return link;
     }
 
@@ -266,10 +276,7 @@ final class Link implements AutoCloseable {
 
     /** Like {@link #tell}, but does not block, and later messages may overtake this one. */
     void tellSoon(ToNode message) {
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("attach-tell")
-                .start(() -> tell(message));
+        Threads.virtual("attach-tell").start(() -> tell(message));
     }
 
     @Override

@@ -56,7 +56,7 @@ public final class MemoryClient {
 
     private ToDriver.Memory ask(Dialer dialer, Address node) {
         long started = System.nanoTime();
-        try (Link link = Link.open(dialer, node, timeout, AttachTiming.DEFAULT, _ -> {})) {
+        try (Link link = Link.open(dialer, node, timeout)) {
             Duration left = timeout.minusNanos(System.nanoTime() - started);
             return link.ask(
                     new ToNode.Memory(top), left.isPositive() ? left : Duration.ofMillis(1), ToDriver.Memory.class);

@@ -36,10 +36,6 @@ public record NodeStatus(
         faults = List.copyOf(faults);
     }
 
-    public NodeStatus(Figures figures, List<HomeDriver> drivers, Optional<Instant> certificateEnd) {
-        this(figures, drivers, certificateEnd, List.of(), Optional.empty(), Map.of(), "", false, List.of());
-    }
-
     /**
      * The node's own figures.
      *
@@ -54,17 +50,6 @@ public record NodeStatus(
             Tasks tasks,
             Stored stored,
             Optional<String> leaving) {
-        public Figures(
-                String name,
-                ProcessId process,
-                String address,
-                Duration uptime,
-                Cpus cpus,
-                Tasks tasks,
-                Stored stored) {
-            this(name, process, address, uptime, cpus, tasks, stored, Optional.empty());
-        }
-
         /** Adds the figures of one of the node's executors. Both share the same CPUs. */
         public Figures with(Figures executor) {
             return new Figures(

@@ -5,7 +5,6 @@ import io.mobula.api.error.ControlException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
-import io.mobula.call.ClusterGate;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
 import java.time.Duration;
@@ -24,8 +23,7 @@ public final class OperationClient {
      * @throws ConnectionException if the node does not answer; {@code CONTROL_UNAVAILABLE} if the control log does not
      */
     public static OperationAnswer.Reported operate(Address node, Access access, Operation operation, Duration timeout) {
-        try (Link link =
-                Link.open(StatusClient.dialer(ClusterGate.ANY, access), node, timeout, AttachTiming.DEFAULT, _ -> {})) {
+        try (Link link = Link.open(node, access, timeout)) {
             return switch (link.ask(new ToNode.Operate(operation), ANSWER_LIMIT, ToDriver.Operated.class)
                     .answer()) {
                 case OperationAnswer.Reported reported -> reported;

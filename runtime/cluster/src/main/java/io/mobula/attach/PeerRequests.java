@@ -7,6 +7,7 @@ import io.mobula.call.PeerAddresses;
 import io.mobula.call.Purpose;
 import io.mobula.call.RejectedException;
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -105,10 +106,7 @@ final class PeerRequests implements AutoCloseable {
                     shared != null && shared.link.isCompletedExceptionally()
                             ? shared.triedSinceNanos
                             : System.nanoTime());
-            Thread.ofVirtual()
-                    .inheritInheritableThreadLocals(false)
-                    .name("attach-dial")
-                    .start(() -> dial(fresh, peer, address));
+            Threads.virtual("attach-dial").start(() -> dial(fresh, peer, address));
             links.put(peer, fresh);
             closeWhenIdle(peer, fresh);
             shared = fresh;

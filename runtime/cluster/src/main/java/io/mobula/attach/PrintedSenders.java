@@ -5,6 +5,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.output.PendingLines;
 import io.mobula.output.Printed;
 import io.mobula.output.TaskOutputs;
+import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ public final class PrintedSenders implements TaskOutputs.Sender {
         }
         var sender = new OfJob(driver.get(), lines);
         jobs.put(driver.get(), sender);
-        DriverCalls.start("output-of-" + job, sender::run);
+        Threads.virtual("output-of-" + job).start(sender::run);
         return sender.announced.completeOnTimeout(null, ANNOUNCE_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     }
 

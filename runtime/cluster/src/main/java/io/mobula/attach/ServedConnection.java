@@ -11,7 +11,6 @@ import io.mobula.code.ClassVersion;
 import io.mobula.control.JobSpec;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent.Cause;
-import io.mobula.core.control.Operation;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
@@ -19,6 +18,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.release.ThisRelease;
 import io.mobula.submit.SubmitAsk;
+import io.mobula.system.Threads;
 import io.mobula.watch.WatchAsk;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -119,14 +120,13 @@ final class ServedConnection {
             case ToNode.Queued(var tasks) -> attached.ifPresent(who -> who.queued(tasks));
             case ToNode.BrokenPairs(var pairs) -> attached.ifPresent(who -> who.brokenPairs(pairs));
             case ToNode.Waits(List<String> texts) -> attached.ifPresent(who -> who.waits(texts));
-            case ToNode.FindJob(ProcessId driver) -> findJob(message.id(), driver);
-            case ToNode.FindHome(ProcessId driver) ->
+            case ToNode.FindJob(ProcessId driver) ->
                 answerLater(
                         message.id(),
-                        services.control()
-                                .homeOf(driver)
-                                .<ToDriver.Answer>thenApply(ToDriver.FoundHome::new)
-                                .toCompletableFuture());
+                        services.control().job(driver).thenApply(spec -> new ToDriver.FoundJob(spec.toLog())),
+                        "Could not look up the job of " + driver);
+            case ToNode.FindHome(ProcessId driver) ->
+                answerLater(message.id(), services.control().homeOf(driver).thenApply(ToDriver.FoundHome::new));
             case ToNode.Borrow(Demand lacking) -> attached.ifPresent(who -> who.borrows(lacking));
             case ToNode.GiveBack(Demand units) -> attached.ifPresent(who -> who.givesBack(units));
             case ToNode.Replace(String why) -> attached.ifPresent(who -> who.replace(why));
@@ -137,7 +137,11 @@ final class ServedConnection {
             }
             case ToNode.AskDirectory ask -> ask(message.id(), ask.request());
             case ToNode.ListDirectory _ -> answer(message.id(), listing());
-            case ToNode.Operate(var operation) -> operate(message.id(), operation);
+            case ToNode.Operate(var operation) ->
+                answerLater(
+                        message.id(),
+                        services.control().operate(operation).thenApply(ToDriver.Operated::new),
+                        "The control log did not answer");
             case ToNode.Status _ ->
                 answer(message.id(), status(services.control().view()));
             case ToNode.WholeStatus _ -> answer(message.id(), status(DirectoryService.wholeView(services.control())));
@@ -159,10 +163,7 @@ final class ServedConnection {
             case ToNode.Stop _ -> {
                 answer(message.id(), new ToDriver.Done());
                 LOG.info("Stop was requested by pid {} on {}", peer.pid(), peer.id());
-                Thread.ofPlatform()
-                        .inheritInheritableThreadLocals(false)
-                        .name("mobula-stop")
-                        .start(services.host()::stop);
+                Threads.platform("mobula-stop").start(services.host()::stop);
             }
         }
     }
@@ -255,14 +256,6 @@ final class ServedConnection {
         }
     }
 
-    private void findJob(long id, ProcessId driver) {
-        var _ = services.control()
-                .job(driver)
-                .<ToDriver.Answer>thenApply(spec -> new ToDriver.FoundJob(spec.toLog()))
-                .exceptionally(failure -> failed("Could not look up the job of " + driver, Failures.cause(failure)))
-                .thenAcceptAsync(answer -> deliver(id, answer), services.answers());
-    }
-
     /**
      * Refuses a job whose classes are too new for this node's Java. Checked before the job enters the log, because its
      * first task would fail for this reason. The release that the code was compiled for decides, not the driver's Java.
@@ -329,19 +322,7 @@ final class ServedConnection {
      */
     private void ask(long id, DirectoryRequest request) throws AttachProtocolException {
         String what = "The directory did not answer " + identity("sent a request to the directory");
-        var _ = services.control()
-                .ask(request)
-                .<ToDriver.Answer>thenApply(ToDriver.Replied::new)
-                .exceptionally(failure -> failed(what, Failures.cause(failure)))
-                .thenAcceptAsync(answer -> deliver(id, answer), services.answers());
-    }
-
-    private void operate(long id, Operation operation) {
-        var _ = services.control()
-                .operate(operation)
-                .<ToDriver.Answer>thenApply(ToDriver.Operated::new)
-                .exceptionally(failure -> failed("The control log did not answer", Failures.cause(failure)))
-                .thenAcceptAsync(answer -> deliver(id, answer), services.answers());
+        answerLater(id, services.control().ask(request).thenApply(ToDriver.Replied::new), what);
     }
 
     private void deliver(long id, ToDriver answer) {
@@ -421,8 +402,13 @@ final class ServedConnection {
         return attached.get().process();
     }
 
-    private void answerLater(long id, CompletableFuture<ToDriver.Answer> answer) {
-        var _ = answer.exceptionally(failure -> failed("Could not pass a message on", Failures.cause(failure)))
+    private void answerLater(long id, CompletionStage<ToDriver.Answer> answer) {
+        answerLater(id, answer, "Could not pass a message on");
+    }
+
+    /** @param what begins the text of a failure */
+    private void answerLater(long id, CompletionStage<ToDriver.Answer> answer, String what) {
+        var _ = answer.exceptionally(failure -> failed(what, Failures.cause(failure)))
                 .thenAcceptAsync(ready -> deliver(id, ready), services.answers());
     }
 

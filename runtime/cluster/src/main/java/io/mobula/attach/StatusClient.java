@@ -86,7 +86,7 @@ public final class StatusClient {
     }
 
     private static ToDriver.Status ask(Dialer dialer, Address node, ToNode question, Duration timeout) {
-        try (Link link = Link.open(dialer, node, timeout, AttachTiming.DEFAULT, _ -> {})) {
+        try (Link link = Link.open(dialer, node, timeout)) {
             return link.ask(question, timeout, ToDriver.Status.class);
         }
     }

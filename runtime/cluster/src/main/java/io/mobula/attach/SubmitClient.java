@@ -7,7 +7,6 @@ import io.mobula.api.error.JobException;
 import io.mobula.api.error.MobulaException;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
-import io.mobula.call.ClusterGate;
 import io.mobula.core.id.ProcessId;
 import io.mobula.submit.SubmitAnswer;
 import io.mobula.submit.SubmitAsk;
@@ -33,8 +32,7 @@ public final class SubmitClient implements AutoCloseable {
 
     /** @throws ConnectionException if the node does not answer in time */
     public static SubmitClient open(Address node, Access access, Duration timeout) {
-        return new SubmitClient(
-                Link.open(StatusClient.dialer(ClusterGate.ANY, access), node, timeout, AttachTiming.DEFAULT, _ -> {}));
+        return new SubmitClient(Link.open(node, access, timeout));
     }
 
     /** The node at the other end. */

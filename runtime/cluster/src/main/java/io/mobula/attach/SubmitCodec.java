@@ -6,8 +6,6 @@ import io.mobula.attach.proto.SubmitAnswerProto;
 import io.mobula.attach.proto.SubmitAskProto;
 import io.mobula.attach.proto.SubmittedJobProto;
 import io.mobula.code.ClassVersion;
-import io.mobula.code.Manifest;
-import io.mobula.control.proto.CodePartProto;
 import io.mobula.output.Chunk;
 import io.mobula.report.Job;
 import io.mobula.submit.Submission;
@@ -58,12 +56,8 @@ final class SubmitCodec {
                 .putAllEnvironment(submission.program().environment())
                 .setNewestName(submission.newest().name())
                 .setNewestMajor(submission.newest().major())
-                .setNewestMinor(submission.newest().minor());
-        for (Manifest.Entry entry : submission.code().entries())
-            proto.addCode(CodePartProto.newBuilder()
-                    .setName(entry.name())
-                    .setSha256(entry.sha256())
-                    .setSizeBytes(entry.sizeBytes()));
+                .setNewestMinor(submission.newest().minor())
+                .addAllCode(AttachCodec.code(submission.code()));
         switch (submission.program()) {
             case Submission.Program program ->
                 proto.setMainClass(program.mainClass()).addAllArguments(program.arguments());
@@ -75,13 +69,11 @@ final class SubmitCodec {
     }
 
     private static Submission submission(SubmitAskProto.Submit proto) {
-        var code = new Manifest(proto.getCodeList().stream()
-                .map(part -> new Manifest.Entry(part.getName(), part.getSha256(), part.getSizeBytes()))
-                .toList());
+
         return new Submission(
                 proto.getName(),
                 start(proto),
-                code,
+                AttachCodec.code(proto.getCodeList()),
                 new ClassVersion(proto.getNewestName(), proto.getNewestMajor(), proto.getNewestMinor()),
                 proto.hasHeapBytes() ? OptionalLong.of(proto.getHeapBytes()) : OptionalLong.empty());
     }

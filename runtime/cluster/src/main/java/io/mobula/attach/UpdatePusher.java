@@ -8,6 +8,7 @@ import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.PublishedState.UpdateLimit;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -43,10 +44,7 @@ final class UpdatePusher {
         this.updates = needsAllDeaths
                 ? AttachedUpdates.withAllDeaths(receiver.known(), UpdateLimit.MESSAGE)
                 : AttachedUpdates.of(receiver.known(), receiver.followed(), UpdateLimit.MESSAGE);
-        this.thread = Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("attach-push-" + receiver.process())
-                .unstarted(this::push);
+        this.thread = Threads.virtual("attach-push-" + receiver.process()).unstarted(this::push);
     }
 
     void start() {

@@ -3,7 +3,6 @@ package io.mobula.attach;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
-import io.mobula.call.ClusterGate;
 import io.mobula.watch.WatchAnswer;
 import io.mobula.watch.WatchAsk;
 import java.time.Duration;
@@ -27,9 +26,7 @@ public final class WatchClient implements AutoCloseable {
      * @throws ConnectionException if the node does not answer in time
      */
     public static WatchClient open(Address node, Access access, Duration timeout) {
-        return new WatchClient(
-                Link.open(StatusClient.dialer(ClusterGate.ANY, access), node, timeout, AttachTiming.DEFAULT, _ -> {}),
-                timeout);
+        return new WatchClient(Link.open(node, access, timeout), timeout);
     }
 
     /** @throws ConnectionException if no answer comes; this client can then no longer be used */

@@ -2,7 +2,7 @@
  * Connections of drivers, executors and command lines to a node, for everything but tasks and objects.
  *
  * <p>A node serves with {@link io.mobula.attach.AttachServer}; a driver holds an {@link io.mobula.attach.Attachment}; the command line asks through {@link io.mobula.attach.StatusClient},
- * {@link io.mobula.attach.StopClient} and {@link io.mobula.attach.DirectoryListing}.
+ * {@link io.mobula.attach.WatchClient} and {@link io.mobula.attach.DirectoryListing}.
  *
  * <p>May depend on {@code call}, {@code control} (without Pekko), {@code code.Manifest} and {@code code.ClassVersion}, {@code core.control}, {@code core.id}, {@code report}, {@code api.error}, Protobuf, slf4j.
  *

@@ -5,17 +5,14 @@ import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.job.Target;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.directory.ActorRecord;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Lists actors for {@code mobula actors}. */
 public final class ActorsService implements ActorSource {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
     @Override
     public List<Actor> actors(Target target) {
-        DirectoryListing listing = DirectoryListing.list(NodeChoice.of(target), Accesses.of(target), TIMEOUT);
+        DirectoryListing listing = WatchService.directory(target);
         return listing.actors().stream()
                 .map(actor -> actor(actor, listing.view()))
                 .toList();

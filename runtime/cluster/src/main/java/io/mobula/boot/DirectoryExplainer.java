@@ -123,7 +123,7 @@ record DirectoryExplainer(ClusterView view, List<ActorRecord> actors, List<Group
             if (actor.spec().job().equals(job.driver()) && !actor.isDead())
                 reasons.add(actor(actor).summary());
         for (GroupRecord group : groups)
-            if (group.spec().job().equals(job.driver()) && !(group.state() instanceof GroupRecord.Removed))
+            if (group.spec().job().equals(job.driver()) && !group.isRemoved())
                 reasons.add(group(group).summary());
         String summary = switch (job.state()) {
             case RUNNING -> "Job " + job.name() + ", " + job.driver() + ", runs; its home is " + name(job.home());
@@ -194,20 +194,10 @@ record DirectoryExplainer(ClusterView view, List<ActorRecord> actors, List<Group
         var taken = new TreeMap<ProcessId, Demand>();
         for (ActorRecord actor : actors) {
             if (actor.spec().bundle().isPresent()) continue;
-            switch (actor.state()) {
-                case ActorRecord.Placed(ProcessId at) ->
-                    taken.merge(at.node(), actor.spec().demand(), Amounts::sum);
-                case ActorRecord.Alive(ProcessId at) ->
-                    taken.merge(at.node(), actor.spec().demand(), Amounts::sum);
-                case ActorRecord.Waiting _, ActorRecord.Dead _ -> {}
-            }
+            actor.host().ifPresent(at -> taken.merge(at.node(), actor.spec().demand(), Amounts::sum));
         }
         for (GroupRecord group : groups) {
-            List<ProcessId> nodes = switch (group.state()) {
-                case GroupRecord.Placed placed -> placed.nodes();
-                case GroupRecord.Ready ready -> ready.nodes();
-                case GroupRecord.Waiting _, GroupRecord.Removed _ -> List.of();
-            };
+            List<ProcessId> nodes = group.hosts();
             for (int i = 0; i < nodes.size(); i++)
                 taken.merge(nodes.get(i).node(), group.spec().bundles().get(i), Amounts::sum);
         }

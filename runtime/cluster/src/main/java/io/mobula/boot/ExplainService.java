@@ -4,17 +4,14 @@ import io.mobula.attach.DirectoryListing;
 import io.mobula.cli.job.ExplainSource;
 import io.mobula.cli.job.Target;
 import io.mobula.report.ClusterStatus;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Carries out {@code mobula explain}. */
 public final class ExplainService implements ExplainSource {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
     @Override
     public List<Explained> explain(Target target, String word) {
-        DirectoryListing listing = DirectoryListing.list(NodeChoice.of(target), Accesses.of(target), TIMEOUT);
+        DirectoryListing listing = WatchService.directory(target);
         return new DirectoryExplainer(listing.view(), listing.actors(), listing.groups(), listing.jobs())
                 .of(word).stream()
                         .map(one -> one.what().equals("job") ? withItsWaits(one, target) : one)

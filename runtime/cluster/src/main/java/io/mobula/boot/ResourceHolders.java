@@ -46,11 +46,7 @@ final class ResourceHolders {
     }
 
     private static Optional<Holder> actor(ProcessId node, ActorRecord actor) {
-        boolean here = switch (actor.state()) {
-            case ActorRecord.Placed(ProcessId at) -> at.node().equals(node);
-            case ActorRecord.Alive(ProcessId at) -> at.node().equals(node);
-            case ActorRecord.Waiting _, ActorRecord.Dead _ -> false;
-        };
+        boolean here = actor.host().filter(at -> at.node().equals(node)).isPresent();
         if (!here || actor.spec().bundle().isPresent()) return Optional.empty();
         return Optional.of(new Holder(
                         Holder.Kind.ACTOR,
@@ -63,11 +59,7 @@ final class ResourceHolders {
     }
 
     private static Optional<Holder> group(ProcessId node, GroupRecord group) {
-        List<ProcessId> places = switch (group.state()) {
-            case GroupRecord.Placed(List<ProcessId> nodes) -> nodes;
-            case GroupRecord.Ready(List<ProcessId> nodes) -> nodes;
-            case GroupRecord.Waiting _, GroupRecord.Removed _ -> List.of();
-        };
+        List<ProcessId> places = group.hosts();
         List<Demand> bundles = IntStream.range(0, places.size())
                 .filter(index -> places.get(index).node().equals(node))
                 .mapToObj(index -> group.spec().bundles().get(index).resources())

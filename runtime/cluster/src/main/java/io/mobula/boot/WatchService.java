@@ -184,11 +184,7 @@ public final class WatchService implements WatchSource {
     }
 
     private static Group group(GroupRecord group, ClusterView view) {
-        List<ProcessId> at = switch (group.state()) {
-            case GroupRecord.Placed(List<ProcessId> nodes) -> nodes;
-            case GroupRecord.Ready(List<ProcessId> nodes) -> nodes;
-            case GroupRecord.Waiting _, GroupRecord.Removed _ -> List.of();
-        };
+        List<ProcessId> at = group.hosts();
         Optional<String> remark = switch (group.state()) {
             case GroupRecord.Waiting(String why) -> Optional.of(why);
             case GroupRecord.Removed(String why) -> Optional.of(why);

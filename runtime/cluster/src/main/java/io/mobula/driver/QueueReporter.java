@@ -2,6 +2,7 @@ package io.mobula.driver;
 
 import io.mobula.core.message.Demand;
 import io.mobula.process.LocalProcess;
+import io.mobula.system.Threads;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -35,15 +36,12 @@ final class QueueReporter {
         }
         someWaited = !waiting.isEmpty();
         // Sending may block, which the timer's thread must not.
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("attach-report")
-                .start(() -> {
-                    try {
-                        home.accept(waiting);
-                    } finally {
-                        start();
-                    }
-                });
+        Threads.virtual("attach-report").start(() -> {
+            try {
+                home.accept(waiting);
+            } finally {
+                start();
+            }
+        });
     }
 }

@@ -5,6 +5,7 @@ import io.mobula.output.ProcessStreams;
 import io.mobula.output.RepeatedLineFilter;
 import io.mobula.output.RepeatedLineFilter.Shown;
 import io.mobula.output.Std;
+import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -61,11 +62,7 @@ final class TaskLines implements AutoCloseable {
     TaskLines(String job, Styling styling) {
         this.job = job;
         this.styling = styling;
-        printer = Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("mobula-task-output")
-                .start(this::print);
+        printer = Threads.daemon("mobula-task-output").start(this::print);
     }
 
     void printed(String node, List<Printed> lines) {

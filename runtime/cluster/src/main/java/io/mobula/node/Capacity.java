@@ -3,7 +3,6 @@ package io.mobula.node;
 import io.mobula.config.ExecutorConfig;
 import io.mobula.config.NodeConfig;
 import io.mobula.core.control.ExecutorLabels;
-import io.mobula.core.directory.Labels;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Selector;
 import java.util.ArrayList;
@@ -26,8 +25,8 @@ final class Capacity {
         var labels = new TreeMap<>(config.labels());
         labels.put(Selector.NODE, config.name()); // overrides a configured label
         String mode = executors.mode() == ExecutorConfig.Mode.PER_JOB ? ExecutorLabels.PER_JOB : ExecutorLabels.SHARED;
-        list.add(new Demand.Amount(mode, Labels.PLENTY));
-        labels.forEach((key, value) -> list.add(new Demand.Amount(Labels.resource(key, value), Labels.PLENTY)));
+        list.add(new Demand.Amount(mode, Selector.PLENTY));
+        labels.forEach((key, value) -> list.add(new Demand.Amount(Selector.label(key, value), Selector.PLENTY)));
         list.sort(Comparator.comparing(Demand.Amount::resource));
         return new Demand(list);
     }

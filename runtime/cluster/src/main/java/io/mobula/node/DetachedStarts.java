@@ -8,6 +8,7 @@ import io.mobula.core.directory.DirectoryRequest.BundleReserved;
 import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.directory.OwnProcess;
+import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +31,8 @@ final class DetachedStarts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DetachedStarts.class);
 
     /** Secrets are read on these threads, because a read waits for the control nodes. */
-    private static final Executor THREADS = work -> Thread.ofVirtual()
-            .inheritInheritableThreadLocals(false)
-            .name("executor-start")
-            .start(work);
+    private static final Executor THREADS =
+            work -> Threads.virtual("executor-start").start(work);
 
     /** The node's executors. */
     interface Processes {
@@ -98,7 +97,7 @@ final class DetachedStarts implements AutoCloseable {
             if (!group.spec().detached()) continue;
             for (BundleReserved bundle : List.copyOf(starting.keySet())) {
                 if (!bundle.bundle().group().equals(group.id())) continue;
-                if (group.epoch() > bundle.epoch() || group.state() instanceof GroupRecord.Removed) cancel(bundle);
+                if (group.epoch() > bundle.epoch() || group.isRemoved()) cancel(bundle);
                 else if (group.epoch() == bundle.epoch() && group.state() instanceof GroupRecord.Ready)
                     starting.remove(bundle);
             }

@@ -1,6 +1,7 @@
 package io.mobula.node;
 
 import io.mobula.config.MobulaConfig;
+import io.mobula.system.Threads;
 import io.mobula.watch.EventLog;
 import io.mobula.watch.Severity;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -39,11 +39,7 @@ final class DiskWatch implements AutoCloseable {
     /** The worst comes first. */
     private final List<Limit> limits;
 
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
-            .inheritInheritableThreadLocals(false)
-            .daemon()
-            .name("mobula-disk-watch")
-            .factory());
+    private final ScheduledExecutorService thread = Threads.scheduler("mobula-disk-watch");
 
     /** The index of the worst limit that was broken at the last check; the number of limits if none was. */
     private int reported;

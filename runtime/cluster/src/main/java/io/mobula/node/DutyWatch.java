@@ -2,6 +2,7 @@ package io.mobula.node;
 
 import io.mobula.apirelay.ServerProcess;
 import io.mobula.journal.JournalLog;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,23 +26,20 @@ final class DutyWatch {
 
     /** Watches on a thread of its own until the server is closed. */
     static void start(Supplier<Optional<JournalLog>> journal, ServerProcess server) {
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("mobula-duty-watch")
-                .start(() -> {
-                    String warned = "";
-                    for (; !server.isClosed(); LockSupport.parkNanos(INTERVAL.toNanos())) {
-                        try {
-                            server.setInCharge(journal.get()
-                                    .flatMap(JournalLog::leading)
-                                    .filter(replica -> replica.hasStreams(PREFIX))
-                                    .isPresent());
-                        } catch (IOException | RuntimeException e) {
-                            if (!server.isClosed() && !e.toString().equals(warned))
-                                LOG.warn("Could not start the process that fires triggers: {}", e.toString());
-                            warned = e.toString();
-                        }
-                    }
-                });
+        Threads.virtual("mobula-duty-watch").start(() -> {
+            String warned = "";
+            for (; !server.isClosed(); LockSupport.parkNanos(INTERVAL.toNanos())) {
+                try {
+                    server.setInCharge(journal.get()
+                            .flatMap(JournalLog::leading)
+                            .filter(replica -> replica.hasStreams(PREFIX))
+                            .isPresent());
+                } catch (IOException | RuntimeException e) {
+                    if (!server.isClosed() && !e.toString().equals(warned))
+                        LOG.warn("Could not start the process that fires triggers: {}", e.toString());
+                    warned = e.toString();
+                }
+            }
+        });
     }
 }

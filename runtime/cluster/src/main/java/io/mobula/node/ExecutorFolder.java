@@ -1,12 +1,10 @@
 package io.mobula.node;
 
 import io.mobula.output.JobProcesses;
+import io.mobula.system.FileTrees;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** The data folder of one executor. It is deleted when the executor exits; the output of tasks stays in the node's folder. */
 record ExecutorFolder(Path path) {
@@ -32,9 +30,6 @@ record ExecutorFolder(Path path) {
     }
 
     void delete() throws IOException {
-        if (!Files.exists(path)) return;
-        try (Stream<Path> files = Files.walk(path)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(file);
-        }
+        FileTrees.delete(path);
     }
 }

@@ -4,21 +4,17 @@ import io.mobula.attach.LoanNotifier;
 import io.mobula.core.host.ResourceLender;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
+import io.mobula.system.Threads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 /** Lends a node's resources to its executors. Runs on its own thread, so a request never waits for a message to another executor. */
 final class ExecutorLoans implements AutoCloseable {
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofPlatform()
-            .inheritInheritableThreadLocals(false)
-            .daemon()
-            .name("mobula-lender")
-            .factory());
+    private final ExecutorService thread = Threads.executor("mobula-lender");
 
     // Only that thread uses the fields below.
     private final ResourceLender lender;

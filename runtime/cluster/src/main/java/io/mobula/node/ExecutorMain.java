@@ -6,6 +6,7 @@ import io.mobula.code.CommonPoolThreads;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
 import io.mobula.core.message.Demand;
+import io.mobula.system.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,11 +44,7 @@ public final class ExecutorMain {
             MobulaConfig config = config(arguments);
             startHeartbeat(config);
             NodeDaemon daemon = NodeDaemon.executor(config, bundle(arguments), () -> assignment(node, config));
-            Thread.ofPlatform()
-                    .inheritInheritableThreadLocals(false)
-                    .daemon()
-                    .name("mobula-node-watch")
-                    .start(() -> closeWith(node, daemon));
+            Threads.daemon("mobula-node-watch").start(() -> closeWith(node, daemon));
             daemon.awaitStopped();
             end(daemon.declaredDead().isPresent() ? FAILED : daemon.exitCode());
         } catch (MobulaException failure) {
@@ -68,14 +65,10 @@ public final class ExecutorMain {
 
     /** Gives the shutdown hooks of libraries time to run, then ends the process even if a task still runs. */
     private static void end(int code) {
-        Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("mobula-last-resort")
-                .start(() -> {
-                    LockSupport.parkNanos(HOOKS_LIMIT.toNanos());
-                    Runtime.getRuntime().halt(code);
-                });
+        Threads.daemon("mobula-last-resort").start(() -> {
+            LockSupport.parkNanos(HOOKS_LIMIT.toNanos());
+            Runtime.getRuntime().halt(code);
+        });
         System.exit(code);
     }
 

@@ -7,6 +7,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.output.ExitCode;
 import io.mobula.output.JobProcesses;
 import io.mobula.probe.LocalProcesses;
+import io.mobula.system.Threads;
 import io.mobula.watch.SpanRing;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -96,29 +97,14 @@ final class ExecutorProcess {
             started.kill();
             throw full;
         }
-        Thread output = Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("executor-output-" + started.pid())
-                .start(started::copyOutput);
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("executor-exit-" + started.pid())
-                .start(() -> {
-                    int code = started.process.onExit().join().exitValue();
-                    awaitLast(output);
-                    onExit.accept(started, code);
-                    started.clean();
-                });
+        Thread output = Threads.daemon("executor-output-" + started.pid()).start(started::copyOutput);
+        Threads.virtual("executor-exit-" + started.pid()).start(() -> {
+            int code = started.process.onExit().join().exitValue();
+            Threads.awaitEnd(output, LAST_OUTPUT_LIMIT);
+            onExit.accept(started, code);
+            started.clean();
+        });
         return started;
-    }
-
-    private static void awaitLast(Thread output) {
-        try {
-            var _ = output.join(LAST_OUTPUT_LIMIT);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** The heap limit. */

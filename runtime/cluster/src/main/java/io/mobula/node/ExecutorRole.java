@@ -152,12 +152,7 @@ final class ExecutorRole implements ProcessRole {
             if (isForOneBundle() && actor.host().equals(Optional.of(self)))
                 handsOver = actor.spec().detached() && actor.spec().policy().maxRestarts() == 0;
         for (GroupRecord group : change.groups()) {
-            boolean here = switch (group.state()) {
-                case GroupRecord.Placed placed -> placed.nodes().contains(self);
-                case GroupRecord.Ready ready -> ready.nodes().contains(self);
-                case GroupRecord.Waiting _, GroupRecord.Removed _ -> false;
-            };
-            if (here && capacityMode == CapacityMode.OWN) own = group.id();
+            if (group.hosts().contains(self) && capacityMode == CapacityMode.OWN) own = group.id();
             else if (group.id().equals(own)) return true;
         }
         return false;

@@ -2,6 +2,7 @@ package io.mobula.node;
 
 import io.mobula.output.ProcessStreams;
 import io.mobula.output.Std;
+import io.mobula.system.Threads;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.management.GarbageCollectorMXBean;
@@ -46,11 +47,7 @@ final class HeapMonitor {
             ProcessStreams.print(Std.ERR, "Exception in thread \"" + thread.getName() + "\" " + stack);
         });
         var watch = new HeapMonitor(bodies);
-        Thread.ofPlatform()
-                .daemon()
-                .inheritInheritableThreadLocals(false)
-                .name("mobula-memory-watch")
-                .start(watch::run);
+        Threads.daemon("mobula-memory-watch").start(watch::run);
     }
 
     private void run() {

@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -25,11 +26,7 @@ final class HeartbeatFile {
                 folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             file = channel.map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES, Arena.global());
         }
-        Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("mobula-pulse")
-                .start(() -> beat(file));
+        Threads.daemon("mobula-pulse").start(() -> beat(file));
     }
 
     private static void beat(MemorySegment file) {

@@ -7,6 +7,7 @@ import io.mobula.call.PeerNames;
 import io.mobula.call.Purpose;
 import io.mobula.call.RejectCode;
 import io.mobula.call.TlsAnswering;
+import io.mobula.system.Threads;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,11 +36,7 @@ final class JoinWait implements AutoCloseable {
 
     static JoinWait begin(NodeSetup setup) {
         var wait = new JoinWait(setup);
-        Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("mobula-join-wait")
-                .start(wait::explain);
+        Threads.daemon("mobula-join-wait").start(wait::explain);
         return wait;
     }
 

@@ -3,6 +3,7 @@ package io.mobula.node;
 import io.mobula.submit.DriverMain;
 import io.mobula.submit.ShellMain;
 import io.mobula.submit.SubmittedJobs;
+import io.mobula.system.Threads;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -51,11 +51,7 @@ final class MemoryGuard implements AutoCloseable {
     private final MachineMemory memory;
     private final double floor;
     private final Supplier<List<Candidate>> candidates;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
-            .inheritInheritableThreadLocals(false)
-            .daemon()
-            .name("mobula-memory-guard")
-            .factory());
+    private final ScheduledExecutorService thread = Threads.scheduler("mobula-memory-guard");
 
     /** The number of successive checks that found too little memory. Only the guard's thread uses it. */
     private int checksInShortage;

@@ -23,6 +23,7 @@ import io.mobula.secret.JournalSecrets;
 import io.mobula.secret.KeySource;
 import io.mobula.store.ObjectStore;
 import io.mobula.submit.SubmittedJobs;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -246,9 +247,7 @@ public final class NodeDaemon implements AutoCloseable {
         LOG.error(
                 "The cluster has declared this node dead ({}): it stops, and may come back as a new incarnation",
                 reason);
-        var _ = begun.thenRunAsync(
-                this::close,
-                Thread.ofPlatform().inheritInheritableThreadLocals(false).name("mobula-declared-dead")::start);
+        var _ = begun.thenRunAsync(this::close, Threads.platform("mobula-declared-dead")::start);
     }
 
     public String address() {
@@ -350,10 +349,7 @@ public final class NodeDaemon implements AutoCloseable {
                 role.recordOverdueBodies(overdue);
                 leavesBodiesBehind = true;
             }
-            Thread.ofPlatform()
-                    .inheritInheritableThreadLocals(false)
-                    .name("mobula-leave")
-                    .start(NodeDaemon.this::close);
+            Threads.platform("mobula-leave").start(NodeDaemon.this::close);
         }
     }
 

@@ -4,9 +4,9 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.Draining;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.store.CollectionPacer;
+import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -53,11 +53,7 @@ final class NodeDrain implements AutoCloseable {
     private final ProcessId self;
     private final Node node;
     private final Duration undrainAgainAfter;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
-            .inheritInheritableThreadLocals(false)
-            .daemon()
-            .name("mobula-drain")
-            .factory());
+    private final ScheduledExecutorService thread = Threads.scheduler("mobula-drain");
 
     private volatile Optional<String> waitsFor = Optional.empty();
     private Optional<Draining> wanted = Optional.empty();

@@ -4,6 +4,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
 import io.mobula.config.MobulaConfig;
 import io.mobula.config.TlsConfig;
+import io.mobula.system.Threads;
 import io.mobula.tls.BadCertificateException;
 import io.mobula.tls.Credentials;
 import io.mobula.tls.OwnCertificateCheck;
@@ -59,19 +60,16 @@ final class NodeTls {
 
     /** Checks now and then daily, and warns if the certificate expires soon. Peers refuse new connections after it has expired. */
     static void watch(String node, Instant end, Consumer<String> warn) {
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("certificate-watch")
-                .start(() -> {
-                    try {
-                        while (true) {
-                            warning(node, end, Instant.now()).ifPresent(warn);
-                            Thread.sleep(EVERY);
-                        }
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                });
+        Threads.virtual("certificate-watch").start(() -> {
+            try {
+                while (true) {
+                    warning(node, end, Instant.now()).ifPresent(warn);
+                    Thread.sleep(EVERY);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     /** The expiry warning; empty if the certificate is valid for long enough. */

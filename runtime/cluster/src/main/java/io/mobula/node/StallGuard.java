@@ -1,12 +1,12 @@
 package io.mobula.node;
 
 import io.mobula.config.ExecutorConfig;
+import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -18,11 +18,7 @@ final class StallGuard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StallGuard.class);
 
     private final Supplier<List<ExecutorProcess>> processes;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
-            .inheritInheritableThreadLocals(false)
-            .daemon()
-            .name("mobula-stall-guard")
-            .factory());
+    private final ScheduledExecutorService thread = Threads.scheduler("mobula-stall-guard");
 
     /** The activity of each executor. Only the guard's thread uses it. */
     private Map<ExecutorProcess, StallTracker> seen = Map.of();

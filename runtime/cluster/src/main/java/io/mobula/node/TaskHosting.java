@@ -21,6 +21,7 @@ import io.mobula.store.ObjectStore;
 import io.mobula.store.StoreStats;
 import io.mobula.store.TransferLimits;
 import io.mobula.store.Transfers;
+import io.mobula.system.Threads;
 import io.mobula.trace.SpanExporter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -118,19 +119,15 @@ final class TaskHosting implements AutoCloseable {
     }
 
     private void loadCode(ProcessId job, Runnable done) {
-        Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("mobula-prepare")
-                .start(() -> {
-                    try {
-                        while (!tryToLoad(job)) LOG.warn("Still waiting for the control log to describe {}", job);
-                    } catch (RuntimeException | LinkageError e) {
-                        LOG.debug("Could not load the code of {}; its first task tries again", job, e);
-                    } finally {
-                        done.run();
-                    }
-                });
+        Threads.daemon("mobula-prepare").start(() -> {
+            try {
+                while (!tryToLoad(job)) LOG.warn("Still waiting for the control log to describe {}", job);
+            } catch (RuntimeException | LinkageError e) {
+                LOG.debug("Could not load the code of {}; its first task tries again", job, e);
+            } finally {
+                done.run();
+            }
+        });
     }
 
     /** False if the control log did not answer. The executor must not get tasks then, because they would fail too. */

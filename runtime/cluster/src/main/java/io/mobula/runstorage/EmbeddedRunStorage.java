@@ -12,11 +12,11 @@ import io.mobula.secret.JournalSecrets;
 import io.mobula.secret.KeyFile;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.value.SavedValueCodec;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -36,11 +36,7 @@ public final class EmbeddedRunStorage extends JobRunStorage {
     private final Path folder;
     private final SharedFolderValues files;
     private final OpenPrograms programs;
-    private final ScheduledExecutorService cleaner = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
-            .inheritInheritableThreadLocals(false)
-            .daemon()
-            .name("mobula-run-cleaner")
-            .factory());
+    private final ScheduledExecutorService cleaner = Threads.scheduler("mobula-run-cleaner");
 
     // Guarded by this.
     private @Nullable FolderJournal journal;

@@ -1,6 +1,7 @@
 package io.mobula.submit;
 
 import io.mobula.output.ProcessStreams;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -34,11 +35,7 @@ public final class DriverMain {
         InputStream fromNode = System.in;
         System.setIn(InputStream.nullInputStream());
         ProcessStreams.maskSecrets();
-        Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("mobula-node-watch")
-                .start(() -> awaitEnd(fromNode));
+        Threads.daemon("mobula-node-watch").start(() -> awaitEnd(fromNode));
     }
 
     private static void awaitEnd(InputStream fromNode) {

@@ -5,6 +5,7 @@ import io.mobula.api.spi.ProcessTrees;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.output.OutputLog;
 import io.mobula.submit.JobState.Driver;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -45,19 +46,13 @@ final class DriverProcess {
         builder.environment().putAll(command.environment());
         Process process = builder.start();
         Driver driver = driver(process.toHandle());
-        Thread pump = Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("job-output-" + process.pid())
-                .start(() -> copy(process.getInputStream(), output, mask));
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("job-exit-" + process.pid())
-                .start(() -> {
-                    int code = process.onExit().join().exitValue();
-                    awaitLast(pump, output);
-                    onExit.accept(code);
-                });
+        Thread pump =
+                Threads.daemon("job-output-" + process.pid()).start(() -> copy(process.getInputStream(), output, mask));
+        Threads.virtual("job-exit-" + process.pid()).start(() -> {
+            int code = process.onExit().join().exitValue();
+            awaitLast(pump, output);
+            onExit.accept(code);
+        });
         return driver;
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.submit;
 
+import io.mobula.api.spi.Step;
 import io.mobula.output.OutputLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,7 +65,7 @@ final class JobEntry {
 
     synchronized void on(JobEvent event) {
         JobState before = job.state();
-        JobLife.Step step = JobLife.next(before, event, Instant.now());
+        Step<JobState, JobEffect> step = JobLife.next(before, event, Instant.now());
         if (!step.state().equals(before)) enter(step.state());
         for (JobEffect effect : step.effects()) perform(effect);
     }

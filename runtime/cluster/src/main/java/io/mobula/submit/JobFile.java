@@ -59,16 +59,17 @@ final class JobFile {
 
     private static Content content(StoredJob job) {
         return switch (job.state()) {
-            case JobState.Starting _ -> alive(job, Phase.STARTING, Optional.empty());
-            case JobState.Running running -> alive(job, Phase.RUNNING, Optional.of(running.driver()));
-            case JobState.Stopping stopping -> alive(job, Phase.STOPPING, Optional.of(stopping.driver()));
-            case JobState.Succeeded ended -> ended(job, Phase.SUCCEEDED, ended, Optional.empty());
-            case JobState.Failed ended -> ended(job, Phase.FAILED, ended, Optional.of(ended.cause()));
-            case JobState.Stopped ended -> ended(job, Phase.STOPPED, ended, Optional.empty());
+            case JobState.Starting _ -> content(job, Phase.STARTING, Optional.empty());
+            case JobState.Running running -> content(job, Phase.RUNNING, Optional.of(running.driver()));
+            case JobState.Stopping stopping -> content(job, Phase.STOPPING, Optional.of(stopping.driver()));
+            case JobState.Succeeded _ -> content(job, Phase.SUCCEEDED, Optional.empty());
+            case JobState.Failed _ -> content(job, Phase.FAILED, Optional.empty());
+            case JobState.Stopped _ -> content(job, Phase.STOPPED, Optional.empty());
         };
     }
 
-    private static Content alive(StoredJob job, Phase phase, Optional<Driver> driver) {
+    private static Content content(StoredJob job, Phase phase, Optional<Driver> driver) {
+        Job listed = job.listed().job();
         return new Content(
                 job.id(),
                 job.name(),
@@ -77,27 +78,9 @@ final class JobFile {
                 job.submitted().toEpochMilli(),
                 phase,
                 driver,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                job.shell(),
-                job.driver());
-    }
-
-    private static Content ended(StoredJob job, Phase phase, JobState.Ended state, Optional<String> cause) {
-        Optional<Integer> code =
-                state.exitCode().isPresent() ? Optional.of(state.exitCode().getAsInt()) : Optional.empty();
-        return new Content(
-                job.id(),
-                job.name(),
-                job.mainClass(),
-                job.arguments(),
-                job.submitted().toEpochMilli(),
-                phase,
-                Optional.empty(),
-                Optional.of(state.at().toEpochMilli()),
-                code,
-                cause,
+                listed.endedEpochMillis(),
+                listed.exitCode(),
+                listed.cause(),
                 job.shell(),
                 job.driver());
     }

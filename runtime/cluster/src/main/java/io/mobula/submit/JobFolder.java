@@ -3,12 +3,12 @@ package io.mobula.submit;
 import io.mobula.code.BlobUse;
 import io.mobula.code.CodeStore;
 import io.mobula.code.Manifest;
+import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -83,20 +83,12 @@ record JobFolder(Path path) {
 
     /** Deletes the files that only a running job needs. */
     void endUse() throws IOException {
-
-        delete(lib());
-        delete(temporary());
+        FileTrees.delete(lib());
+        FileTrees.delete(temporary());
     }
 
     void delete() throws IOException {
-        delete(path);
-    }
-
-    private static void delete(Path folder) throws IOException {
-        if (!Files.exists(folder)) return;
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(file);
-        }
+        FileTrees.delete(path);
     }
 
     long bytes() throws IOException {

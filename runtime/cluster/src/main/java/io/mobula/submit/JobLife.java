@@ -1,5 +1,6 @@
 package io.mobula.submit;
 
+import io.mobula.api.spi.Step;
 import io.mobula.api.spi.Transitions;
 import io.mobula.output.ExitCode;
 import io.mobula.submit.JobEvent.Exited;
@@ -19,7 +20,6 @@ import io.mobula.submit.JobState.Stopping;
 import io.mobula.submit.JobState.Succeeded;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -28,16 +28,6 @@ import java.util.Set;
 final class JobLife {
     /** The time that a driver may take for its shutdown hooks. */
     static final Duration STOP_GRACE = Duration.ofSeconds(10);
-
-    record Step(JobState state, List<JobEffect> effects) {
-        Step {
-            effects = List.copyOf(effects);
-        }
-
-        static Step to(JobState state, JobEffect... effects) {
-            return new Step(state, List.of(effects));
-        }
-    }
 
     static final Transitions<Class<? extends JobState>> MOVES = new Transitions<>(
             "A submitted job at its node",
@@ -49,13 +39,13 @@ final class JobLife {
 
     private JobLife() {}
 
-    static Step next(JobState state, JobEvent event, Instant now) {
-        Step step = decided(state, event, now);
+    static Step<JobState, JobEffect> next(JobState state, JobEvent event, Instant now) {
+        Step<JobState, JobEffect> step = decided(state, event, now);
         var _ = Transitions.follow(MOVES, state, step.state(), "a job");
         return step;
     }
 
-    private static Step decided(JobState state, JobEvent event, Instant now) {
+    private static Step<JobState, JobEffect> decided(JobState state, JobEvent event, Instant now) {
         return switch (state) {
             case Starting starting -> starting(starting, event, now);
             case Running running -> running(running, event, now);
@@ -64,56 +54,56 @@ final class JobLife {
         };
     }
 
-    private static Step starting(Starting state, JobEvent event, Instant now) {
+    private static Step<JobState, JobEffect> starting(Starting state, JobEvent event, Instant now) {
         return switch (event) {
-            case Launched(Driver driver) -> Step.to(new Running(driver));
-            case LaunchFailed(String cause) -> Step.to(new Failed(now, OptionalInt.empty(), cause));
-            case StopAsked _ -> Step.to(new Stopped(now, OptionalInt.empty()));
-            case NodeStops _ -> Step.to(new Failed(now, OptionalInt.empty(), "its node was stopped"));
-            case NodeRestarted _ -> Step.to(new Failed(now, OptionalInt.empty(), "its node restarted"));
+            case Launched(Driver driver) -> Step.of(new Running(driver));
+            case LaunchFailed(String cause) -> Step.of(new Failed(now, OptionalInt.empty(), cause));
+            case StopAsked _ -> Step.of(new Stopped(now, OptionalInt.empty()));
+            case NodeStops _ -> Step.of(new Failed(now, OptionalInt.empty(), "its node was stopped"));
+            case NodeRestarted _ -> Step.of(new Failed(now, OptionalInt.empty(), "its node restarted"));
             case Exited(int code) -> exited(code, now); // the process may end before its launch is reported
-            case GraceOver _, JobEvent.Killed _ -> Step.to(state);
+            case GraceOver _, JobEvent.Killed _ -> Step.of(state);
         };
     }
 
-    private static Step running(Running state, JobEvent event, Instant now) {
+    private static Step<JobState, JobEffect> running(Running state, JobEvent event, Instant now) {
         Driver driver = state.driver();
         return switch (event) {
             case Exited(int code) -> exited(code, now);
             case JobEvent.Killed(String reason) ->
-                Step.to(
+                Step.of(
                         new Failed(now, OptionalInt.empty(), "its node killed it: " + reason),
                         new JobEffect.Kill(driver));
-            case StopAsked _ -> Step.to(new Stopping(driver), new JobEffect.AskToEnd(driver));
+            case StopAsked _ -> Step.of(new Stopping(driver), new JobEffect.AskToEnd(driver));
             case NodeStops _ ->
-                Step.to(
+                Step.of(
                         new Failed(now, OptionalInt.empty(), "its node was stopped while it ran"),
                         new JobEffect.AskToEnd(driver));
             case NodeRestarted _ ->
-                Step.to(
+                Step.of(
                         new Failed(now, OptionalInt.empty(), "its node restarted while it ran"),
                         new JobEffect.Kill(driver));
-            case Launched _, LaunchFailed _, GraceOver _ -> Step.to(state);
+            case Launched _, LaunchFailed _, GraceOver _ -> Step.of(state);
         };
     }
 
-    private static Step stopping(Stopping state, JobEvent event, Instant now) {
+    private static Step<JobState, JobEffect> stopping(Stopping state, JobEvent event, Instant now) {
         return switch (event) {
-            case Exited(int code) -> Step.to(new Stopped(now, OptionalInt.of(code)));
-            case GraceOver _, JobEvent.Killed _ -> Step.to(state, new JobEffect.Kill(state.driver()));
+            case Exited(int code) -> Step.of(new Stopped(now, OptionalInt.of(code)));
+            case GraceOver _, JobEvent.Killed _ -> Step.of(state, new JobEffect.Kill(state.driver()));
             case NodeStops _, NodeRestarted _ ->
-                Step.to(new Stopped(now, OptionalInt.empty()), new JobEffect.Kill(state.driver()));
-            case Launched _, LaunchFailed _, StopAsked _ -> Step.to(state);
+                Step.of(new Stopped(now, OptionalInt.empty()), new JobEffect.Kill(state.driver()));
+            case Launched _, LaunchFailed _, StopAsked _ -> Step.of(state);
         };
     }
 
     /** Kills a process whose launch is reported after the job has ended, because a stop request came first. */
-    private static Step ended(Ended state, JobEvent event) {
-        return event instanceof Launched(Driver driver) ? Step.to(state, new JobEffect.Kill(driver)) : Step.to(state);
+    private static Step<JobState, JobEffect> ended(Ended state, JobEvent event) {
+        return event instanceof Launched(Driver driver) ? Step.of(state, new JobEffect.Kill(driver)) : Step.of(state);
     }
 
-    private static Step exited(int code, Instant now) {
-        return Step.to(
+    private static Step<JobState, JobEffect> exited(int code, Instant now) {
+        return Step.of(
                 code == 0
                         ? new Succeeded(now)
                         : new Failed(now, OptionalInt.of(code), "its driver ended with " + ExitCode.describe(code)));

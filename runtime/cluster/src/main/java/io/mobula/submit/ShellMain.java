@@ -1,6 +1,7 @@
 package io.mobula.submit;
 
 import io.mobula.api.spi.ProcessTrees;
+import io.mobula.system.Threads;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -51,10 +52,7 @@ public final class ShellMain {
     private static synchronized Process start(ProcessBuilder shell) throws IOException {
         try {
             Runtime.getRuntime()
-                    .addShutdownHook(Thread.ofPlatform()
-                            .inheritInheritableThreadLocals(false)
-                            .name("mobula-stop-command")
-                            .unstarted(ShellMain::endCommand));
+                    .addShutdownHook(Threads.platform("mobula-stop-command").unstarted(ShellMain::endCommand));
         } catch (IllegalStateException exiting) {
             throw new IOException("the job was stopped", exiting);
         }

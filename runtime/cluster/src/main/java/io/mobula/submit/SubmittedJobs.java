@@ -10,6 +10,7 @@ import io.mobula.output.Chunk;
 import io.mobula.output.JobOutputId;
 import io.mobula.output.NodeLogs;
 import io.mobula.output.OutputLog;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -337,10 +338,7 @@ public final class SubmittedJobs implements AutoCloseable {
 
     /** Deletes old jobs on another thread, because measuring their folders takes time. */
     private void forgetSoon() {
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("job-retention")
-                .start(this::forgetOld);
+        Threads.virtual("job-retention").start(this::forgetOld);
     }
 
     private void forgetOld() {

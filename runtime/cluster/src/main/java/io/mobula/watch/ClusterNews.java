@@ -171,7 +171,7 @@ public final class ClusterNews {
 
     private void group(GroupRecord group, List<Notice> news) {
         String state = group.epoch() + " " + group.state().getClass().getSimpleName();
-        boolean over = group.state() instanceof GroupRecord.Removed;
+        boolean over = group.isRemoved();
         if (state.equals(over ? groups.remove(group.id()) : groups.put(group.id(), state))) return;
         String subject = group.id().toString();
         String title = group.spec().name().isEmpty()

@@ -102,7 +102,8 @@ class AttachCodecTest {
                 Duration.ofMillis(1_234),
                 new NodeStatus.Cpus(0.5, 2),
                 new NodeStatus.Tasks(3, 4),
-                new NodeStatus.Stored(5, 7, 6, 8));
+                new NodeStatus.Stored(5, 7, 6, 8),
+                Optional.empty());
         var status = new NodeStatus(
                 figures,
                 List.of(new HomeDriver(DRIVER, "job", 77, Instant.ofEpochMilli(88), 2, List.of("3 actors wait"))),

@@ -238,7 +238,8 @@ final class AttachNodes implements AutoCloseable {
                     Duration.ofSeconds(5),
                     new NodeStatus.Cpus(1, 2),
                     new NodeStatus.Tasks(3, 4),
-                    new NodeStatus.Stored(5, 7, 6, 8));
+                    new NodeStatus.Stored(5, 7, 6, 8),
+                    Optional.empty());
         }
 
         @Override
@@ -290,7 +291,7 @@ final class AttachNodes implements AutoCloseable {
             var connection = new Connection(channel, timing);
             try {
                 long id = AttachCodec.toNode(connection.read().orElseThrow()).id();
-                ProcessId driver = log.startJob(new JobSpec("job", log.self(), CODE))
+                ProcessId driver = log.startJob(new JobSpec("job", log.self(), CODE, JobShare.USUAL))
                         .toCompletableFuture()
                         .join();
                 ByteString capability = new Capabilities(CLUSTER, TOKEN).of(driver);
@@ -343,7 +344,7 @@ final class AttachNodes implements AutoCloseable {
 
     /** Starts and ends another driver, which adds a death to the log. */
     void addDeath() {
-        ProcessId driver = log.startJob(new JobSpec("short", log.self(), CODE))
+        ProcessId driver = log.startJob(new JobSpec("short", log.self(), CODE, JobShare.USUAL))
                 .toCompletableFuture()
                 .join();
         log.driverDied(driver, ControlEvent.Cause.LEFT, "done");

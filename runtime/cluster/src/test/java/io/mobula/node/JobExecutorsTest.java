@@ -15,6 +15,7 @@ import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.Sample;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.JobShare;
 import io.mobula.output.PendingLines;
 import io.mobula.output.TaskOutputs;
 import io.mobula.report.Span;
@@ -54,7 +55,7 @@ class JobExecutorsTest {
                 folder.resolve("output"),
                 0,
                 new TaskOutputs.Limits(1 << 20, 1 << 20, new PendingLines.Bound(100, 10_000)));
-        control.startJob(new JobSpec("job", control.self(), new Manifest(List.of())));
+        control.startJob(new JobSpec("job", control.self(), new Manifest(List.of()), JobShare.USUAL));
     }
 
     @AfterEach

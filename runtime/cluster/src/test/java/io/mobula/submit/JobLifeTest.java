@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.submit.JobLife.Step;
+import io.mobula.api.spi.Step;
 import io.mobula.submit.JobState.Driver;
 import io.mobula.submit.JobState.Failed;
 import io.mobula.submit.JobState.Running;
@@ -38,8 +38,8 @@ class JobLifeTest {
 
     @Test
     void aJobThatReturnsSucceeds() {
-        Step step = after(new Starting(), new JobEvent.Launched(DRIVER), new JobEvent.Exited(0));
-        assertEquals(Step.to(new Succeeded(NOW)), step);
+        Step<JobState, JobEffect> step = after(new Starting(), new JobEvent.Launched(DRIVER), new JobEvent.Exited(0));
+        assertEquals(Step.of(new Succeeded(NOW)), step);
     }
 
     @ParameterizedTest
@@ -50,40 +50,40 @@ class JobLifeTest {
         "200, its driver ended with exit code 200"
     })
     void anyOtherExitCodeIsAFailureThatSaysWhatItWas(int code, String cause) {
-        Step step = after(new Running(DRIVER), new JobEvent.Exited(code));
-        assertEquals(Step.to(new Failed(NOW, OptionalInt.of(code), cause)), step);
+        Step<JobState, JobEffect> step = after(new Running(DRIVER), new JobEvent.Exited(code));
+        assertEquals(Step.of(new Failed(NOW, OptionalInt.of(code), cause)), step);
     }
 
     @Test
     void aStopAsksTheDriverToEndAndWaitsForIt() {
-        Step asked = after(new Running(DRIVER), new JobEvent.StopAsked());
-        assertEquals(Step.to(new Stopping(DRIVER), new JobEffect.AskToEnd(DRIVER)), asked);
-        assertEquals(Step.to(new Stopped(NOW, OptionalInt.of(143))), after(asked.state(), new JobEvent.Exited(143)));
+        Step<JobState, JobEffect> asked = after(new Running(DRIVER), new JobEvent.StopAsked());
+        assertEquals(Step.of(new Stopping(DRIVER), new JobEffect.AskToEnd(DRIVER)), asked);
+        assertEquals(Step.of(new Stopped(NOW, OptionalInt.of(143))), after(asked.state(), new JobEvent.Exited(143)));
     }
 
     @Test
     void aDriverThatReturnsWhileItIsStoppedWasStopped() {
-        assertEquals(Step.to(new Stopped(NOW, OptionalInt.of(0))), after(new Stopping(DRIVER), new JobEvent.Exited(0)));
+        assertEquals(Step.of(new Stopped(NOW, OptionalInt.of(0))), after(new Stopping(DRIVER), new JobEvent.Exited(0)));
     }
 
     @Test
     void aDriverThatOutstaysItsGraceIsKilled() {
         assertEquals(
-                Step.to(new Stopping(DRIVER), new JobEffect.Kill(DRIVER)),
+                Step.of(new Stopping(DRIVER), new JobEffect.Kill(DRIVER)),
                 after(new Stopping(DRIVER), new JobEvent.GraceOver()));
     }
 
     @Test
     void aSecondStopChangesNothing() {
-        assertEquals(Step.to(new Stopping(DRIVER)), after(new Stopping(DRIVER), new JobEvent.StopAsked()));
+        assertEquals(Step.of(new Stopping(DRIVER)), after(new Stopping(DRIVER), new JobEvent.StopAsked()));
     }
 
     @Test
     void aStopThatOvertakesTheLaunchLeavesNoProcessBehind() {
-        Step stopped = after(new Starting(), new JobEvent.StopAsked());
+        Step<JobState, JobEffect> stopped = after(new Starting(), new JobEvent.StopAsked());
         assertInstanceOf(Stopped.class, stopped.state());
         assertEquals(
-                Step.to(stopped.state(), new JobEffect.Kill(DRIVER)),
+                Step.of(stopped.state(), new JobEffect.Kill(DRIVER)),
                 after(stopped.state(), new JobEvent.Launched(DRIVER)));
     }
 
@@ -101,15 +101,15 @@ class JobLifeTest {
 
     @Test
     void aLaunchThatFailsFailsTheJob() {
-        Step step = after(new Starting(), new JobEvent.LaunchFailed("no java"));
-        assertEquals(Step.to(new Failed(NOW, OptionalInt.empty(), "no java")), step);
+        Step<JobState, JobEffect> step = after(new Starting(), new JobEvent.LaunchFailed("no java"));
+        assertEquals(Step.of(new Failed(NOW, OptionalInt.empty(), "no java")), step);
     }
 
     @Test
     void aRestartedNodeFailsRunningJobsAndKillsTheirDrivers() {
-        Step step = after(new Running(DRIVER), new JobEvent.NodeRestarted());
+        Step<JobState, JobEffect> step = after(new Running(DRIVER), new JobEvent.NodeRestarted());
         assertEquals(
-                Step.to(
+                Step.of(
                         new Failed(NOW, OptionalInt.empty(), "its node restarted while it ran"),
                         new JobEffect.Kill(DRIVER)),
                 step);
@@ -117,7 +117,7 @@ class JobLifeTest {
 
     @Test
     void aNodeThatStopsInOrderGivesDriversTheTimeToEnd() {
-        Step step = after(new Running(DRIVER), new JobEvent.NodeStops());
+        Step<JobState, JobEffect> step = after(new Running(DRIVER), new JobEvent.NodeStops());
         assertInstanceOf(Failed.class, step.state());
         assertEquals(List.of(new JobEffect.AskToEnd(DRIVER)), step.effects());
     }
@@ -154,7 +154,7 @@ class JobLifeTest {
     @Test
     void aJobThatItsNodeKillsFailsWithTheReason() {
         assertEquals(
-                Step.to(
+                Step.of(
                         new Failed(NOW, OptionalInt.empty(), "its node killed it: out of memory"),
                         new JobEffect.Kill(DRIVER)),
                 after(new Running(DRIVER), new JobEvent.Killed("out of memory")));
@@ -168,8 +168,8 @@ class JobLifeTest {
         assertEquals(List.of(), JobLife.MOVES.untaken());
     }
 
-    private static Step after(JobState state, JobEvent... events) {
-        Step step = Step.to(state);
+    private static Step<JobState, JobEffect> after(JobState state, JobEvent... events) {
+        Step<JobState, JobEffect> step = Step.of(state);
         for (JobEvent event : events) step = JobLife.next(step.state(), event, NOW);
         return step;
     }

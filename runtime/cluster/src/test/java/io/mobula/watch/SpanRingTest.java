@@ -92,7 +92,7 @@ class SpanRingTest {
 
     private void end(long number, Outcome outcome) {
         var work = new ArrivedWork(
-                new BodyCode("a/A", "run", "()V", 6), new Encoded(new byte[0], List.of()), "t" + number);
+                new BodyCode("a/A", "run", "()V", 6), new Encoded(new byte[0], List.of()), "t" + number, 0, null);
         ring.ran(HostedTasks.of(number, work), outcome, 0, number / 2);
     }
 
@@ -101,7 +101,8 @@ class SpanRingTest {
     }
 
     private void endCall(String name, Outcome outcome) {
-        var work = new ArrivedWork(new BodyCode("a/A", "run", "()V", 6), new Encoded(new byte[0], List.of()), name);
+        var work = new ArrivedWork(
+                new BodyCode("a/A", "run", "()V", 6), new Encoded(new byte[0], List.of()), name, 0, null);
         ring.ranOn(HostedTasks.of(1, work), outcome, 0, 1);
     }
 

@@ -101,13 +101,11 @@ final class ClusterControl extends BaseControlClient {
 
     @Override
     public CompletionStage<ProcessId> startJob(JobSpec spec) {
-        return ask(new ToLeader.Ask.StartJob(spec.toLog()), requestLimit).thenApply(answer -> {
-            if (answer instanceof ToAgent.Answer.Started started) {
-                jobs.put(started.process(), spec);
-                return started.process();
-            }
-            throw unexpected(answer);
-        });
+        return ask(new ToLeader.Ask.StartJob(spec.toLog()), requestLimit, ToAgent.Answer.Started.class)
+                .thenApply(started -> {
+                    jobs.put(started.process(), spec);
+                    return started.process();
+                });
     }
 
     @Override
@@ -122,14 +120,7 @@ final class ClusterControl extends BaseControlClient {
                 yield spec;
             }
             case ToAgent.Answer.NoSuchJob _ -> throw noSuchJob(driver);
-            case ToAgent.Answer.Started _,
-                    ToAgent.Answer.Home _,
-                    ToAgent.Answer.Done _,
-                    ToAgent.Answer.Replied _,
-                    ToAgent.Answer.Operated _,
-                    ToAgent.Answer.Read _,
-                    ToAgent.Answer.Values _,
-                    ToAgent.Answer.Jobs _ -> throw unexpected(answer);
+            case ToAgent.Answer _ -> throw unexpected(answer);
         });
     }
 
@@ -143,10 +134,8 @@ final class ClusterControl extends BaseControlClient {
 
     @Override
     public CompletionStage<List<ListedJob>> jobs() {
-        return ask(new ToLeader.Ask.ListJobs(), requestLimit).thenApply(answer -> {
-            if (answer instanceof ToAgent.Answer.Jobs(var list)) return list;
-            throw unexpected(answer);
-        });
+        return ask(new ToLeader.Ask.ListJobs(), requestLimit, ToAgent.Answer.Jobs.class)
+                .thenApply(ToAgent.Answer.Jobs::jobs);
     }
 
     @Override
@@ -194,42 +183,31 @@ final class ClusterControl extends BaseControlClient {
 
     @Override
     public CompletionStage<List<DurableValue>> namedValues(ValueQuestion question) {
-        return ask(new ToLeader.Ask.ReadValues(question), OPERATION_LIMIT).thenApply(answer -> {
-            if (answer instanceof ToAgent.Answer.Values(var named)) return named;
-            throw unexpected(answer);
-        });
+        return ask(new ToLeader.Ask.ReadValues(question), OPERATION_LIMIT, ToAgent.Answer.Values.class)
+                .thenApply(ToAgent.Answer.Values::named);
     }
 
     private CompletableFuture<ToAgent.Answer.Read> readJobs(JobProgress known) {
-        return ask(new ToLeader.Ask.ReadJobs(known), OPERATION_LIMIT).thenApply(answer -> {
-            if (answer instanceof ToAgent.Answer.Read read) return read;
-            throw unexpected(answer);
-        });
+        return ask(new ToLeader.Ask.ReadJobs(known), OPERATION_LIMIT, ToAgent.Answer.Read.class);
     }
 
     @Override
     public CompletionStage<DirectoryReply> ask(DirectoryRequest request) {
-        return ask(new ToLeader.Ask.AskDirectory(request), requestLimit).thenApply(answer -> {
-            if (answer instanceof ToAgent.Answer.Replied(DirectoryReply reply)) return reply;
-            throw unexpected(answer);
-        });
+        return ask(new ToLeader.Ask.AskDirectory(request), requestLimit, ToAgent.Answer.Replied.class)
+                .thenApply(ToAgent.Answer.Replied::reply);
     }
 
     @Override
     public CompletionStage<OperationAnswer> operate(Operation operation) {
         Duration limit = operation instanceof Operation.Change ? CHANGE_LIMIT : OPERATION_LIMIT;
-        return ask(new ToLeader.Ask.Operate(operation), limit)
-                .thenApply(answer -> {
-                    if (answer instanceof ToAgent.Answer.Operated(OperationAnswer done)) return done;
-                    throw unexpected(answer);
-                })
+        return ask(new ToLeader.Ask.Operate(operation), limit, ToAgent.Answer.Operated.class)
+                .thenApply(ToAgent.Answer.Operated::answer)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(unanswered(failure, limit)));
     }
 
     private Throwable unanswered(Throwable failure, Duration limit) {
-        Throwable cause = failure instanceof CompletionException wrapped && wrapped.getCause() != null
-                ? wrapped.getCause()
-                : failure;
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (!(cause instanceof ConnectionException coded) || coded.code() != ErrorCode.CONNECTION_TIMED_OUT)
             return cause;
         String message =
@@ -243,6 +221,13 @@ final class ClusterControl extends BaseControlClient {
         String message = "The job of " + driver
                 + " cannot be found: the driver has ended, or was never in this cluster. Start the driver again.";
         return new SessionException(ErrorCode.SESSION_CLOSED, message, null);
+    }
+
+    private <A extends ToAgent.Answer> CompletableFuture<A> ask(ToLeader.Ask ask, Duration limit, Class<A> expected) {
+        return ask(ask, limit).thenApply(answer -> {
+            if (!expected.isInstance(answer)) throw unexpected(answer);
+            return expected.cast(answer);
+        });
     }
 
     private static IllegalStateException unexpected(ToAgent.Answer answer) {

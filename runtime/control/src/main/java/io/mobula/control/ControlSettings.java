@@ -29,18 +29,6 @@ public record ControlSettings(
         Timing timing,
         Optional<Credentials> tls,
         MessageLoss losses) {
-    /** Creates settings without TLS and without simulated message loss. */
-    public ControlSettings(
-            Optional<LogSettings> log,
-            String host,
-            int port,
-            List<String> controlNodes,
-            Optional<UUID> cluster,
-            String token,
-            Timing timing) {
-        this(log, host, port, controlNodes, cluster, token, timing, Optional.empty(), MessageLoss.NONE);
-    }
-
     public ControlSettings {
         controlNodes = List.copyOf(controlNodes);
         if (log.isEmpty() && controlNodes.isEmpty()) {
@@ -73,9 +61,6 @@ public record ControlSettings(
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(1));
 
-        /** For nodes on one network. */
-        public static final Timing LAN = DEFAULT.withNodeTimeout(Duration.ofMillis(1_500));
-
         public Timing {
             if (heartbeat.plus(heartbeat).compareTo(nodeTimeout) > 0) {
                 throw new IllegalArgumentException(
@@ -89,10 +74,6 @@ public record ControlSettings(
 
         public Timing withRequestLimit(Duration limit) {
             return new Timing(nodeTimeout, driverGrace, heartbeat, limit, infeasibleGrace, gossip);
-        }
-
-        public Timing withInfeasibleGrace(Duration grace) {
-            return new Timing(nodeTimeout, driverGrace, heartbeat, requestLimit, grace, gossip);
         }
     }
 }

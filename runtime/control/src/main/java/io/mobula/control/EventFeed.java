@@ -4,11 +4,11 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -25,11 +25,7 @@ public final class EventFeed implements AutoCloseable {
     private volatile Runnable cutOffListener = () -> {};
     private static final Logger LOG = LoggerFactory.getLogger(EventFeed.class);
 
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofPlatform()
-            .inheritInheritableThreadLocals(false)
-            .daemon()
-            .name("mobula-control-events")
-            .factory());
+    private final ExecutorService thread = Threads.executor("mobula-control-events");
 
     /** Used only on the feed's thread. */
     private final List<Listener> listeners = new ArrayList<>();

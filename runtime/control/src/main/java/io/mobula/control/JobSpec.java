@@ -13,10 +13,6 @@ import io.mobula.core.message.JobShare;
  * @param code hashes of the files in the job's class path
  */
 public record JobSpec(String name, ProcessId home, Manifest code, JobShare jobShare) {
-    public JobSpec(String name, ProcessId home, Manifest code) {
-        this(name, home, code, JobShare.USUAL);
-    }
-
     public static JobSpec of(Job job) {
         var code = new Manifest(job.code().stream()
                 .map(part -> new Manifest.Entry(part.name(), part.sha256(), part.sizeBytes()))

@@ -7,12 +7,12 @@ import io.mobula.control.log.ProtocolMark;
 import io.mobula.control.log.RatisLog;
 import io.mobula.control.log.StorageFolder;
 import io.mobula.core.control.Replica;
+import io.mobula.system.Threads;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,11 +26,7 @@ final class LocalReplica implements AutoCloseable {
 
     private final LogSettings settings;
     private final LeaderInbox inbox;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofPlatform()
-            .inheritInheritableThreadLocals(false)
-            .daemon()
-            .name("mobula-log")
-            .factory());
+    private final ExecutorService thread = Threads.executor("mobula-log");
 
     private volatile Optional<StorageFolder> folder = Optional.empty();
     private volatile Optional<ControlLog> log = Optional.empty();

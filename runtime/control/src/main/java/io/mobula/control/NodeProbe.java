@@ -5,6 +5,7 @@ import io.mobula.core.control.ControlState;
 import io.mobula.core.control.Finding;
 import io.mobula.probe.LocalProcesses;
 import io.mobula.probe.PortProbe;
+import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,11 +18,7 @@ import java.util.function.Consumer;
 record NodeProbe(ControlState.Member silent, Optional<ControlState.Member> leader, Duration timeout) {
     /** Probes on a platform thread, because tasks may occupy all carriers of virtual threads. Calls {@code done} exactly once. */
     void start(Consumer<Finding> done) {
-        Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("mobula-probe")
-                .start(() -> done.accept(find()));
+        Threads.daemon("mobula-probe").start(() -> done.accept(find()));
     }
 
     Finding find() {

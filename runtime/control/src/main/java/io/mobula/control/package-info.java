@@ -1,7 +1,7 @@
 /**
  * Cluster membership: joining and leaving, heartbeats, the leader of the control log, and the {@link io.mobula.control.ControlClient} that other packages use.
  *
- * <p>A node in a cluster starts with {@link io.mobula.control.ControlPlane#start}. An embedded node uses {@link io.mobula.control.InMemoryControl}, which needs neither Pekko nor Ratis.
+ * <p>A node in a cluster starts with {@link io.mobula.control.ControlPlane#start}.
  *
  * <p>Words: a <i>control node</i> keeps a replica of the control log. The <i>leader</i> is the control node whose replica leads. A <i>contact</i> is the Pekko address of a node, {@code host:port}.
  * <i>Deaths settle</i> when every living process has handled them (REF-8).

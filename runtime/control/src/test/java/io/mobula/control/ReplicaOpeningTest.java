@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -33,7 +34,8 @@ class ReplicaOpeningTest {
     @BeforeEach
     void take() throws IOException {
         other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        var settings = new LogSettings("a", folder.resolve("log"), "127.0.0.1", other.getLocalPort(), "127.0.0.1:1");
+        var settings = new LogSettings(
+                "a", folder.resolve("log"), "127.0.0.1", other.getLocalPort(), "127.0.0.1:1", Optional.empty());
         replica = new LocalReplica(settings, new LeaderInbox());
         replica.create(UUID.randomUUID());
     }

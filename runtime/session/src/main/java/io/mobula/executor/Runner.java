@@ -4,6 +4,7 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.SubmitLimit;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.message.Outcome;
+import io.mobula.system.Threads;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -279,12 +280,7 @@ public final class Runner {
             if (!resting || closed) return;
             resting = false;
             Thread present = thread;
-            if (present == null)
-                thread = Thread.ofPlatform()
-                        .inheritInheritableThreadLocals(false)
-                        .daemon()
-                        .name(name + "-monitor")
-                        .start(this::run);
+            if (present == null) thread = Threads.daemon(name + "-monitor").start(this::run);
             else LockSupport.unpark(present);
         }
 

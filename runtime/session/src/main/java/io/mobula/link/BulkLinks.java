@@ -12,6 +12,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.ProcessSet;
 import io.mobula.store.BulkPeer;
 import io.mobula.store.ServedData;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -110,16 +111,13 @@ public final class BulkLinks implements AutoCloseable {
             return;
         }
         if (!dialing.add(id)) return;
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("mobula-bulk-dial")
-                .start(() -> {
-                    try {
-                        dial(peer);
-                    } finally {
-                        dialing.remove(id);
-                    }
-                });
+        Threads.virtual("mobula-bulk-dial").start(() -> {
+            try {
+                dial(peer);
+            } finally {
+                dialing.remove(id);
+            }
+        });
     }
 
     private void dial(BulkPeer peer) {
@@ -196,19 +194,16 @@ public final class BulkLinks implements AutoCloseable {
      */
     private void recheck(BulkPeer peer, Runnable stillCutOff) {
         if (!rechecking.add(peer.peer())) return;
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("mobula-bulk-recheck")
-                .start(() -> {
-                    try {
-                        if (answersDirectly(peer)) return;
-                        stillCutOff.run();
-                        do LockSupport.parkNanos(this, RECHECK_INTERVAL.toNanos());
-                        while (isWanted(peer.peer()) && !answersDirectly(peer));
-                    } finally {
-                        rechecking.remove(peer.peer());
-                    }
-                });
+        Threads.virtual("mobula-bulk-recheck").start(() -> {
+            try {
+                if (answersDirectly(peer)) return;
+                stillCutOff.run();
+                do LockSupport.parkNanos(this, RECHECK_INTERVAL.toNanos());
+                while (isWanted(peer.peer()) && !answersDirectly(peer));
+            } finally {
+                rechecking.remove(peer.peer());
+            }
+        });
     }
 
     private boolean answersDirectly(BulkPeer peer) {

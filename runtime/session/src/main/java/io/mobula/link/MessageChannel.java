@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.mobula.call.Session;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Message;
+import io.mobula.system.Threads;
 import io.mobula.wire.FrameReader;
 import io.mobula.wire.FrameWriter;
 import io.mobula.wire.UnknownFrame;
@@ -85,9 +86,7 @@ final class MessageChannel {
 
     private void postpone(Message message) {
         if (late == null) {
-            Thread.ofVirtual()
-                    .inheritInheritableThreadLocals(false)
-                    .name("late-to-" + session.peer())
+            Threads.virtual("late-to-" + session.peer())
                     .start(this::sendLate); // the thread first waits for the lock held here
             late = new ArrayDeque<>();
         }

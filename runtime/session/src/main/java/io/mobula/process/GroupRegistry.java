@@ -42,7 +42,7 @@ public final class GroupRegistry {
     }
 
     void learn(GroupRecord record) {
-        boolean removed = record.state() instanceof GroupRecord.Removed;
+        boolean removed = record.isRemoved();
         if (removed) {
             known.remove(record.id());
             shapes.forget(record.id());

@@ -23,10 +23,6 @@ public final class HeapLimit {
         listener = onOutOfMemory;
     }
 
-    public String setting() {
-        return setting;
-    }
-
     /**
      * The limit, and the setting that raises it. Current use is not shown, because the failed task has released most of
      * its memory by then.

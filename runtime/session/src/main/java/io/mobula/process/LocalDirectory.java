@@ -116,9 +116,4 @@ public final class LocalDirectory implements DirectoryClient {
             LOG.error("A listener failed on {}. It will still receive later events.", event, e);
         }
     }
-
-    /** The present state. */
-    public synchronized Directory directory() {
-        return directory;
-    }
 }

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A Mobula process within this JVM: its core, and the services that carry out the core's effects. */
 public final class LocalProcess implements AutoCloseable {
-
     private final ProcessCore core;
     private final LocalEffects effects;
     private final Links links;
@@ -292,7 +291,7 @@ public final class LocalProcess implements AutoCloseable {
         if (starter != null && request instanceof DirectoryRequest.BundleReserved reserved) {
             GroupRecord group = groups.latest(reserved.bundle().group());
             if (group != null && group.spec().process().isPresent()) {
-                if (!(group.state() instanceof GroupRecord.Removed)) starter.start(group.spec(), reserved);
+                if (!group.isRemoved()) starter.start(group.spec(), reserved);
                 return;
             }
         }

@@ -1,5 +1,6 @@
 package io.mobula.process;
 
+import io.mobula.system.Threads;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -15,12 +16,7 @@ public final class Timers implements AutoCloseable {
         if (closed) return null;
         if (executor == null) {
             executor = new ScheduledThreadPoolExecutor(
-                    1,
-                    Thread.ofPlatform()
-                            .inheritInheritableThreadLocals(false)
-                            .daemon()
-                            .name("mobula-timer")
-                            .factory());
+                    1, Threads.daemon("mobula-timer").factory());
             executor.setRemoveOnCancelPolicy(true);
         }
         return executor.schedule(action, Math.max(0, delayNanos), TimeUnit.NANOSECONDS);

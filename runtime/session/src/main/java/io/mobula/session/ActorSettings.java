@@ -29,10 +29,6 @@ record ActorSettings(RemoteSettings remote, ActorSpec.Policy policy, int maxConc
         return lanes;
     }
 
-    ActorSettings with(RemoteSettings next) {
-        return new ActorSettings(next, policy, maxConcurrency, groups);
-    }
-
     String name() {
         return remote.name().orElse("");
     }

@@ -1,5 +1,6 @@
 package io.mobula.session;
 
+import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -35,11 +36,7 @@ public final class JobEndActions {
         ended = true;
         if (actions.isEmpty()) return;
         try {
-            Thread.ofVirtual()
-                    .inheritInheritableThreadLocals(false)
-                    .name("mobula-job-end")
-                    .start(this::run)
-                    .join(LONGEST_WAIT);
+            Threads.virtual("mobula-job-end").start(this::run).join(LONGEST_WAIT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -54,10 +54,6 @@ public final class SessionLifecycle {
         return new SessionException(ErrorCode.SESSION_CLOSED, text, null);
     }
 
-    boolean isClosed() {
-        return closed;
-    }
-
     static String warning(long unended, String cluster) {
         return (unended == 1 ? "1 task" : unended + " tasks") + " had not ended when the session with " + cluster
                 + " was closed, and " + (unended == 1 ? "is" : "are")

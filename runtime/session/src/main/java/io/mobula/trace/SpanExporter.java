@@ -3,6 +3,7 @@ package io.mobula.trace;
 import io.mobula.api.spi.RetryAfter;
 import io.mobula.api.spi.ShutdownTask;
 import io.mobula.api.spi.TraceSpan;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,11 +86,7 @@ public final class SpanExporter implements AutoCloseable {
         resource.put("service.instance.id", process);
         resource.put("process.pid", ProcessHandle.current().pid());
         resource.putAll(settings.resource());
-        sender = Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("mobula-traces")
-                .unstarted(this::run);
+        sender = Threads.daemon("mobula-traces").unstarted(this::run);
         atExit = ShutdownTask.register("mobula-last-spans", CLOSE_LIMIT, this::close);
         sender.start();
     }

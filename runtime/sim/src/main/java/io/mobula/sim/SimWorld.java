@@ -3,7 +3,6 @@ package io.mobula.sim;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.directory.DirectoryRequest;
-import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ActorId;
@@ -244,7 +243,7 @@ public final class SimWorld {
         return control.directory()
                 .view()
                 .group(group)
-                .map(record -> record.state() instanceof GroupRecord.Removed)
+                .map(record -> record.isRemoved())
                 .orElse(true);
     }
 

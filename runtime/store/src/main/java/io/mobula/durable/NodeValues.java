@@ -9,6 +9,7 @@ import io.mobula.core.durable.CopyRules;
 import io.mobula.core.durable.StayingNodes;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +21,6 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeSet;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -74,11 +74,7 @@ public final class NodeValues implements AutoCloseable {
     private final Log named;
     private final Log journal;
     private final ReentrantLock[] stripes = new ReentrantLock[STRIPES];
-    private final ScheduledExecutorService checks = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
-            .inheritInheritableThreadLocals(false)
-            .daemon()
-            .name("mobula-durable-values")
-            .factory());
+    private final ScheduledExecutorService checks = Threads.scheduler("mobula-durable-values");
 
     /** Used only by the thread of the regular check. */
     private StayingNodes staying = StayingNodes.NONE;

@@ -2,6 +2,7 @@ package io.mobula.journal;
 
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.Transaction;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.channels.FileLock;
 import java.nio.file.FileStore;
@@ -46,11 +47,7 @@ final class FolderWriter {
     private FolderWriter(Path folder, SpaceRule rule) {
         this.folder = folder;
         this.rule = rule;
-        this.thread = Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("mobula-journal-writer")
-                .unstarted(this::run);
+        this.thread = Threads.daemon("mobula-journal-writer").unstarted(this::run);
     }
 
     /** Starts the writer, and returns when it has read the folder. */

@@ -1,6 +1,7 @@
 package io.mobula.journal;
 
 import io.mobula.journal.MessageChannel.Message;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -101,11 +102,7 @@ final class LeaderConnection implements AutoCloseable {
         open.put(id, request);
         var _ = request.answer().whenComplete((_, _) -> remove(id));
         if (accepted != null) accepted.send(request.message());
-        if (!running)
-            Thread.ofVirtual()
-                    .inheritInheritableThreadLocals(false)
-                    .name("journal-client")
-                    .start(this::run);
+        if (!running) Threads.virtual("journal-client").start(this::run);
         running = true;
         return request.answer();
     }
@@ -154,10 +151,7 @@ final class LeaderConnection implements AutoCloseable {
     /** Receives the node's answers for as long as it leads. Returns the reason why it cannot be used any more. */
     private Refusal use(String node) {
         try (var channel = new MessageChannel(nodes.dial(node))) {
-            Thread monitor = Thread.ofVirtual()
-                    .inheritInheritableThreadLocals(false)
-                    .name("journal-silence")
-                    .start(() -> monitor(node, channel));
+            Thread monitor = Threads.virtual("journal-silence").start(() -> monitor(node, channel));
             try {
                 probe(channel);
                 while (true) {

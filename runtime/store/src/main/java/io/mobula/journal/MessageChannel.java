@@ -1,5 +1,6 @@
 package io.mobula.journal;
 
+import io.mobula.system.Threads;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,10 +45,7 @@ final class MessageChannel implements AutoCloseable {
 
     MessageChannel(ByteChannel channel) {
         this.channel = channel;
-        writer = Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("journal-sender")
-                .unstarted(this::writeAll);
+        writer = Threads.virtual("journal-sender").unstarted(this::writeAll);
         writer.start();
     }
 

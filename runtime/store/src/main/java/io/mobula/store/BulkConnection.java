@@ -3,6 +3,7 @@ package io.mobula.store;
 import io.mobula.call.Conduit;
 import io.mobula.call.SilenceDetector;
 import io.mobula.call.SilenceRule;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -66,19 +67,9 @@ final class BulkConnection {
     }
 
     void start() {
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("bulk-writer-" + peer.peer())
-                .start(this::write);
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("bulk-reader-" + peer.peer())
-                .start(this::read);
-        if (overNetwork)
-            Thread.ofVirtual()
-                    .inheritInheritableThreadLocals(false)
-                    .name("bulk-silence-" + peer.peer())
-                    .start(this::watch);
+        Threads.virtual("bulk-writer-" + peer.peer()).start(this::write);
+        Threads.virtual("bulk-reader-" + peer.peer()).start(this::read);
+        if (overNetwork) Threads.virtual("bulk-silence-" + peer.peer()).start(this::watch);
     }
 
     /** Closes the connection when the peer has been silent for too long. Checks only while one side waits for an answer, so an idle connection sends no messages. */
@@ -93,11 +84,7 @@ final class BulkConnection {
                 case FINE -> {}
                 case SEND_PING -> {
                     // on another thread, because a full socket would block it, and this one must go on checking
-                    if (inUse)
-                        Thread.ofVirtual()
-                                .inheritInheritableThreadLocals(false)
-                                .name("bulk-alive")
-                                .start(this::sayAlive);
+                    if (inUse) Threads.virtual("bulk-alive").start(this::sayAlive);
                 }
                 case LOST -> end("the peer was silent for " + rule.lostAfter().toMillis() + " ms");
             }
@@ -240,7 +227,7 @@ final class BulkConnection {
 
     /** Answers on a separate thread, because the work may take long. */
     private void later(String thread, Supplier<BulkFrame.Answer> work) {
-        Thread.ofVirtual().inheritInheritableThreadLocals(false).name(thread).start(() -> answer(work.get()));
+        Threads.virtual(thread).start(() -> answer(work.get()));
     }
 
     private void answer(BulkFrame.Answer answer) {

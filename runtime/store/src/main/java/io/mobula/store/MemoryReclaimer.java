@@ -4,6 +4,7 @@ import io.mobula.core.store.CollectionPacer;
 import io.mobula.store.spill.SpillFiles;
 import io.mobula.store.spill.SpillRecord;
 import io.mobula.store.spill.SpillRefusedException;
+import io.mobula.system.Threads;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,11 +67,7 @@ final class MemoryReclaimer {
 
     private synchronized Thread started() {
         if (thread == null && !closed)
-            thread = Thread.ofPlatform()
-                    .inheritInheritableThreadLocals(false)
-                    .daemon()
-                    .name("mobula-memory-reclaimer")
-                    .start(this::run);
+            thread = Threads.daemon("mobula-memory-reclaimer").start(this::run);
         return thread == null ? Thread.currentThread() : thread;
     }
 

@@ -1,6 +1,5 @@
 package io.mobula.store;
 
-import io.mobula.core.id.CopyKey;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -24,10 +23,6 @@ public final class Pin implements AutoCloseable {
         this.store = store;
         this.object = object;
         this.memory = memory;
-    }
-
-    public CopyKey key() {
-        return object.key;
     }
 
     public long sizeBytes() {

@@ -64,11 +64,6 @@ final class ReusedMemory implements Memory {
     }
 
     @Override
-    public long longestBytes() {
-        return extents.longestBytes();
-    }
-
-    @Override
     public String description() {
         return "heap";
     }

@@ -302,7 +302,7 @@ class ArchitectureTest {
                             events.add(SimpleConditionEvent.violated(
                                     type,
                                     type.getName()
-                                            + " makes a thread without inheritInheritableThreadLocals(false): the"
+                                            + " makes a thread without Threads or inheritInheritableThreadLocals(false): the"
                                             + " thread would keep the classes of an ended job in memory"));
                     }
                 })

@@ -14,6 +14,7 @@ import io.mobula.core.directory.Sample;
 import io.mobula.core.directory.Sample.Spec;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.JobShare;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -137,7 +138,8 @@ abstract class ControlClusterFixture {
     }
 
     static JobSpec job(ProcessId home) {
-        return new JobSpec("job", home, new Manifest(List.of(new Manifest.Entry("app.jar", "ab12", 4))));
+        return new JobSpec(
+                "job", home, new Manifest(List.of(new Manifest.Entry("app.jar", "ab12", 4))), JobShare.USUAL);
     }
 
     @BeforeEach
@@ -155,7 +157,7 @@ abstract class ControlClusterFixture {
     }
 
     ControlSettings controlSettings() {
-        var log = new LogSettings("a", folder.resolve("log"), "127.0.0.1", 0, "127.0.0.1:" + port);
+        var log = new LogSettings("a", folder.resolve("log"), "127.0.0.1", 0, "127.0.0.1:" + port, Optional.empty());
         return new ControlSettings(
                 Optional.of(log),
                 "127.0.0.1",

@@ -19,6 +19,7 @@ import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.JobShare;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -106,7 +107,8 @@ class ReplicatedControlIT {
     private ControlSettings settings(String name) {
         Path place = folder.resolve(name);
         if (keepers.contains(name) && !StorageFolder.exists(place)) StorageFolder.create(place, cluster, name);
-        var log = new LogSettings(name, place, "127.0.0.1", raft.get(name), "127.0.0.1:" + pekko.get(name));
+        var log = new LogSettings(
+                name, place, "127.0.0.1", raft.get(name), "127.0.0.1:" + pekko.get(name), Optional.empty());
         return new ControlSettings(
                 Optional.of(log),
                 "127.0.0.1",
@@ -114,7 +116,9 @@ class ReplicatedControlIT {
                 keepers.stream().map(one -> "127.0.0.1:" + pekko.get(one)).toList(),
                 Optional.of(cluster),
                 TOKEN,
-                TIMING);
+                TIMING,
+                Optional.empty(),
+                MessageLoss.NONE);
     }
 
     private static NodeDescription describe(String name) {
@@ -169,7 +173,8 @@ class ReplicatedControlIT {
     }
 
     private static JobSpec job(ProcessId home) {
-        return new JobSpec("job", home, new Manifest(List.of(new Manifest.Entry("app.jar", "ab12", 4))));
+        return new JobSpec(
+                "job", home, new Manifest(List.of(new Manifest.Entry("app.jar", "ab12", 4))), JobShare.USUAL);
     }
 
     private static ProcessId job(ClusterControl by) throws Exception {
@@ -237,7 +242,7 @@ class ReplicatedControlIT {
                 Files.createSymbolicLink(log.resolve("log_inprogress_" + first), Path.of("absent", "file"));
         }
         ClusterControl by = other(leader);
-        var large = new JobSpec("x".repeat(LARGE_ENTRY), by.self(), new Manifest(List.of()));
+        var large = new JobSpec("x".repeat(LARGE_ENTRY), by.self(), new Manifest(List.of()), JobShare.USUAL);
         for (int i = 0; i < ENTRIES_PER_FILE; i++) {
             var _ = by.startJob(large);
         }

@@ -1,5 +1,6 @@
 package io.mobula.call;
 
+import io.mobula.system.Threads;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,11 +26,7 @@ final class BackgroundThread {
     }
 
     void start() {
-        Thread fresh = Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name(name)
-                .unstarted(work);
+        Thread fresh = Threads.daemon(name).unstarted(work);
         thread = fresh;
         fresh.start();
     }

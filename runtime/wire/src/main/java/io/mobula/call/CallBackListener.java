@@ -1,6 +1,7 @@
 package io.mobula.call;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -34,18 +35,14 @@ public final class CallBackListener {
 
     /** Takes one connection from the node, in the background. After a failure, the other driver dials again. */
     public void callBack(ProcessId node) {
-        Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("call-back")
-                .start(() -> {
-                    try {
-                        Optional<Address> address = addresses.of(node);
-                        if (address.isPresent()) accept(node, address.get());
-                    } catch (IOException | RuntimeException e) {
-                        LOG.debug("Calling {} back failed: {}", node, e.toString());
-                    }
-                });
+        Threads.daemon("call-back").start(() -> {
+            try {
+                Optional<Address> address = addresses.of(node);
+                if (address.isPresent()) accept(node, address.get());
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("Calling {} back failed: {}", node, e.toString());
+            }
+        });
     }
 
     private void accept(ProcessId node, Address address) throws IOException {

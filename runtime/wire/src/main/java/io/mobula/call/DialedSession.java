@@ -1,6 +1,7 @@
 package io.mobula.call;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.Threads;
 import io.mobula.tls.TlsRefusedException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -216,12 +217,9 @@ final class DialedSession extends SocketSession {
     }
 
     private void tryDirectWaySoon(Runnable stillAway) {
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("direct-way-to-" + peer())
-                .start(() -> {
-                    if (!tryDirectWay()) stillAway.run();
-                });
+        Threads.virtual("direct-way-to-" + peer()).start(() -> {
+            if (!tryDirectWay()) stillAway.run();
+        });
     }
 
     /** Ends a detour when the peer itself answers. */

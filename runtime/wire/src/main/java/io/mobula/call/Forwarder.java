@@ -1,6 +1,7 @@
 package io.mobula.call;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -59,7 +60,7 @@ public record Forwarder(VersionRange versions, Optional<TlsDialing> tls, PeerAdd
     }
 
     private static void carry(String name, Conduit from, Conduit to) {
-        Thread.ofVirtual().inheritInheritableThreadLocals(false).name(name).start(() -> {
+        Threads.virtual(name).start(() -> {
             try (from;
                     to) {
                 ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);

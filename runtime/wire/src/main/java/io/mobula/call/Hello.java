@@ -8,8 +8,4 @@ import java.util.Optional;
  *
  * @param forwardedBy the node that has verified the sender and dials in its name; empty for a direct connection
  */
-public record Hello(VersionRange versions, Identity from, Purpose purpose, Optional<ProcessId> forwardedBy) {
-    public Hello(VersionRange versions, Identity from, Purpose purpose) {
-        this(versions, from, purpose, Optional.empty());
-    }
-}
+public record Hello(VersionRange versions, Identity from, Purpose purpose, Optional<ProcessId> forwardedBy) {}

@@ -1,5 +1,6 @@
 package io.mobula.call;
 
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedChannelException;
@@ -40,11 +41,7 @@ final class IdleWires implements AutoCloseable {
     private Selector start() throws IOException {
         Selector fresh = Selector.open();
         try {
-            Thread.ofPlatform()
-                    .inheritInheritableThreadLocals(false)
-                    .daemon()
-                    .name("session-idle")
-                    .start(() -> run(fresh));
+            Threads.daemon("session-idle").start(() -> run(fresh));
         } catch (OutOfMemoryError noThread) {
             fresh.close();
             throw new IOException(noThread);

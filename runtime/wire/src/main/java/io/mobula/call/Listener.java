@@ -1,6 +1,7 @@
 package io.mobula.call;
 
 import io.mobula.api.error.ConnectionException;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnixDomainSocketAddress;
@@ -113,11 +114,7 @@ public final class Listener implements AutoCloseable {
     }
 
     private void start(ServerSocketChannel server) {
-        acceptors.add(Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("acceptor")
-                .start(() -> accept(server)));
+        acceptors.add(Threads.daemon("acceptor").start(() -> accept(server)));
     }
 
     private void accept(ServerSocketChannel server) {
@@ -128,11 +125,7 @@ public final class Listener implements AutoCloseable {
                 boolean served = false;
                 try {
                     if (closed) return;
-                    Thread.ofPlatform()
-                            .inheritInheritableThreadLocals(false)
-                            .daemon()
-                            .name("handshake")
-                            .start(() -> serve(channel));
+                    Threads.daemon("handshake").start(() -> serve(channel));
                     served = true;
                 } finally {
                     if (!served) channel.close();

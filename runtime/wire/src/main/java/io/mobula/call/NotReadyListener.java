@@ -1,5 +1,6 @@
 package io.mobula.call;
 
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -25,10 +26,7 @@ public final class NotReadyListener implements AutoCloseable {
         this.sockets = BoundSockets.bind(new Listener.Places(address, Optional.empty()));
         this.gate = gate;
         this.tls = tls;
-        this.acceptor = Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("not-ready-acceptor")
+        this.acceptor = Threads.daemon("not-ready-acceptor")
                 .unstarted(() -> accept(sockets.channels().getFirst()));
         acceptor.start();
     }
@@ -37,11 +35,7 @@ public final class NotReadyListener implements AutoCloseable {
         try {
             while (true) {
                 SocketChannel socket = server.accept();
-                if (handshakes.tryAcquire())
-                    Thread.ofVirtual()
-                            .inheritInheritableThreadLocals(false)
-                            .name("not-ready")
-                            .start(() -> refuse(socket));
+                if (handshakes.tryAcquire()) Threads.virtual("not-ready").start(() -> refuse(socket));
                 else socket.close();
             }
         } catch (IOException ended) {

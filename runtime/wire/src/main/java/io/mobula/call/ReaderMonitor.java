@@ -1,5 +1,6 @@
 package io.mobula.call;
 
+import io.mobula.system.Threads;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -21,11 +22,7 @@ final class ReaderMonitor implements AutoCloseable {
     private static final int MOST_KEPT = 24;
 
     private final Set<AcceptedSession> sessions = ConcurrentHashMap.newKeySet();
-    private final Thread thread = Thread.ofPlatform()
-            .inheritInheritableThreadLocals(false)
-            .daemon()
-            .name("reader-monitor")
-            .unstarted(this::run);
+    private final Thread thread = Threads.daemon("reader-monitor").unstarted(this::run);
     private final ReaderThreads spares;
     private volatile boolean crowded;
     private volatile boolean asleep;

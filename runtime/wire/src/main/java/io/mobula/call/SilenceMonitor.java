@@ -1,5 +1,6 @@
 package io.mobula.call;
 
+import io.mobula.system.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -17,10 +18,7 @@ final class SilenceMonitor implements AutoCloseable {
     private final SilenceRule rule;
     private final Supplier<List<Session>> sessions;
     private final SessionHandler handler;
-    private final Thread thread = Thread.ofVirtual()
-            .inheritInheritableThreadLocals(false)
-            .name("session-silence")
-            .unstarted(this::run);
+    private final Thread thread = Threads.virtual("session-silence").unstarted(this::run);
     private volatile boolean closed;
 
     SilenceMonitor(SilenceRule rule, Supplier<List<Session>> sessions, SessionHandler handler) {

@@ -1,5 +1,6 @@
 package io.mobula.call;
 
+import io.mobula.system.Threads;
 import io.mobula.tls.TlsRefusedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -291,10 +292,7 @@ final class TlsConduit implements Conduit {
             sendCloseNotify();
             return;
         }
-        Thread sender = Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("tls-close")
-                .start(this::sendCloseNotify);
+        Thread sender = Threads.virtual("tls-close").start(this::sendCloseNotify);
         try {
             sender.join(CLOSE_LIMIT);
         } catch (InterruptedException e) {

@@ -69,10 +69,6 @@ final class JobOutput {
         return folder;
     }
 
-    PendingLines pending() {
-        return pending;
-    }
-
     Optional<OutputLog> file() {
         return file;
     }

@@ -1,6 +1,7 @@
 package io.mobula.output;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.system.FileTrees;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,7 +127,7 @@ public final class TaskOutputs implements AutoCloseable {
         for (Path old : newestFirst()) {
             if (isWritten(old)) continue;
             left -= bytes(old);
-            if (left < 0) delete(old);
+            if (left < 0) FileTrees.delete(old);
         }
     }
 
@@ -149,12 +150,6 @@ public final class TaskOutputs implements AutoCloseable {
     private static long bytes(Path folder) {
         File[] files = folder.toFile().listFiles();
         return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(file);
-        }
     }
 
     /** Must be called before the first task prints. */

@@ -7,10 +7,9 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.X509TrustManager;
 
 /** Finds out whether a server uses TLS. It needs no certificates, does not trust the server, and ends the handshake as soon as the server has sent its certificate. */
 public final class TlsProbe {
@@ -41,44 +40,14 @@ public final class TlsProbe {
     }
 
     /** Records that the server has sent a certificate, and rejects it. */
-    private static final class Rejecting extends X509ExtendedTrustManager {
-        private final AtomicBoolean shown;
-
-        Rejecting(AtomicBoolean shown) {
-            this.shown = shown;
-        }
-
+    private record Rejecting(AtomicBoolean shown) implements X509TrustManager {
         private void reject() throws CertificateException {
             shown.set(true);
             throw new CertificateException("only a probe for TLS");
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String kind, Socket socket)
-                throws CertificateException {
-            reject();
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String kind, SSLEngine engine)
-                throws CertificateException {
-            reject();
-        }
-
-        @Override
         public void checkServerTrusted(X509Certificate[] chain, String kind) throws CertificateException {
-            reject();
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String kind, Socket socket)
-                throws CertificateException {
-            reject();
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String kind, SSLEngine engine)
-                throws CertificateException {
             reject();
         }
 

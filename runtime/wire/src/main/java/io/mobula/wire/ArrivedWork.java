@@ -15,8 +15,4 @@ public record ArrivedWork(
         Encoded captures,
         String name,
         long arrivedNanos,
-        @Nullable TaskTrace trace) implements EncodedWork {
-    public ArrivedWork(BodyCode code, Encoded captures, String name) {
-        this(code, captures, name, 0, null);
-    }
-}
+        @Nullable TaskTrace trace) implements EncodedWork {}

@@ -257,7 +257,7 @@ class HandshakeTest {
                 new Purpose.Resume(NODE, 4, 77),
                 new Purpose.Bulk(NODE),
                 new Purpose.Attach())) {
-            Hello hello = new Hello(new VersionRange(1, 3), identity, purpose);
+            Hello hello = new Hello(new VersionRange(1, 3), identity, purpose, Optional.empty());
             assertEquals(hello, HandshakeCodec.hello(HandshakeCodec.encode(hello)));
         }
         for (RejectCode code : RejectCode.values()) {

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -67,8 +68,8 @@ class ListenerFuzzTest {
     @Test
     void randomAndCutHandshakesCostTheirOwnConnectionOnly() throws Exception {
         Random random = new Random(42);
-        byte[] good = HandshakeCodec.encode(
-                new Hello(VersionRange.CURRENT, TestPlane.dialer(STRANGER).self(), new Purpose.Open(NODE, 99)));
+        byte[] good = HandshakeCodec.encode(new Hello(
+                VersionRange.CURRENT, TestPlane.dialer(STRANGER).self(), new Purpose.Open(NODE, 99), Optional.empty()));
         for (int i = 0; i < STRANGERS; i++) {
             try (SocketChannel stranger = connect()) {
                 ByteBuffer bytes = ByteBuffer.allocate(8 + good.length);

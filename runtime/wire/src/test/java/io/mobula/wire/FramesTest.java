@@ -230,7 +230,8 @@ class FramesTest {
                 random.nextBoolean() ? List.of() : List.of(new Dependency(ref(), outcome())),
                 refs,
                 random.nextBoolean() ? Long.MAX_VALUE : random.nextLong(1, 1L << 50),
-                new ArrivedWork(code, new Encoded(value().bytes(), refs), name)); // the refs are part of the captures
+                new ArrivedWork(
+                        code, new Encoded(value().bytes(), refs), name, 0, null)); // the refs are part of the captures
     }
 
     private Outcome outcome() {

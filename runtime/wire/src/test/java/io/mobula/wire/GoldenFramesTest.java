@@ -162,7 +162,7 @@ class GoldenFramesTest {
     }
 
     private static Message push() {
-        var work = new ArrivedWork(new BodyCode("a.A", "run", "()V", 6), VALUE, "named");
+        var work = new ArrivedWork(new BodyCode("a.A", "run", "()V", 6), VALUE, "named", 0, null);
         return new Message.Push(
                 1,
                 2,

@@ -81,8 +81,7 @@ public final class BackgroundUp {
                     .redirectOutput(folder.supervisorLog().toFile())
                     .start();
         } catch (IOException failed) {
-            throw new CommandFailed(
-                    "Cannot start the cluster's supervisor process: %s.".formatted(FileErrors.reason(failed)), failed);
+            throw CommandFailed.of("Cannot start the cluster's supervisor process", failed);
         }
     }
 

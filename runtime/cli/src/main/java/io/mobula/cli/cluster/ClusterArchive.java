@@ -1,9 +1,9 @@
 package io.mobula.cli.cluster;
 
 import io.mobula.api.spi.AtomicFile;
-import io.mobula.cli.text.FileErrors;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
+import io.mobula.system.FileTrees;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,7 +16,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -65,9 +64,7 @@ public final class ClusterArchive {
                 Files.deleteIfExists(draft);
             }
         } catch (IOException failed) {
-            throw new CommandFailed(
-                    "Cannot write a backup of %s to %s: %s.".formatted(folder.dir(), target, FileErrors.reason(failed)),
-                    failed);
+            throw CommandFailed.of("Cannot write a backup of %s to %s".formatted(folder.dir(), target), failed);
         }
     }
 
@@ -149,7 +146,7 @@ public final class ClusterArchive {
                     if (Files.exists(draft.resolve(part)))
                         Files.move(draft.resolve(part), folder.dir().resolve(part));
             } finally {
-                deleteTree(draft);
+                FileTrees.delete(draft);
             }
         } catch (ZipException | EOFException damaged) {
             throw new CommandFailed(
@@ -157,8 +154,7 @@ public final class ClusterArchive {
                             .formatted(archive, damaged.getMessage()),
                     damaged);
         } catch (IOException failed) {
-            throw new CommandFailed(
-                    "Cannot restore %s to %s: %s.".formatted(archive, folder.dir(), FileErrors.reason(failed)), failed);
+            throw CommandFailed.of("Cannot restore %s to %s".formatted(archive, folder.dir()), failed);
         }
     }
 
@@ -175,11 +171,5 @@ public final class ClusterArchive {
         }
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         AtomicFile.force(file);
-    }
-
-    private static void deleteTree(Path root) throws IOException {
-        try (var tree = Files.walk(root)) {
-            for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) Files.delete(file);
-        }
     }
 }

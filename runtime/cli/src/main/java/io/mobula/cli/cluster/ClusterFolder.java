@@ -110,8 +110,7 @@ public record ClusterFolder(Path dir) {
         try {
             AtomicFile.at(sizeFile()).write(nodes + "\n");
         } catch (IOException failed) {
-            throw new CommandFailed(
-                    "Cannot save the number of nodes in %s: %s.".formatted(dir, FileErrors.reason(failed)), failed);
+            throw CommandFailed.of("Cannot save the number of nodes in " + dir, failed);
         }
     }
 
@@ -152,9 +151,7 @@ public record ClusterFolder(Path dir) {
             }
             return true;
         } catch (IOException failed) {
-            throw new CommandFailed(
-                    "Cannot update the nodes' settings in %s: %s.".formatted(nodes(), FileErrors.reason(failed)),
-                    failed);
+            throw CommandFailed.of("Cannot update the nodes' settings in " + nodes(), failed);
         }
     }
 

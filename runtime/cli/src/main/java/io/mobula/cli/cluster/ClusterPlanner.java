@@ -3,7 +3,6 @@ package io.mobula.cli.cluster;
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.cli.cluster.NodePlan.Ports;
 import io.mobula.cli.cluster.NodePlan.Share;
-import io.mobula.cli.text.FileErrors;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.ControlPeer;
 import io.mobula.config.MobulaConfig;
@@ -237,9 +236,7 @@ final class ClusterPlanner {
             for (NodePlan plan : plans)
                 AtomicFile.at(folder.nodeConf(plan.name())).write(plan.confText());
         } catch (IOException failed) {
-            throw new CommandFailed(
-                    "Cannot write the nodes' settings to %s: %s.".formatted(folder.nodes(), FileErrors.reason(failed)),
-                    failed);
+            throw CommandFailed.of("Cannot write the nodes' settings to " + folder.nodes(), failed);
         }
     }
 

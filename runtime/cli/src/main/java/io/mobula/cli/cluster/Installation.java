@@ -1,7 +1,6 @@
 package io.mobula.cli.cluster;
 
 import io.mobula.api.spi.AtomicFile;
-import io.mobula.cli.text.FileErrors;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
  * <p>{@code mobula cluster upgrade} names its own installation in a file for each node, which the supervisor of an earlier release reads. So the two lines of that file must keep their meaning.
  */
 public record Installation(Path java, String classPath) {
-
     public static Installation ofThisProcess() {
         return new Installation(
                 Path.of(System.getProperty("java.home"), "bin", "java"),
@@ -37,8 +35,7 @@ public record Installation(Path java, String classPath) {
         try {
             AtomicFile.at(file(folder, node)).write(java + "\n" + classPath + "\n");
         } catch (IOException failed) {
-            throw new CommandFailed(
-                    "Cannot write %s: %s.".formatted(file(folder, node), FileErrors.reason(failed)), failed);
+            throw CommandFailed.of("Cannot write " + file(folder, node), failed);
         }
     }
 

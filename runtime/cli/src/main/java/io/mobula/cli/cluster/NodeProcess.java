@@ -2,6 +2,7 @@ package io.mobula.cli.cluster;
 
 import io.mobula.credential.JobToken;
 import io.mobula.output.ExitCode;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -36,21 +37,13 @@ final class NodeProcess {
                     .start(() -> node.log().drain(process.getInputStream()));
             Thread.ofVirtual().name("exit-" + node.name()).start(() -> {
                 int exitCode = process.onExit().join().exitValue();
-                awaitRest(log);
+                Threads.awaitEnd(log, REST_OF_OUTPUT);
                 onExit.exited(process.pid(), exitCode);
             });
             return new NodeProcess(process);
         } catch (IOException failed) {
             throw new CommandFailed(
                     "Cannot start the process of %s: %s.".formatted(node.name(), failed.getMessage()), failed);
-        }
-    }
-
-    private static void awaitRest(Thread log) {
-        try {
-            log.join(REST_OF_OUTPUT);
-        } catch (InterruptedException hurry) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -2,6 +2,7 @@ package io.mobula.cli.cluster;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 
 /** Notices the end of the parent process. Standard input is a pipe from the parent, and it ends when the parent does, even after {@code kill -9}. */
 public final class ParentWatcher {
@@ -20,11 +21,8 @@ public final class ParentWatcher {
     }
 
     private static void drain(InputStream parent) {
-        byte[] buffer = new byte[256];
         try {
-            while (parent.read(buffer) >= 0) {
-                // The bytes have no meaning; only the end of the stream has.
-            }
+            parent.transferTo(OutputStream.nullOutputStream());
         } catch (IOException broken) {
             // A broken pipe also means that the parent has ended.
         }

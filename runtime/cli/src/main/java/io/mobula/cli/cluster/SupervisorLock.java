@@ -1,6 +1,5 @@
 package io.mobula.cli.cluster;
 
-import io.mobula.cli.text.FileErrors;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -23,7 +22,7 @@ final class SupervisorLock implements AutoCloseable {
             channel.close();
             return Optional.empty();
         } catch (IOException failed) {
-            throw new CommandFailed("Cannot lock %s: %s.".formatted(folder.lock(), FileErrors.reason(failed)), failed);
+            throw CommandFailed.of("Cannot lock " + folder.lock(), failed);
         }
     }
 
@@ -39,9 +38,7 @@ final class SupervisorLock implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException failed) {
-            throw new CommandFailed(
-                    "Cannot release the lock of the cluster's folder: %s.".formatted(FileErrors.reason(failed)),
-                    failed);
+            throw CommandFailed.of("Cannot release the lock of the cluster's folder", failed);
         }
     }
 }

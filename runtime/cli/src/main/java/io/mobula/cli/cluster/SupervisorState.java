@@ -1,7 +1,6 @@
 package io.mobula.cli.cluster;
 
 import io.mobula.api.spi.AtomicFile;
-import io.mobula.cli.text.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -51,8 +50,7 @@ public record SupervisorState(long pid, Phase phase, String address, List<Node> 
             AtomicFile.at(folder.state())
                     .write(JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
         } catch (IOException failed) {
-            throw new CommandFailed(
-                    "Cannot write %s: %s.".formatted(folder.state(), FileErrors.reason(failed)), failed);
+            throw CommandFailed.of("Cannot write " + folder.state(), failed);
         }
     }
 
@@ -60,8 +58,7 @@ public record SupervisorState(long pid, Phase phase, String address, List<Node> 
         try {
             Files.deleteIfExists(folder.state());
         } catch (IOException failed) {
-            throw new CommandFailed(
-                    "Cannot delete %s: %s.".formatted(folder.state(), FileErrors.reason(failed)), failed);
+            throw CommandFailed.of("Cannot delete " + folder.state(), failed);
         }
     }
 

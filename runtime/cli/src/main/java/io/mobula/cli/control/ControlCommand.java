@@ -1,19 +1,14 @@
 package io.mobula.cli.control;
 
+import io.mobula.cli.Subcommand;
 import io.mobula.cli.TargetOption;
+import io.mobula.cli.TargetedCommand;
 import io.mobula.cli.text.Console;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /** {@code mobula cluster control}: shows and changes which nodes keep the control log. */
 @Command(
@@ -30,13 +25,10 @@ import tools.jackson.databind.json.JsonMapper;
             ControlCommand.Remove.class,
             ControlCommand.Transfer.class
         })
-public final class ControlCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
+public final class ControlCommand extends Subcommand implements Runnable {
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Add a command: status, add, remove or transfer.");
+        throw misused("Add a command: status, add, remove or transfer.");
     }
 
     /** Saves which nodes now keep the log in the settings for the next start, and prints them. */
@@ -48,27 +40,14 @@ public final class ControlCommand implements Runnable {
     @Command(
             name = "status",
             description = "Show the nodes that keep the control log, which one leads, and the last entry of each.")
-    public static final class Status implements Callable<Integer> {
-        private final Supplier<ControlSource> control;
-        private final Console console;
-
-        @Mixin
-        private TargetOption cluster;
-
+    public static final class Status extends TargetedCommand {
         @Option(names = "--json", description = "Print JSON instead of a table.")
         private boolean json;
 
-        public Status(Supplier<ControlSource> control, Console console) {
-            this.control = control;
-            this.console = console;
-        }
-
         @Override
         public Integer call() {
-            ControlReport report = control.get().report(cluster.target());
-            if (json)
-                console.line(
-                        JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(report));
+            ControlReport report = control().report(cluster.target());
+            if (json) printJson(report);
             else ControlTable.print(report, console);
             return 0;
         }
@@ -88,13 +67,7 @@ public final class ControlCommand implements Runnable {
                 "  mobula cluster control add node-2 node-3",
                 "  mobula cluster control add node-4 --instead-of node-2"
             })
-    public static final class Add implements Callable<Integer> {
-        private final Supplier<ControlSource> control;
-        private final Console console;
-
-        @Mixin
-        private TargetOption cluster;
-
+    public static final class Add extends TargetedCommand {
         @Parameters(paramLabel = "NODE", arity = "1..*", description = "Name of a node.")
         private List<String> nodes = new ArrayList<>();
 
@@ -104,14 +77,9 @@ public final class ControlCommand implements Runnable {
                 description = "A node that stops keeping the log. Can be repeated.")
         private List<String> leaving = new ArrayList<>();
 
-        public Add(Supplier<ControlSource> control, Console console) {
-            this.control = control;
-            this.console = console;
-        }
-
         @Override
         public Integer call() {
-            saveAndPrint(control.get().change(cluster.target(), nodes, leaving), cluster, console);
+            saveAndPrint(control().change(cluster.target(), nodes, leaving), cluster, console);
             return 0;
         }
     }
@@ -123,47 +91,25 @@ public final class ControlCommand implements Runnable {
                 "",
                 "The number of replicas must stay odd, so remove two nodes at a time. You can also remove a node that is down. Each node moves its replica to a folder control.removed-... in its data folder."
             })
-    public static final class Remove implements Callable<Integer> {
-        private final Supplier<ControlSource> control;
-        private final Console console;
-
-        @Mixin
-        private TargetOption cluster;
-
+    public static final class Remove extends TargetedCommand {
         @Parameters(paramLabel = "NODE", arity = "1..*", description = "Name of a node.")
         private List<String> nodes = new ArrayList<>();
 
-        public Remove(Supplier<ControlSource> control, Console console) {
-            this.control = control;
-            this.console = console;
-        }
-
         @Override
         public Integer call() {
-            saveAndPrint(control.get().change(cluster.target(), List.of(), nodes), cluster, console);
+            saveAndPrint(control().change(cluster.target(), List.of(), nodes), cluster, console);
             return 0;
         }
     }
 
     @Command(name = "transfer", description = "Make another node that keeps the control log its leader.")
-    public static final class Transfer implements Callable<Integer> {
-        private final Supplier<ControlSource> control;
-        private final Console console;
-
-        @Mixin
-        private TargetOption cluster;
-
+    public static final class Transfer extends TargetedCommand {
         @Parameters(paramLabel = "NODE", description = "Name of the node.")
         private String node;
 
-        public Transfer(Supplier<ControlSource> control, Console console) {
-            this.control = control;
-            this.console = console;
-        }
-
         @Override
         public Integer call() {
-            ControlTable.print(control.get().transfer(cluster.target(), node), console);
+            ControlTable.print(control().transfer(cluster.target(), node), console);
             return 0;
         }
     }

@@ -1,22 +1,14 @@
 package io.mobula.cli.control;
 
 import io.mobula.api.spi.PrintableText;
-import io.mobula.cli.StatusSource;
-import io.mobula.cli.TargetOption;
+import io.mobula.cli.TargetedCommand;
 import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.text.Console;
 import io.mobula.report.ClusterStatus;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mobula drain}: lets a node finish its work and leave the cluster. */
 @Command(
@@ -38,18 +30,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exit codes: 0 the node stopped and nothing was lost, 1 something was lost or the node was not drained, 2 wrong usage."
         })
-public final class DrainCommand implements Callable<Integer> {
-
-    private final Supplier<ControlSource> control;
-    private final Supplier<StatusSource> status;
-    private final Console console;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private TargetOption cluster;
-
+public final class DrainCommand extends TargetedCommand {
     @Parameters(paramLabel = "NODE", description = "Name of the node.")
     private String node;
 
@@ -64,25 +45,19 @@ public final class DrainCommand implements Callable<Integer> {
     @Option(names = "--undo", description = "Cancel the drain of a node that still runs: it takes new work again.")
     private boolean undo;
 
-    public DrainCommand(Supplier<ControlSource> control, Supplier<StatusSource> status, Console console) {
-        this.control = control;
-        this.status = status;
-        this.console = console;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         if (undo && spec.commandLine().getParseResult().hasMatchedOption("--deadline"))
-            throw new ParameterException(spec.commandLine(), "--undo takes effect at once. Leave --deadline out.");
-        var poller = new StatusPoller(status.get(), cluster.target());
+            throw misused("--undo takes effect at once. Leave --deadline out.");
+        var poller = new StatusPoller(services.status().get(), cluster.target());
         ClusterStatus.Node before = poller.require(node);
         if (undo) {
-            control.get().undrain(cluster.target(), node);
+            control().undrain(cluster.target(), node);
             console.line("%s takes new work again.".formatted(node));
             return 0;
         }
         long began = System.nanoTime();
-        control.get().drain(cluster.target(), node, ControlSource.Aim.LEAVE, deadline);
+        control().drain(cluster.target(), node, ControlSource.Aim.LEAVE, deadline);
         Optional<String> waitsFor = follow(poller, before);
         boolean late = System.nanoTime() - began
                 >= deadline.toNanos(); // before its deadline, a node leaves only when nothing is left

@@ -1,22 +1,13 @@
 package io.mobula.cli.control;
 
 import io.mobula.api.spi.PrintableText;
-import io.mobula.cli.StatusSource;
-import io.mobula.cli.TargetOption;
-import io.mobula.cli.job.ActorSource;
-import io.mobula.cli.text.Console;
+import io.mobula.cli.TargetedCommand;
 import io.mobula.report.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code mobula cluster restart --rolling}: restarts the nodes one at a time. */
 @Command(
@@ -28,15 +19,7 @@ import picocli.CommandLine.Spec;
                     + "If a node cannot finish or move its work before the deadline, it keeps running, and the command stops there."
         },
         footer = {"", "Exit codes: 0 all nodes were restarted, 1 a node could not be restarted, 2 wrong usage."})
-public final class RestartCommand implements Callable<Integer> {
-    private final Supplier<ControlSource> control;
-    private final Supplier<StatusSource> status;
-    private final Supplier<ActorSource> actors;
-    private final Console console;
-
-    @Mixin
-    private TargetOption cluster;
-
+public final class RestartCommand extends TargetedCommand {
     @Option(
             names = "--rolling",
             description = "Required without --node. Confirms that the nodes restart one after another.")
@@ -53,29 +36,16 @@ public final class RestartCommand implements Callable<Integer> {
             description = "Longest time for each node to finish or move its work. Default: ${DEFAULT-VALUE}.")
     private Duration deadline;
 
-    @Spec
-    private CommandSpec spec;
-
-    public RestartCommand(
-            Supplier<ControlSource> control,
-            Supplier<StatusSource> status,
-            Supplier<ActorSource> actors,
-            Console console) {
-        this.control = control;
-        this.status = status;
-        this.actors = actors;
-        this.console = console;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         if (!rolling && only.isEmpty())
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw misused(
                     "Add --rolling to restart the nodes one after another. To restart all at once, run `mobula cluster down`, then `mobula cluster up`.");
-        var restart = new RollingRestart(control.get(), status.get(), actors.get(), cluster.target(), console);
+        var restart = new RollingRestart(
+                control(), services.status().get(), services.actors().get(), cluster.target(), console);
         List<ClusterStatus.Node> nodes = restart.order();
-        if (only.isPresent()) nodes = List.of(new StatusPoller(status.get(), cluster.target()).require(only.get()));
+        if (only.isPresent())
+            nodes = List.of(new StatusPoller(services.status().get(), cluster.target()).require(only.get()));
         for (ClusterStatus.Node node : nodes) {
             restart.progress("Restarting " + node.name());
             String release = restart.restart(node.name(), deadline).release();

@@ -2,22 +2,19 @@ package io.mobula.cli.control;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.cli.FolderOption;
-import io.mobula.cli.StatusSource;
+import io.mobula.cli.Subcommand;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.Installation;
 import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.cluster.Tokens;
-import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.job.Target;
-import io.mobula.cli.text.Console;
 import io.mobula.release.ThisRelease;
 import io.mobula.report.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,14 +32,9 @@ import picocli.CommandLine.Option;
                     + "For a cluster on several machines, see docs/several-machines.md."
         },
         footer = {"", "Exit codes: 0 all nodes were upgraded, 1 a node was not upgraded, 2 wrong usage."})
-public final class UpgradeCommand implements Callable<Integer> {
+public final class UpgradeCommand extends Subcommand implements Callable<Integer> {
     /** Time for a node that is on its way back, and for the rise of the protocol version. */
     private static final Duration WAIT_LIMIT = Duration.ofSeconds(30);
-
-    private final Supplier<ControlSource> control;
-    private final Supplier<StatusSource> status;
-    private final Supplier<ActorSource> actors;
-    private final Console console;
 
     @Mixin
     private FolderOption dir;
@@ -55,17 +47,6 @@ public final class UpgradeCommand implements Callable<Integer> {
             description = "Longest time for each node to finish or move its work. Default: ${DEFAULT-VALUE}.")
     private Duration deadline;
 
-    public UpgradeCommand(
-            Supplier<ControlSource> control,
-            Supplier<StatusSource> status,
-            Supplier<ActorSource> actors,
-            Console console) {
-        this.control = control;
-        this.status = status;
-        this.actors = actors;
-        this.console = console;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         ClusterFolder folder = dir.folder();
@@ -76,9 +57,10 @@ public final class UpgradeCommand implements Callable<Integer> {
         String addresses =
                 state.nodes().stream().map(SupervisorState.Node::address).collect(Collectors.joining(","));
         var target = new Target(addresses, Tokens.read(folder.token()), folder.ca());
-        var restart = new RollingRestart(control.get(), status.get(), actors.get(), target, console);
+        var restart = new RollingRestart(
+                control(), services.status().get(), services.actors().get(), target, console);
         requireProtocol(restart.report());
-        requireNoOldDrivers(status.get().status(target));
+        requireNoOldDrivers(services.status().get().status(target));
         List<ClusterStatus.Node> nodes = awaitWhole(state, restart);
 
         Installation own = Installation.ofThisProcess();

@@ -24,7 +24,7 @@ public record Console(PrintWriter out, PrintWriter err, Styling styling, Optiona
     public enum Style {
         STRONG("1"),
         FAINT("2"),
-        GOOD("32"),
+
         BAD("31");
 
         private final String code;

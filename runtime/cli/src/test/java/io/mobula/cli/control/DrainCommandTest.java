@@ -1,10 +1,10 @@
 package io.mobula.cli.control;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.cli.Main;
+import io.mobula.cli.Services;
 import io.mobula.cli.job.Target;
 import io.mobula.cli.text.Console;
 import io.mobula.report.ClusterStatus;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 class DrainCommandTest {
     /** Accepts every request and does nothing. */
@@ -52,6 +51,7 @@ class DrainCommandTest {
     };
 
     private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
 
     @TempDir
     private Path dir;
@@ -65,28 +65,38 @@ class DrainCommandTest {
                 "right", 2, incarnation, "h:2", false, 0, 4, 0, 1, 0, 0, 0, 1_000, leaving, Optional.empty(), "0.1.0");
     }
 
-    /** A drain command for a cluster whose status requests return these answers in turn. */
-    private DrainCommand command(ClusterStatus... looks) throws IOException {
+    /** Drains a node of a cluster whose status requests return these answers in turn. Returns the exit code. */
+    private int drain(ClusterStatus... looks) throws IOException {
         Files.writeString(dir.resolve("token"), "secret\n");
         var each = List.of(looks).iterator();
-        var command = new DrainCommand(() -> CONTROL, () -> _ -> each.next(), Console.plain(out, out));
-        new CommandLine(command).parseArgs("right", "--address", "h:1", "--dir", dir.toString());
-        return command;
+        Services usual = Services.installed();
+        var services = new Services(
+                usual.nodes(),
+                () -> _ -> each.next(),
+                usual.jobs(),
+                usual.actors(),
+                usual.explain(),
+                () -> CONTROL,
+                () -> {
+                    throw new IllegalStateException("there is no audit log");
+                },
+                usual.memory(),
+                usual.sim(),
+                List::of);
+        return Main.run(
+                services, Console.plain(out, err), "drain", "right", "--address", "h:1", "--dir", dir.toString());
     }
 
     @Test
     void aNodeThatIsGoneHasLeft() throws Exception {
-        assertEquals(
-                0,
-                command(status(node(1, "")), status(node(1, "nothing")), status())
-                        .call());
+        assertEquals(0, drain(status(node(1, "")), status(node(1, "nothing")), status()));
         assertEquals("right has left the cluster.\n", out.toString());
     }
 
     @Test
     void aNodeThatCameBackIsNotDrained() throws IOException {
-        DrainCommand command = command(status(node(1, "")), status(node(1, "2 tasks")), status(node(2, "")));
-        String told = assertThrows(CommandFailed.class, command::call).getMessage();
+        assertEquals(1, drain(status(node(1, "")), status(node(1, "2 tasks")), status(node(2, ""))));
+        String told = err.toString();
         assertTrue(told.contains("To drain it, run `mobula drain right` again"), told);
     }
 }

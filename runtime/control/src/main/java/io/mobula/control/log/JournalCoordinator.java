@@ -3,6 +3,7 @@ package io.mobula.control.log;
 import io.mobula.control.log.JournalMembers.Goal;
 import io.mobula.control.log.JournalMembers.Step;
 import io.mobula.core.control.Replica;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -12,7 +13,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -33,11 +33,7 @@ final class JournalCoordinator {
 
     private final JournalAdmin admin;
     private final Supplier<LogStatus> control;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofPlatform()
-            .inheritInheritableThreadLocals(false)
-            .daemon()
-            .name("mobula-journal-members")
-            .factory());
+    private final ExecutorService thread = Threads.executor("mobula-journal-members");
     private final ConfirmationBatcher absence =
             new ConfirmationBatcher(() -> later(() -> require(JournalMembers.NoJournal.class, decide(goal(false)))));
     private final ConfirmationBatcher creation =

@@ -7,6 +7,7 @@ import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.Replica;
 import io.mobula.journal.JournalLog;
 import io.mobula.journal.JournalReplica;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -49,11 +49,7 @@ final class JournalGroup implements JournalLog {
     private final JournalAdmin admin;
     private final JournalCoordinator coordinator;
     private final ConfirmationBatcher confirmations = new ConfirmationBatcher(() -> append(NOTHING));
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
-            .inheritInheritableThreadLocals(false)
-            .daemon()
-            .name("mobula-journal-group")
-            .factory());
+    private final ScheduledExecutorService thread = Threads.scheduler("mobula-journal-group");
 
     /** Used only by the regular check. */
     private String lastWarning = "";

@@ -14,11 +14,6 @@ import java.util.Optional;
  * @param tls certificates for connections between replicas; empty: no TLS
  */
 public record LogSettings(String node, Path folder, String host, int port, String contact, Optional<Credentials> tls) {
-    /** Settings without TLS. */
-    public LogSettings(String node, Path folder, String host, int port, String contact) {
-        this(node, folder, host, port, contact, Optional.empty());
-    }
-
     /** How to start a replica whose folder is empty. A folder that already has a log goes on with that log. */
     public enum Start {
         /** Begins a new log as its only replica, and leads at once. */

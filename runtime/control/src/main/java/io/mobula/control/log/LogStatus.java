@@ -36,10 +36,6 @@ public record LogStatus(
         followers = Map.copyOf(followers);
     }
 
-    public boolean isMember() {
-        return group.stream().anyMatch(replica -> replica.id().equals(self));
-    }
-
     /** True if a follower that has answered recently lacks entries. */
     public boolean lags(long answeredWithinMillis) {
         return followers.values().stream()

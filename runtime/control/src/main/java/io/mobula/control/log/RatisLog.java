@@ -8,6 +8,7 @@ import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.EntryAnswer;
 import io.mobula.core.control.Replica;
 import io.mobula.journal.JournalLog;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -246,12 +247,7 @@ public final class RatisLog implements ControlLog {
         // After a failed write, Ratis may never finish closing. The node must end anyway, so that it is restarted.
         if (failed) filesClosed = filesClosed.completeOnTimeout(null, FAILED_CLOSE_SECONDS, TimeUnit.SECONDS);
         var ended = CompletableFuture.runAsync(
-                this::end,
-                end -> Thread.ofPlatform()
-                        .inheritInheritableThreadLocals(false)
-                        .daemon()
-                        .name("mobula-log-end")
-                        .start(end));
+                this::end, end -> Threads.daemon("mobula-log-end").start(end));
         CompletableFuture.anyOf(filesClosed, ended).join();
         while (!ended.isDone() && !isFree(settings)) LockSupport.parkNanos(PORT_CHECK_NANOS);
         try {

@@ -51,10 +51,6 @@ final class CallLane {
         this.actor = actor;
     }
 
-    String name() {
-        return name;
-    }
-
     void queued(OwnedTask task, RepeatState repeat) {
         sent.remove(task.turn);
         if (task.turn < nextTurn) returned.put(task.turn, new Returned(task, repeat));

@@ -193,11 +193,6 @@ public final class SnapshotTracker<C> {
         return held.size();
     }
 
-    /** Number of answers that will be saved with the next snapshot. */
-    public int kept() {
-        return answers.all().size();
-    }
-
     /** Checks the invariants. Only for the simulator and tests, where a single thread uses this object. */
     public void validate() {
         if (settled > taken || taken > begun)

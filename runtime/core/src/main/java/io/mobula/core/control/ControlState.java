@@ -114,11 +114,6 @@ public record ControlState(
         };
     }
 
-    /** The events that processes have to be told when the state changes to {@code after}. */
-    public List<ControlEvent> eventsUntil(ControlState after) {
-        return after.published.eventsAfter(published);
-    }
-
     public ProcessStatus status(ProcessId process) {
         if (process.isExecutor()) {
             if (executor(process).isPresent()) return ProcessStatus.ALIVE;

@@ -19,10 +19,6 @@ public record DirectoryChange(long since, long version, List<ActorRecord> actors
         return new DirectoryChange(version, version, List.of(), List.of());
     }
 
-    public boolean isEmpty() {
-        return actors.isEmpty() && groups.isEmpty();
-    }
-
     /** An estimate of the encoded size. */
     public long bytes() {
         return actors.stream().mapToLong(RecordSize::of).sum()

@@ -41,7 +41,7 @@ public final class DirectoryInvariants {
                 waiting.put(directory.creations().get(actor.id()).queued(), new Subject.OfActor(actor.id()));
         }
         for (GroupRecord group : directory.view().groups().values()) {
-            boolean removed = group.state() instanceof GroupRecord.Removed;
+            boolean removed = group.isRemoved();
             require(removed != directory.reservations().containsKey(group.id()), "DIR-8", group);
             if (group.state() instanceof GroupRecord.Waiting)
                 waiting.put(directory.reservations().get(group.id()).queued(), new Subject.OfGroup(group.id()));
@@ -73,7 +73,7 @@ public final class DirectoryInvariants {
             if (!actor.isDead()) living(actor);
         }
         for (GroupRecord group : view.groups().values()) {
-            if (!(group.state() instanceof GroupRecord.Removed)) living(group);
+            if (!group.isRemoved()) living(group);
         }
     }
 
@@ -137,7 +137,7 @@ public final class DirectoryInvariants {
         DirectoryView view = directory.view();
         long ended = view.actors().values().stream().filter(ActorRecord::isDead).count()
                 + view.groups().values().stream()
-                        .filter(group -> group.state() instanceof GroupRecord.Removed)
+                        .filter(group -> group.isRemoved())
                         .count();
         require(ended == view.dead().size() && ended <= DirectoryView.TOMBSTONES, "DIR-8", view);
     }

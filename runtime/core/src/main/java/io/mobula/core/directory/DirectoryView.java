@@ -168,7 +168,7 @@ public record DirectoryView(
             }
             case Subject.OfGroup(GroupId id) -> {
                 GroupRecord group = groups.get(id);
-                yield new Summary(group.spec().job(), group.version(), group.state() instanceof GroupRecord.Removed);
+                yield new Summary(group.spec().job(), group.version(), group.isRemoved());
             }
         };
     }

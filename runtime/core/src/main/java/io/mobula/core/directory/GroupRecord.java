@@ -60,4 +60,17 @@ public record GroupRecord(GroupSpec spec, long version, int epoch, State state) 
     public GroupId id() {
         return spec.id();
     }
+
+    /** The process of each bundle; empty if the group waits or is removed. */
+    public List<ProcessId> hosts() {
+        return switch (state) {
+            case Placed(List<ProcessId> nodes) -> nodes;
+            case Ready(List<ProcessId> nodes) -> nodes;
+            case Waiting _, Removed _ -> List.of();
+        };
+    }
+
+    public boolean isRemoved() {
+        return state instanceof Removed;
+    }
 }

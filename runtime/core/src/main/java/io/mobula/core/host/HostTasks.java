@@ -53,11 +53,7 @@ public final class HostTasks {
      * @param argumentBytes maximum size of stored arguments in the object store at once
      * @param capacityMode whether this process shares the capacity with others
      */
-    public record Settings(ProcessId self, Demand capacity, long argumentBytes, CapacityMode capacityMode) {
-        public Settings(ProcessId self, Demand capacity, long argumentBytes) {
-            this(self, capacity, argumentBytes, CapacityMode.OWN);
-        }
-    }
+    public record Settings(ProcessId self, Demand capacity, long argumentBytes, CapacityMode capacityMode) {}
 
     public HostTasks(Settings settings, HostEffects out) {
         this.self = settings.self();

@@ -95,10 +95,6 @@ public record Selector(List<Term> terms) {
         return new SelectorParser(text).selector();
     }
 
-    public static Selector ofNode(String name) {
-        return new Selector(List.of(new Term(NODE, Relation.IN, List.of(name))));
-    }
-
     public Selector and(Selector other) {
         var all = new ArrayList<>(terms);
         for (Term term : other.terms) if (!all.contains(term)) all.add(term);

@@ -10,11 +10,6 @@ public record Share(ProcessId job, JobShare jobShare) {
     public static final int LEAST = 1;
     public static final int MOST = 1_000_000;
 
-    /** Creates a share without a quota. */
-    public Share(ProcessId job, int weight) {
-        this(job, new JobShare(weight, JobShare.ALL));
-    }
-
     public static Share of(ProcessId job) {
         return new Share(job, JobShare.USUAL);
     }

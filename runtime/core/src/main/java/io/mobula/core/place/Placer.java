@@ -119,7 +119,7 @@ public final class Placer {
                 boolean places = bundles.learn(group);
                 if (reserved.learn(group)) reservationsChanged();
                 if (places) placeWaitingInBundles(group.id());
-                if (group.state() instanceof GroupRecord.Removed) ended(shape -> isIn(shape, group.id()));
+                if (group.isRemoved()) ended(shape -> isIn(shape, group.id()));
             }
             case PlaceEvent.BundleBounced(BundleId bundle) -> bundles.doubt(bundle.group());
             case PlaceEvent.Crowded(ProcessId id, int shape) -> {

@@ -92,10 +92,6 @@ public record CapacityUse(
     }
 
     private static List<ProcessId> places(GroupRecord group) {
-        return switch (group.state()) {
-            case GroupRecord.Placed placed -> placed.nodes();
-            case GroupRecord.Ready ready -> ready.nodes();
-            case GroupRecord.Waiting _, GroupRecord.Removed _ -> List.of();
-        };
+        return group.hosts();
     }
 }

@@ -11,8 +11,6 @@ import java.util.List;
  * @param groups placement groups without all their resources
  */
 public record Waiters(List<ActorRecord> actors, List<GroupRecord> groups, List<QueuedTasks> tasks) {
-    public static final Waiters NONE = new Waiters(List.of(), List.of(), List.of());
-
     public Waiters {
         actors = List.copyOf(actors);
         groups = List.copyOf(groups);

@@ -105,7 +105,7 @@ class ControlStateTest {
                         new Died(1, A1, Cause.RESTARTED, "it came back as node-1.2"),
                         new Viewed(back.published().view()),
                         new ControlEvent.HeardUpTo(1)),
-                before.eventsUntil(back));
+                eventsBetween(before, back));
         assertEquals(ProcessStatus.DEAD, back.status(A1));
     }
 
@@ -152,7 +152,7 @@ class ControlStateTest {
                         new Died(1, executor(1), Cause.CRASHED, "killed", ran),
                         new Viewed(crashed.published().view()),
                         new ControlEvent.HeardUpTo(1)),
-                state.eventsUntil(crashed));
+                eventsBetween(state, crashed));
 
         var down = crashed.apply(new ControlEntry.NodeDown(A1, Cause.UNREACHABLE, "silent"))
                 .state();
@@ -241,6 +241,11 @@ class ControlStateTest {
         assertSame(born, born.apply(decided).state());
         assertSame(died, died.apply(decided).state());
         assertEquals(
-                List.of(new Settled(1)), state.eventsUntil(state.apply(decided).state()));
+                List.of(new Settled(1)),
+                eventsBetween(state, state.apply(decided).state()));
+    }
+
+    private static List<ControlEvent> eventsBetween(ControlState before, ControlState after) {
+        return after.published().eventsAfter(before.published());
     }
 }

@@ -19,6 +19,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.message.Selector;
 import io.mobula.core.message.Share;
 import java.util.HashSet;
 import java.util.List;
@@ -261,14 +262,14 @@ class DirectoryDecisionsTest {
     @Test
     void aLabelIsADemandThatOnlyLabelledNodesMeet() {
         sample.joins(1, 4);
-        var label = new Demand.Amount(Labels.resource("zone", "a"), Labels.PLENTY);
+        var label = new Demand.Amount(Selector.label("zone", "a"), Selector.PLENTY);
         ProcessId labelled = sample.joins(
                 ProcessId.node(2, 1), new Demand(List.of(new Demand.Amount("cpu", 4 * Demand.UNIT), label)));
-        var demand = new Demand(List.of(new Demand.Amount(Labels.resource("zone", "a"), 1)));
+        var demand = new Demand(List.of(new Demand.Amount(Selector.label("zone", "a"), 1)));
         for (int id = 1; id <= 20; id++) sample.creates(Spec.of(id).taking(demand));
         sample.decides();
         for (int id = 1; id <= 20; id++) assertEquals(new ActorRecord.Placed(labelled), sample.state(id));
-        assertEquals(cpus(4), Labels.without(sample.node(labelled).orElseThrow().capacity()));
+        assertEquals(cpus(4), sample.node(labelled).orElseThrow().capacity().resources());
     }
 
     @Test

@@ -43,7 +43,7 @@ class HostFixture implements HostEffects, HostShell {
     private final Map<ProcessId, Long> numbers = new HashMap<>();
 
     HostFixture(Demand capacity, long argumentBytes) {
-        this(new HostTasks.Settings(ProcessId.node(1, 1), capacity, argumentBytes));
+        this(new HostTasks.Settings(ProcessId.node(1, 1), capacity, argumentBytes, CapacityMode.OWN));
     }
 
     HostFixture(HostTasks.Settings settings) {

@@ -50,7 +50,7 @@ class HostTasksTest {
     private final List<Integer> credits = new ArrayList<>();
 
     private final HostTasks host =
-            new HostTasks(new HostTasks.Settings(SELF, TWO_CPUS, ROOM_BYTES), new RecordingEffects());
+            new HostTasks(new HostTasks.Settings(SELF, TWO_CPUS, ROOM_BYTES, CapacityMode.OWN), new RecordingEffects());
 
     private final class RecordingEffects implements HostEffects, HostShell {
         @Override

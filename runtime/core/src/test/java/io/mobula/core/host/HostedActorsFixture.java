@@ -49,7 +49,8 @@ abstract class HostedActorsFixture {
     final Map<Long, HostedTask> started = new HashMap<>();
     final Map<Long, HostedTask> fetching = new HashMap<>();
     final List<HostedActor> made = new ArrayList<>();
-    final HostTasks host = new HostTasks(new HostTasks.Settings(SELF, cpus(2), Long.MAX_VALUE), new RecordingEffects());
+    final HostTasks host = new HostTasks(
+            new HostTasks.Settings(SELF, cpus(2), Long.MAX_VALUE, CapacityMode.OWN), new RecordingEffects());
 
     private final class RecordingEffects implements HostEffects, HostShell {
         @Override

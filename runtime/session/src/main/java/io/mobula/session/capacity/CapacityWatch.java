@@ -12,6 +12,7 @@ import io.mobula.core.waiting.WaitClock;
 import io.mobula.core.waiting.WaitExplainer;
 import io.mobula.core.waiting.Waiters;
 import io.mobula.process.LocalProcess;
+import io.mobula.system.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,18 +109,15 @@ public final class CapacityWatch {
         lastOverdue = overdue;
         lastAskedNanos = now;
         Waiters late = only(waiting, overdue);
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("mobula-capacity-watch")
-                .start(() -> {
-                    try {
-                        report(late);
-                    } catch (RuntimeException e) {
-                        LOG.debug("Could not report what waits for capacity", e);
-                    } finally {
-                        start();
-                    }
-                });
+        Threads.virtual("mobula-capacity-watch").start(() -> {
+            try {
+                report(late);
+            } catch (RuntimeException e) {
+                LOG.debug("Could not report what waits for capacity", e);
+            } finally {
+                start();
+            }
+        });
     }
 
     /** The watched actors, groups and tasks that have, or may have, no resources yet. */

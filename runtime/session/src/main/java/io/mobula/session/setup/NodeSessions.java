@@ -91,16 +91,6 @@ public final class NodeSessions implements JobRuntimes {
     public record ClusterConnection(
             String node, Supplier<ClusterView> view, Supplier<Traffic> traffic, DirectoryClient directory) {}
 
-    public NodeSessions(
-            ProcessCore.Settings core,
-            Links links,
-            StoredValues store,
-            Code code,
-            Limits limits,
-            ClusterConnection cluster) {
-        this(core, links, store, code, limits, cluster, bodies -> bodies);
-    }
-
     /** @param around wraps the invoker of all bodies */
     public NodeSessions(
             ProcessCore.Settings core,

@@ -7,6 +7,7 @@ import io.mobula.session.JobRuntime;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.ReadableSource;
 import io.mobula.session.error.Thrown;
+import io.mobula.system.Threads;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -45,21 +46,18 @@ record DurableRefSource(DurableRef ref, DurableRefReader all, MobulaSession sess
 
     @Override
     public void make() {
-        Thread.ofVirtual()
-                .inheritInheritableThreadLocals(false)
-                .name("mobula-captured-value")
-                .start(() -> {
-                    JobRuntime runtime = session.runtime();
-                    try {
-                        runtime.payloads().seal(read(session), cell);
-                    } catch (RuntimeException | Error failure) {
-                        var thrown = new Thrown(cell.name(), "this process", 1, failure);
-                        runtime.process()
-                                .complete(
-                                        cell,
-                                        new Outcome.Failed(Objects.requireNonNull(
-                                                runtime.payloads().thrown(thrown))));
-                    }
-                });
+        Threads.virtual("mobula-captured-value").start(() -> {
+            JobRuntime runtime = session.runtime();
+            try {
+                runtime.payloads().seal(read(session), cell);
+            } catch (RuntimeException | Error failure) {
+                var thrown = new Thrown(cell.name(), "this process", 1, failure);
+                runtime.process()
+                        .complete(
+                                cell,
+                                new Outcome.Failed(Objects.requireNonNull(
+                                        runtime.payloads().thrown(thrown))));
+            }
+        });
     }
 }

@@ -40,14 +40,40 @@ final class RefPorts {
         return known;
     }
 
+    /** The base of the ports that only encode. */
+    abstract static class Exporting implements RefsPort {
+        final JobRuntime runtime;
+
+        Exporting(JobRuntime runtime) {
+            this.runtime = runtime;
+        }
+
+        @Override
+        public GroupSpec export(PlacementGroup group) {
+            if (!(group instanceof ReservedGroup known))
+                throw new IllegalArgumentException(group + " is not a group of this runtime");
+            known.checkBelongsTo(runtime);
+            return known.spec();
+        }
+
+        @Override
+        public ObjectRef<?> resolve(RefKey key) {
+            throw new IllegalStateException("nothing is decoded here: " + key);
+        }
+
+        @Override
+        public Mobula session(String namespace) {
+            throw new IllegalStateException("nothing is decoded here");
+        }
+    }
+
     /** Encodes refs and handles in values that leave this process. Keeps them reachable until the value was sent. */
-    static final class Encoding implements RefsPort {
-        private final JobRuntime runtime;
+    static final class Encoding extends Exporting {
         /** The refs and actor holds that must stay reachable. */
         final List<Object> kept = new ArrayList<>(0);
 
         Encoding(JobRuntime runtime) {
-            this.runtime = runtime;
+            super(runtime);
         }
 
         @Override
@@ -71,37 +97,21 @@ final class RefPorts {
         }
 
         @Override
-        public GroupSpec export(PlacementGroup group) {
-            return spec(group, runtime);
-        }
-
-        @Override
         public String export(Mobula session) {
             if (!(session instanceof MobulaSession known))
                 throw new IllegalArgumentException(session + " is not a session of this runtime");
             known.checkBelongsTo(runtime);
             return known.namespace();
         }
-
-        @Override
-        public ObjectRef<?> resolve(RefKey key) {
-            throw new IllegalStateException("nothing is decoded here: " + key);
-        }
-
-        @Override
-        public Mobula session(String namespace) {
-            throw new IllegalStateException("nothing is decoded here");
-        }
     }
 
     /** Writes the refs in the factory of an actor that outlives this process. The values behind these refs are saved together with the factory, under the keys given here. */
-    static final class DetachedFactory implements RefsPort {
-        private final JobRuntime runtime;
+    static final class DetachedFactory extends Exporting {
         private final String actor;
         final Map<RefKey, CellRef<?>> refs = new LinkedHashMap<>();
 
         DetachedFactory(JobRuntime runtime, String actor) {
-            this.runtime = runtime;
+            super(runtime);
             this.actor = actor;
         }
 
@@ -129,42 +139,18 @@ final class RefPorts {
         }
 
         @Override
-        public GroupSpec export(PlacementGroup group) {
-            return spec(group, runtime);
-        }
-
-        @Override
         public String export(Mobula session) {
             return new Encoding(runtime).export(session);
         }
-
-        @Override
-        public ObjectRef<?> resolve(RefKey key) {
-            throw new IllegalStateException("nothing is decoded here: " + key);
-        }
-
-        @Override
-        public Mobula session(String namespace) {
-            throw new IllegalStateException("nothing is decoded here");
-        }
-    }
-
-    private static GroupSpec spec(PlacementGroup group, JobRuntime runtime) {
-        if (!(group instanceof ReservedGroup known))
-            throw new IllegalArgumentException(group + " is not a group of this runtime");
-        known.checkBelongsTo(runtime);
-        return known.spec();
     }
 
     /**
      * Encodes an actor's state, which outlives every process. Refs are refused, because no process would hold them; so
      * are handles to actors that are not detached.
      */
-    static final class ActorState implements RefsPort {
-        private final JobRuntime runtime;
-
+    static final class ActorState extends Exporting {
         ActorState(JobRuntime runtime) {
-            this.runtime = runtime;
+            super(runtime);
         }
 
         @Override
@@ -181,11 +167,6 @@ final class RefPorts {
         }
 
         @Override
-        public GroupSpec export(PlacementGroup group) {
-            return spec(group, runtime);
-        }
-
-        @Override
         public ObjectRef<?> resolve(RefKey key) {
             return RefsPort.NONE.resolve(key);
         }
@@ -197,11 +178,6 @@ final class RefPorts {
         @Override
         public String export(Mobula session) {
             return session instanceof MobulaSession known ? known.namespace() : "";
-        }
-
-        @Override
-        public Mobula session(String namespace) {
-            throw new IllegalStateException("nothing is decoded here");
         }
     }
 

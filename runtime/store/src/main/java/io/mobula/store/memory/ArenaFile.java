@@ -1,5 +1,6 @@
 package io.mobula.store.memory;
 
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
@@ -158,17 +159,13 @@ final class ArenaFile {
         long wanted = Math.min(capacityBytes, taken + AHEAD_BYTES);
         if (wanted <= backedBytes || taken + AHEAD_BYTES / 2 <= backedBytes || !growsAhead.compareAndSet(false, true))
             return;
-        Thread.ofPlatform()
-                .inheritInheritableThreadLocals(false)
-                .daemon()
-                .name("mobula-arena-growth")
-                .start(() -> {
-                    try {
-                        boolean _ = stepwise(wanted);
-                    } finally {
-                        growsAhead.set(false);
-                    }
-                });
+        Threads.daemon("mobula-arena-growth").start(() -> {
+            try {
+                boolean _ = stepwise(wanted);
+            } finally {
+                growsAhead.set(false);
+            }
+        });
     }
 
     /** Reserves pages in small steps, so that a writer that needs some of them now need not wait for all. */

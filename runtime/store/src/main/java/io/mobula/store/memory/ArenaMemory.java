@@ -105,11 +105,6 @@ public final class ArenaMemory implements Memory {
     }
 
     @Override
-    public long longestBytes() {
-        return extents.longestBytes();
-    }
-
-    @Override
     public String description() {
         return "arena in " + folder;
     }

@@ -36,9 +36,6 @@ public interface Memory {
     /** Free memory that the process has already got from the system. */
     long warmBytes();
 
-    /** Size of the largest block that {@link #take} can return now. */
-    long longestBytes();
-
     /** Kind and place of the memory, for reports. */
     String description();
 

@@ -72,11 +72,6 @@ public final class NativeMemory implements Memory {
     }
 
     @Override
-    public long longestBytes() {
-        return capacityBytes - usedBytes;
-    }
-
-    @Override
     public String description() {
         return "process memory";
     }

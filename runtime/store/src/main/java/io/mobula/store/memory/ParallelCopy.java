@@ -1,5 +1,6 @@
 package io.mobula.store.memory;
 
+import io.mobula.system.Threads;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -78,11 +79,7 @@ public final class ParallelCopy {
 
     private void tryStartThread() {
         try {
-            Thread thread = Thread.ofPlatform()
-                    .inheritInheritableThreadLocals(false)
-                    .daemon()
-                    .name("mobula-copy")
-                    .unstarted(this::runChunks);
+            Thread thread = Threads.daemon("mobula-copy").unstarted(this::runChunks);
             if (accessed.stream().allMatch(segment -> segment.isAccessibleBy(thread))) thread.start();
         } catch (OutOfMemoryError noThread) {
             // The caller copies the chunks itself.

@@ -61,7 +61,8 @@ class JournalGroupIT {
 
         Node(int port) {
             String name = "node-" + nodes.size();
-            settings = new LogSettings(name, temp.resolve(name), "127.0.0.1", port, "127.0.0.1:" + port);
+            settings =
+                    new LogSettings(name, temp.resolve(name), "127.0.0.1", port, "127.0.0.1:" + port, Optional.empty());
             replica = new Replica(
                     StorageFolder.create(settings.folder(), cluster, name).replica(),
                     settings.address(),

@@ -74,7 +74,7 @@ class RatisLogIT {
     }
 
     private static LogSettings settings(Path folder, int port) {
-        return new LogSettings("a", folder, "127.0.0.1", port, "127.0.0.1:1");
+        return new LogSettings("a", folder, "127.0.0.1", port, "127.0.0.1:1", Optional.empty());
     }
 
     private static StorageFolder.Identity create(Path folder) {

@@ -82,10 +82,6 @@ final class FieldAccessor {
         return refusal.field(owner, name);
     }
 
-    boolean holds(Object of, Object part) {
-        return kind == 'L' && value(of) == part;
-    }
-
     void write(Encoder out, Object of) {
         try {
             switch (kind) {

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** Control client of an embedded node, which is in no cluster. It keeps the same state as the control log in memory, without Pekko and Ratis. */
+/** Control client of a node that is in no cluster. It keeps the same state as the control log in memory, without Pekko and Ratis. */
 public final class InMemoryControl extends BaseControlClient {
     private final Settlement settlement = new Settlement(ControlState.EMPTY);
 

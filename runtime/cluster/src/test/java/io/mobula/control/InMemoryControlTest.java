@@ -12,6 +12,7 @@ import io.mobula.core.control.ControlEvent.Viewed;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.JobShare;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -29,7 +30,8 @@ class InMemoryControlTest {
             assertEquals(SELF, control.self());
             assertEquals(1, control.view().nodes().size());
 
-            var spec = new JobSpec("job", SELF, new Manifest(List.of(new Manifest.Entry("a.jar", "ff", 1))));
+            var spec = new JobSpec(
+                    "job", SELF, new Manifest(List.of(new Manifest.Entry("a.jar", "ff", 1))), JobShare.USUAL);
             assertEquals(DRIVER, control.startJob(spec).toCompletableFuture().get());
             assertEquals(spec, control.job(DRIVER).toCompletableFuture().get());
 

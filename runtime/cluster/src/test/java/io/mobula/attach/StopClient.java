@@ -3,7 +3,6 @@ package io.mobula.attach;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
-import io.mobula.call.ClusterGate;
 import java.time.Duration;
 
 /** Asks a node to stop, for the command line. */
@@ -16,8 +15,7 @@ public final class StopClient {
      * @throws ConnectionException if the node does not confirm within the timeout
      */
     public static void stop(Address node, Access access, Duration timeout) {
-        try (Link link =
-                Link.open(StatusClient.dialer(ClusterGate.ANY, access), node, timeout, AttachTiming.DEFAULT, _ -> {})) {
+        try (Link link = Link.open(node, access, timeout)) {
             var _ = link.ask(new ToNode.Stop(), timeout, ToDriver.Done.class);
         }
     }

@@ -1,0 +1,20 @@
+package io.mobula.system;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** Operations on a folder and everything in it. */
+public final class FileTrees {
+    private FileTrees() {}
+
+    /** Deletes a folder with its contents, if it exists. Does not follow symbolic links. */
+    public static void delete(Path folder) throws IOException {
+        if (!Files.exists(folder)) return;
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(file);
+        }
+    }
+}
