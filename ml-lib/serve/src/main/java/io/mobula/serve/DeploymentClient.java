@@ -40,7 +40,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,7 +91,9 @@ final class DeploymentClient {
         this.notices = notices;
         this.load = new LoadReports(measured -> notices.loaded(name, measured));
         this.facts = entry.facts();
-        this.core = new Dispatcher<>(limits(entry.facts()), new Draws(), new Orders());
+        // Any thread may hold the lock, and each must draw from its own generator.
+        this.core = new Dispatcher<>(
+                limits(entry.facts()), () -> ThreadLocalRandom.current().nextLong(), new Orders());
         update(entry, versions);
         this.checks =
                 Timers.BATCHES.scheduleAtFixedRate(this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
@@ -422,18 +423,5 @@ final class DeploymentClient {
     private static void fail(ReplicaCall<PendingRequest> call, Throwable error) {
         for (Ticket<PendingRequest> ticket : call.tickets())
             ticket.request().answer().completeExceptionally(error);
-    }
-
-    /** Random numbers from the generator of the current thread. A generator of one thread must not be used by others, and any thread may hold the lock. */
-    private static final class Draws implements RandomGenerator {
-        @Override
-        public long nextLong() {
-            return ThreadLocalRandom.current().nextLong();
-        }
-
-        @Override
-        public int nextInt(int bound) {
-            return ThreadLocalRandom.current().nextInt(bound);
-        }
     }
 }

@@ -16,7 +16,6 @@ import io.mobula.tune.core.Event;
 import io.mobula.tune.exec.TaskFailure;
 import io.mobula.tune.exec.TaskId;
 import io.mobula.tune.exec.TrialRunner;
-import io.mobula.tune.setup.ConcurrencyLimit;
 import io.mobula.tune.setup.SweepSetup;
 import io.mobula.tune.state.Checkpoint;
 import io.mobula.tune.state.SweepJournal;
@@ -164,18 +163,18 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
         });
         Cluster cluster = setup.mobula().cluster();
         List<Cluster.Node> draining = cluster.draining();
-        ConcurrencyLimit limit = setup.limit();
+
         Cluster.Node node = cluster.nodes().stream()
                 .filter(one -> !unfitNodes.contains(one.id()))
                 .max(Comparator.<Cluster.Node, Boolean>comparing(one -> !draining.contains(one))
-                        .thenComparingLong(one -> limit.room(one) - load.getOrDefault(one.name(), 0L)))
+                        .thenComparingLong(one -> setup.room(one) - load.getOrDefault(one.name(), 0L)))
                 .orElseThrow(() -> setup.lost("no node could start a host for its trials", null));
         Host host = hosts.stream()
                 .filter(one -> one.node.equals(node.name()) && !one.isClosing)
                 .findFirst()
                 .orElseGet(() -> startHost(node));
         add(host, assignment.task());
-        host.outbox.add(new Order.Start(assignment, config, limit.room(node) > load.getOrDefault(node.name(), 0L)));
+        host.outbox.add(new Order.Start(assignment, config, setup.room(node) > load.getOrDefault(node.name(), 0L)));
     }
 
     private Host startHost(Cluster.Node node) {

@@ -12,7 +12,7 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.tune.Sweeps.Epoch;
 import io.mobula.tune.exec.LocalSweep;
-import io.mobula.tune.exec.SearchWarnings;
+import io.mobula.tune.exec.SearchDriver;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -83,7 +83,7 @@ class ContinuationMessagesTest {
         assertEquals(
                 List.of(
                         "The search of sweep all cannot learn from results, because all 3 trials start at once. Set concurrency(…) well below trials(…)"),
-                logged(SearchWarnings.class, mobula -> {
+                logged(SearchDriver.class, mobula -> {
                     tuner.concurrency(2).fit(mobula, "some", learning(1));
                     tuner.concurrency(3).search(Search.random()).fit(mobula, "random", learning(1));
                     tuner.concurrency(3).fit(mobula, "all", learning(1));
@@ -101,7 +101,7 @@ class ContinuationMessagesTest {
                 .resume();
         String text =
                 " has only 4 of 6 trials: its search has found no further configuration that is new and meets the constraints";
-        assertEquals(List.of("Sweep random" + text, "Sweep tpe" + text), logged(SearchWarnings.class, mobula -> {
+        assertEquals(List.of("Sweep random" + text, "Sweep tpe" + text), logged(SearchDriver.class, mobula -> {
             tuner.fit(mobula, "random", learning(1));
             tuner.search(Search.tpe()).fit(mobula, "tpe", learning(1));
         }));

@@ -13,13 +13,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Adds trials to a running sweep when there is room for them, until the search, the goal or the patience ends it. Only for the thread of the sweep. */
-final class SearchDriver<C, M> {
+public final class SearchDriver<C, M> {
+    private static final Logger LOG = LoggerFactory.getLogger(SearchDriver.class);
+
     private final Options<C, M> options;
     private final Proposals<C, M> proposals;
     private final TrialRecords<C, M> records;
-    private final SearchWarnings warnings;
+    private final String sweep;
 
     /** The states that the search knows. */
     private Trials told = Trials.NONE;
@@ -35,8 +39,8 @@ final class SearchDriver<C, M> {
         this.options = setup.options();
         this.proposals = proposals;
         this.records = records;
-        this.warnings = new SearchWarnings(setup.name(), options, proposals);
-        warnings.atStart(records.state().concurrency());
+        this.sweep = setup.name();
+        warnAtStart(records.state().concurrency());
     }
 
     /** Returns the event that follows from the present state; empty if there is none. */
@@ -49,7 +53,7 @@ final class SearchDriver<C, M> {
         boolean patient = options.patience.isEmpty() || endedAfterBest() < options.patience.getAsInt();
         if (patient) {
             if (proposals.chooseNext()) return Optional.of(new Event.TrialsAdded(options.repeats, System.nanoTime()));
-            warnings.exhausted();
+            warnOfFewerTrials();
         }
         return Optional.of(new Event.SearchEnded(System.nanoTime()));
     }
@@ -95,5 +99,25 @@ final class SearchDriver<C, M> {
         if (score < bestScore || (score == bestScore && number > best)) return;
         best = number;
         bestScore = score;
+    }
+
+    private void warnAtStart(int concurrency) {
+        if (proposals.planned() < proposals.wanted()) warnOfFewerTrials();
+        boolean needsResults = options.search.isAdaptive() && options.earlier.isEmpty();
+        if (needsResults && proposals.size() < proposals.planned() && concurrency >= proposals.planned())
+            LOG.warn(
+                    "The search of sweep {} cannot learn from results, because all {} trials start at once. Set concurrency(…) well below trials(…)",
+                    sweep,
+                    proposals.planned());
+    }
+
+    /** Without {@code trials(…)}, fewer trials are no surprise: a grid leaves out what breaks a constraint. */
+    private void warnOfFewerTrials() {
+        if (options.trials.isPresent())
+            LOG.warn(
+                    "Sweep {} has only {} of {} trials: its search has found no further configuration that is new and meets the constraints",
+                    sweep,
+                    proposals.size(),
+                    proposals.wanted());
     }
 }

@@ -9,7 +9,6 @@ import io.mobula.tune.core.SweepCore;
 import io.mobula.tune.core.SweepState;
 import io.mobula.tune.core.TrialState;
 import io.mobula.tune.rank.ObjectiveCheck;
-import io.mobula.tune.setup.ConcurrencyLimit;
 import io.mobula.tune.setup.SweepSetup;
 import io.mobula.tune.state.Checkpoint;
 import io.mobula.tune.state.Report;
@@ -45,11 +44,11 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
     private final SweepSetup<C, M> setup;
-    private final String name;
+
     private final TrialRecords<C, M> records;
     private final SearchDriver<C, M> search;
     private final TrialRunner<C> runner;
-    private final ConcurrencyLimit limit;
+
     private final ObjectiveCheck<M> objectives;
     private final List<Consumer<? super SweepEvent<C, M>>> listeners;
     /** Null if the sweep is not saved. */
@@ -75,12 +74,13 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
             TrialRunner.Factory<C> runner) {
         this.setup = setup;
         this.journal = journal;
-        this.name = setup.name();
+
         this.records = records;
         this.search = search;
         this.runner = runner.create(this);
-        this.limit = setup.limit();
-        this.objectives = new ObjectiveCheck<>(name, setup.options().ranking().objectives());
+
+        this.objectives =
+                new ObjectiveCheck<>(setup.name(), setup.options().ranking().objectives());
         this.listeners = setup.options().listeners;
     }
 
@@ -230,7 +230,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         if (wake.isPresent() && wake.getAsLong() <= nowNanos) apply(new Event.Ticked(nowNanos));
         if (nowNanos - lastCheckNanos < CHECK_INTERVAL.toNanos()) return;
         lastCheckNanos = nowNanos;
-        int room = limit.now();
+        int room = setup.concurrency();
         if (room != state.concurrency()) apply(new Event.Resized(room, nowNanos));
         running.forEach((task, cancelAtNanos) -> {
             if (cancelAtNanos.isPresent() && cancelAtNanos.getAsLong() <= nowNanos) runner.cancel(task);
@@ -272,7 +272,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
                 notifyListeners(new SweepEvent.Ended<>(records.id(trial), records.result(trial)));
                 dropCheckpoints();
             }
-            case Effect.Finish(Effect.Reason reason) -> LOG.debug("Sweep {} has ended: {}", name, reason);
+            case Effect.Finish(Effect.Reason reason) -> LOG.debug("Sweep {} has ended: {}", setup.name(), reason);
         }
     }
 
@@ -321,7 +321,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
             try {
                 listener.accept(event);
             } catch (RuntimeException e) {
-                LOG.warn("A listener of sweep {} threw an exception for the event {}", name, event, e);
+                LOG.warn("A listener of sweep {} threw an exception for the event {}", setup.name(), event, e);
             }
         }
     }

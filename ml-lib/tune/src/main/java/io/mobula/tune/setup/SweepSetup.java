@@ -1,6 +1,8 @@
 package io.mobula.tune.setup;
 
+import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
+import io.mobula.api.resource.Resources;
 import io.mobula.tune.SweepException;
 import io.mobula.tune.Trainable;
 import io.mobula.tune.core.SweepRules;
@@ -8,12 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The arguments with which a sweep was started. */
 public record SweepSetup<C, M>(Mobula mobula, String name, Trainable<C, M> trainable, Options<C, M> options) {
-    public ConcurrencyLimit limit() {
-        return new ConcurrencyLimit(mobula.cluster(), options.resources, options.concurrency);
-    }
 
     public SweepRules rules(Proposals<C, M> proposals) {
-        return options.rules(proposals, limit().now());
+        return options.rules(proposals, concurrency());
     }
 
     public SweepException lost(String why, @Nullable Throwable cause) {
@@ -22,5 +21,23 @@ public record SweepSetup<C, M>(Mobula mobula, String name, Trainable<C, M> train
                 name,
                 "cannot continue here: " + why + ". Start it again with resume()",
                 cause);
+    }
+
+    /** The number of trials that may run at the same time: the user's setting, or as many as the nodes have resources for. It is at least 1; the runtime reports a trial that fits nowhere. Sends no message. */
+    public int concurrency() {
+        if (options.concurrency.isPresent()) return options.concurrency.getAsInt();
+        return Math.clamp(
+                mobula.cluster().nodes().stream().mapToLong(this::room).sum(), 1, Options.MAX_TRIALS);
+    }
+
+    /** The number of trials that fit on the node if it has no other work. */
+    public long room(Cluster.Node node) {
+        Resources capacity = node.capacity();
+        return options.resources.amounts().entrySet().stream()
+                .filter(need -> need.getValue() > 0)
+                .mapToLong(
+                        need -> (long) Math.min(Options.MAX_TRIALS, capacity.amount(need.getKey()) / need.getValue()))
+                .min()
+                .orElse(Options.MAX_TRIALS);
     }
 }
