@@ -18,6 +18,10 @@ import java.util.stream.Stream;
  */
 public final class AwaitedHosts {
     private static final String REASON = "its job's executors are being started on ";
+
+    /** The reason of an actor whose own process starts. */
+    static final String OWN_PROCESS = "its process is starting";
+
     private static final Pattern NODE = Pattern.compile("node-(\\d+)\\.(\\d+)");
 
     /** How long an overdue executor is remembered, as a multiple of the time limit. Its job may have ended. */
@@ -59,6 +63,11 @@ public final class AwaitedHosts {
                 .sorted()
                 .map(ProcessId::toString)
                 .collect(Collectors.joining(", ", REASON, ""));
+    }
+
+    /** Whether a reason for waiting is the start of a process. */
+    public static boolean isStart(String why) {
+        return why.startsWith(REASON) || why.equals(OWN_PROCESS);
     }
 
     /** The nodes that a reason for waiting names; none if it is another reason. */

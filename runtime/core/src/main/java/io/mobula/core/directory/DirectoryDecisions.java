@@ -153,7 +153,7 @@ public final class DirectoryDecisions {
         if (!(group.state() instanceof GroupRecord.Ready ready)) {
             if (!group.spec().detached()) waits(actor, bundle.group() + " is not reserved yet");
             else if (group.lacksRoom() && group.state() instanceof GroupRecord.Waiting(String why)) waits(actor, why);
-            else waits(actor, "its process is starting");
+            else waits(actor, AwaitedHosts.OWN_PROCESS);
             return;
         }
         if (!cluster.takesNew(ready.nodes().get(bundle.index()))) {

@@ -17,6 +17,9 @@ public final class WaitClock {
     static final long LONGEST_PAUSE_NANOS = 60 * FIRST_PAUSE_NANOS;
     private static final int PAUSE_GROWTH = 4;
 
+    /** A JVM may take this long to start on a busy machine. */
+    private static final long START_PATIENCE_NANOS = 60_000_000_000L;
+
     /** The time at which each waiting task, actor or group was first seen, by its id. */
     private final Map<Object, Long> since = new HashMap<>();
 
@@ -43,12 +46,15 @@ public final class WaitClock {
      * The ids that have waited too long.
      *
      * @param waiting everything that waits now; if an id is missing once, its time starts again
+     * @param starting those of them that wait only for the start of a process
      */
-    public Set<Object> overdue(Collection<?> waiting, long nowNanos) {
+    public Set<Object> overdue(Collection<?> waiting, Collection<?> starting, long nowNanos) {
         since.keySet().retainAll(Set.copyOf(waiting));
         var overdue = new HashSet<>();
         for (Object id : waiting)
             if (nowNanos - since.computeIfAbsent(id, _ -> nowNanos) >= patienceNanos) overdue.add(id);
+        for (Object id : starting)
+            if (nowNanos - since.getOrDefault(id, nowNanos) < START_PATIENCE_NANOS) overdue.remove(id);
         return overdue;
     }
 

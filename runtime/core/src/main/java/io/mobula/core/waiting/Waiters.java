@@ -1,7 +1,9 @@
 package io.mobula.core.waiting;
 
 import io.mobula.core.directory.ActorRecord;
+import io.mobula.core.directory.AwaitedHosts;
 import io.mobula.core.directory.GroupRecord;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -23,6 +25,18 @@ public record Waiters(List<ActorRecord> actors, List<GroupRecord> groups, List<Q
 
     public static Waiters of(GroupRecord group) {
         return new Waiters(List.of(), List.of(group), List.of());
+    }
+
+    /** The ids of the actors and groups that have room, and wait only for the start of a process. */
+    public List<Object> starting() {
+        var ids = new ArrayList<>();
+        for (ActorRecord actor : actors)
+            if (actor.state() instanceof ActorRecord.Waiting(String why) && AwaitedHosts.isStart(why))
+                ids.add(actor.id());
+        for (GroupRecord group : groups)
+            if (group.state() instanceof GroupRecord.Waiting(String why) && AwaitedHosts.isStart(why))
+                ids.add(group.id());
+        return ids;
     }
 
     public boolean isEmpty() {

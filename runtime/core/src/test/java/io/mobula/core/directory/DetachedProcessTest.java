@@ -88,6 +88,8 @@ class DetachedProcessTest {
         String why =
                 assertInstanceOf(ActorRecord.Waiting.class, sample.state(2)).why();
         assertTrue(why.startsWith("no node has"), why);
+        assertTrue(AwaitedHosts.isStart("its process is starting"));
+        assertFalse(AwaitedHosts.isStart(why));
 
         sample.asks(new DirectoryRequest.RemoveGroup(Sample.group(1), "a bad flag"));
         assertEquals(new ActorRecord.Dead(ActorEnd.CREATION_FAILED, "a bad flag", Opaque.EMPTY), sample.state(1));

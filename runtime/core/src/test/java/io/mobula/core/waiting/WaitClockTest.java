@@ -16,11 +16,20 @@ class WaitClockTest {
 
     @Test
     void onlyWaitsOfMoreThanFiveSecondsAreOverdue() {
-        assertEquals(Set.of(), clock.overdue(List.of("a"), 0));
-        assertEquals(Set.of(), clock.overdue(List.of("a", "b"), 4 * SECOND));
-        assertEquals(Set.of("a"), clock.overdue(List.of("a", "b"), 5 * SECOND));
-        assertEquals(Set.of("b"), clock.overdue(List.of("b"), 9 * SECOND));
-        assertEquals(Set.of("b"), clock.overdue(List.of("a", "b"), 10 * SECOND), "a began to wait anew");
+        assertEquals(Set.of(), clock.overdue(List.of("a"), List.of(), 0));
+        assertEquals(Set.of(), clock.overdue(List.of("a", "b"), List.of(), 4 * SECOND));
+        assertEquals(Set.of("a"), clock.overdue(List.of("a", "b"), List.of(), 5 * SECOND));
+        assertEquals(Set.of("b"), clock.overdue(List.of("b"), List.of(), 9 * SECOND));
+        assertEquals(Set.of("b"), clock.overdue(List.of("a", "b"), List.of(), 10 * SECOND), "a began to wait anew");
+    }
+
+    @Test
+    void theStartOfAProcessIsOverdueOnlyAfterAMinute() {
+        List<String> both = List.of("a", "b");
+        assertEquals(Set.of(), clock.overdue(both, both, 0));
+        assertEquals(Set.of(), clock.overdue(both, both, 10 * SECOND));
+        assertEquals(Set.of("a"), clock.overdue(both, List.of("b"), 11 * SECOND), "a has found no room");
+        assertEquals(Set.of("a", "b"), clock.overdue(both, List.of("b"), 60 * SECOND));
     }
 
     @Test

@@ -93,7 +93,7 @@ public final class CapacityWatch {
     void look() {
         long now = System.nanoTime();
         Waiters waiting = waiting();
-        Set<Object> overdue = clock.overdue(ids(waiting), now);
+        Set<Object> overdue = clock.overdue(ids(waiting), waiting.starting(), now);
         if (overdue.isEmpty()) {
             lastOverdue = overdue;
             if (lastTold.isEmpty()) {
