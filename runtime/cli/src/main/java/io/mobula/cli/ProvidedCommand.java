@@ -48,6 +48,7 @@ final class ProvidedCommand implements Callable<Integer> {
     static void add(CommandProvider provider, CommandLine tool, Services services, Console console) {
         if (tool.getSubcommands().containsKey(provider.name())) return;
         var line = new CommandLine(new ProvidedCommand(provider, new ChangeRecorder(services, console), console));
+        line.setPosixClusteredShortOptionsAllowed(false); // a value such as -hotfix does not ask for help
         line.getCommandSpec().usageMessage().description(provider.summary());
         tool.addSubcommand(provider.name(), line);
     }

@@ -86,7 +86,7 @@ class MainTest extends CommandTests {
 
     @Test
     void aLibrarysCommandRunsWithItsArgumentsAndTables() {
-        assertEquals(0, run("greet", "you", "--loud"));
+        assertEquals(0, run("greet", "you", "--key", "-hotfix"));
         assertEquals("  WHO  TIMES\n  you      3\n", out.toString());
         run("--help");
         assertTrue(out.toString().contains("Greet somebody."), out.toString());
