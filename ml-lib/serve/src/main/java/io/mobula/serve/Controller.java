@@ -106,9 +106,17 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
         }));
     }
 
-    /** Like {@link #promote}, for the run of the rollout, which needs no report of it. */
-    void promoteForRun(String name, long version, int percent) throws Exception {
-        inLoop(() -> manager.promote(name, version, percent));
+    /**
+     * Like {@link #promote}, for the run of the rollout, which needs no report of it. Returns false, and has no effect, if
+     * the run has not seen all reports yet: those promotions are newer than its decision.
+     */
+    boolean promoteForRun(String name, long version, int percent, int seenReports) throws Exception {
+        inLoop(() -> manager.runs().written()).join(); // a restarted controller first counts its earlier reports
+        return inLoop(() -> {
+            boolean isNewest = manager.runs().reports(version) <= seenReports;
+            if (isNewest) manager.promote(name, version, percent);
+            return isNewest;
+        });
     }
 
     /** Starts the return from the version with this number to the one before it. */

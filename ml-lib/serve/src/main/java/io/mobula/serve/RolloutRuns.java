@@ -4,6 +4,8 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Step;
 import io.mobula.api.spi.SubmitLimit;
+import io.mobula.run.RolloutNames;
+import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.serve.RolloutWorkflow.Decision;
@@ -14,7 +16,6 @@ import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.serve.core.FleetEvent;
 import io.mobula.serve.core.FleetState;
 import io.mobula.serve.core.RolloutEnd;
-import io.mobula.serve.monitor.RolloutNames;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.WorkflowException;
@@ -32,6 +33,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
@@ -52,6 +54,9 @@ final class RolloutRuns implements AutoCloseable {
     /** A step on a node of an earlier release would fail, and so roll back a healthy version. */
     private static final int SINCE_PROTOCOL = 5;
 
+    /** Begins the id of each signal that reports a promotion. */
+    private static final String REPORT = "mobula.promoted-";
+
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
     /** The longest time for which the answer to a program waits for a run. */
@@ -63,6 +68,7 @@ final class RolloutRuns implements AutoCloseable {
         final long version;
         final CompletableFuture<Run<?>> run = new CompletableFuture<>();
         final CompletableFuture<Boolean> runEnded = new CompletableFuture<>();
+        final AtomicInteger reports = new AtomicInteger();
         boolean inProgress = true;
 
         Entry(String deployment, long version) {
@@ -117,10 +123,16 @@ final class RolloutRuns implements AutoCloseable {
 
     /** Reports a promotion that the run has not asked for. */
     void promoted(long version, int percent) {
-        String id = UUID.randomUUID().toString();
-        inProgress(version)
-                .ifPresent(entry ->
-                        tell(entry, run -> run.send(RolloutWorkflow.DECISION, new Decision(percent, true), id)));
+        String id = REPORT + UUID.randomUUID();
+        inProgress(version).ifPresent(entry -> {
+            entry.reports.incrementAndGet();
+            tell(entry, run -> run.send(RolloutWorkflow.DECISION, new Decision(percent, true), id));
+        });
+    }
+
+    /** The number of promotions that were reported to the version's run, or are about to be. */
+    int reports(long version) {
+        return inProgress(version).map(entry -> entry.reports.get()).orElse(0);
     }
 
     /** Takes up the runs of the controller's earlier life, which may have died before it had reported a change. */
@@ -201,6 +213,9 @@ final class RolloutRuns implements AutoCloseable {
                     RolloutNames.workflow(deployment), RolloutWorkflow.Version.class, new RolloutWorkflow());
             Run<@Nullable Void> run = Workflows.on(mobula).startOnce(key, workflow, input);
             LOG.info("Deployment {}: run {} rolls out version {}", deployment, run.id(), ordinal);
+            for (RunCommand.Send signal : new RunStore(RunStorage.of(mobula).journal())
+                    .commands(run.id())
+                    .ofType(RunCommand.Send.class)) if (signal.id().startsWith(REPORT)) entry.reports.incrementAndGet();
             entry.run.complete(run);
             watchers.execute(() -> {
                 repeat(() -> awaitEnd(entry, run));

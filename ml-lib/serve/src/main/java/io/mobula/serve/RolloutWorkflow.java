@@ -8,8 +8,6 @@ import io.mobula.api.Retry;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.ActorUnavailableException;
 import io.mobula.api.error.ConnectionException;
-import io.mobula.api.spi.RunStorage;
-import io.mobula.run.log.RunStore;
 import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.workflow.CodeTask;
@@ -18,6 +16,7 @@ import io.mobula.workflow.Steps;
 import io.mobula.workflow.Workflow;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -56,12 +55,14 @@ record RolloutWorkflow() implements Workflow.Durable<RolloutWorkflow.Version, @N
 
     @Override
     public @Nullable Void run(Steps w, Version version) {
-        String run = w.runId();
-        step(w, "start").run(() -> version.start(run), _ -> version.rollBack());
+        step(w, "start").run(() -> version.start(), _ -> version.rollBack());
+        int reports = 0;
         for (boolean waits = version.isCandidate(); waits; ) {
             Decision decision = w.signal(DECISION);
-            if (decision.percent() > 0) step(w, "promote").run(() -> version.promote(decision));
-            waits = decision.percent() > 0 && decision.percent() < 100;
+            if (decision.percent() == 0) break;
+            int seen = decision.applied() ? ++reports : reports;
+            boolean counts = step(w, "promote").run(() -> version.promote(decision, seen));
+            waits = !counts || decision.percent() < 100;
         }
         Verdict verdict = w.signal(VERDICT);
         step(w, "check").run(() -> version.check(verdict));
@@ -81,29 +82,25 @@ record RolloutWorkflow() implements Workflow.Durable<RolloutWorkflow.Version, @N
      * @param isCandidate whether the version begins as a canary or shadow
      */
     record Version(String controller, String deployment, long number, long ordinal, boolean isCandidate) {
-        private boolean start(String run) {
-            if (!new RunStore(RunStorage.of(Mobula.current()).journal())
-                    .commands(run)
-                    .restarts()
-                    .isEmpty())
-                throw new ServeException(
-                        Code.VERSION_MISSING,
-                        "The rollout of version " + ordinal + " of " + deployment
-                                + " has ended and cannot be repeated. Deploy the version again.",
-                        null);
+        private boolean start() {
             withController(there -> await(there, "deployed", "is ready"));
             return true;
         }
 
-        private void promote(Decision decision) {
+        /** Returns false if a later promotion has overtaken the decision, which then has no effect. */
+        private boolean promote(Decision decision, int seenReports) {
+            var counts = new AtomicBoolean(true);
+            String share = decision.percent() + " % of the requests";
             withController(there -> {
-                if (!decision.applied()) apply(there, deployment, number, decision.percent());
-                await(there, "promoted", "was promoted to " + decision.percent() + " % of the requests");
+                counts.set(decision.applied() || apply(there, deployment, number, decision.percent(), seenReports));
+                if (counts.get()) await(there, "promoted", "was promoted to " + share);
+                else log("was not promoted to " + share + ", because a later promotion has come first");
             });
+            return counts.get();
         }
 
-        private static void apply(ActorHandle<Controller> there, String name, long version, int percent) {
-            RetriedCalls.get(() -> there.run(c -> c.promoteForRun(name, version, percent)));
+        private static boolean apply(ActorHandle<Controller> there, String name, long version, int percent, int seen) {
+            return RetriedCalls.get(() -> there.call(c -> c.promoteForRun(name, version, percent, seen)));
         }
 
         private void check(Verdict verdict) {

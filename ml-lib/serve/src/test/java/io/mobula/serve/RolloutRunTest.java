@@ -16,6 +16,7 @@ import io.mobula.workflow.Run;
 import io.mobula.workflow.RunStatus;
 import io.mobula.workflow.RunStatus.State;
 import io.mobula.workflow.StepStatus;
+import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -135,11 +136,34 @@ class RolloutRunTest extends ServeFixture {
         run.cancel();
         assertEquals(State.CANCELLED, end(run));
         assertServesAlone(1);
-        run.retry();
-        assertEquals(State.FAILED, end(run));
-        assertTrue(
-                run.status().note().contains("Deploy the version again"),
-                run.status().note());
+        String refusal = assertThrows(WorkflowException.class, run::retry).getMessage();
+        assertTrue(refusal.contains("Deploy the version again"), refusal);
+    }
+
+    @Test
+    void noRetryChangesTheEndOfAVersionThatServes() throws Exception {
+        Run<?> run = waitingCanary();
+        serve.promote("adder");
+        assertEquals(State.SUCCEEDED, end(run));
+        for (String step : List.of("start", "decision"))
+            assertThrows(WorkflowException.class, () -> run.retryFrom(step));
+        assertEquals(State.SUCCEEDED, run.status().state());
+    }
+
+    @Test
+    void aWaitingSignalDoesNotUndoALaterPromotion() throws Exception {
+        Run<?> run = waitingCanary();
+        run.pause();
+        until(() -> run.status().state() == State.PAUSED);
+        decide(run, "{\"percent\": 50}");
+        decide(run, "{\"percent\": 100}");
+        serve.promote("adder", 5);
+        run.resume();
+        until(() -> steps(run).contains("decision#4 waiting")
+                || run.status().state().hasEnded());
+        assertEquals(Optional.of(5), rollout().candidate().map(RolloutDetails.Candidate::percent));
+        decide(run, "{\"percent\": 100}");
+        assertEquals(State.SUCCEEDED, end(run));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RegisteredWorkflows;
+import io.mobula.run.RolloutNames;
 import io.mobula.run.RunClient;
 import io.mobula.run.RunClient.Change;
 import io.mobula.run.log.Ending;
@@ -360,6 +361,8 @@ public final class Run<O extends @Nullable Object> {
 
     private void restart(List<String> from, List<String> kept) {
         change(run -> {
+            if (RolloutNames.isRollout(run.summary().identity()))
+                throw refusal(run, "be retried", ", and a rollout cannot be repeated. Deploy the version again");
             if (client.isOrphaned(run.summary()))
                 throw new WorkflowException(
                         Code.RUN_IN_OTHER_STATE,

@@ -1,4 +1,4 @@
-package io.mobula.serve.monitor;
+package io.mobula.run;
 
 import io.mobula.run.log.RunSummary;
 import java.util.regex.Pattern;
