@@ -6,7 +6,7 @@ import io.mobula.api.Retry;
 import io.mobula.api.error.ActorException;
 
 /** Starts actors, calls each three times, and stops it. */
-final class ActorLoad extends WindowedLoad<Long> {
+final class ActorLoad extends Load {
     static final class Adder {
         private long sum;
 

@@ -158,7 +158,7 @@ public final class Chaos {
             try {
                 load.run(keepRunning::get);
                 end.complete(null);
-            } catch (InterruptedException | RuntimeException | Error failure) {
+            } catch (RuntimeException | Error failure) {
                 end.completeExceptionally(failure);
             }
         });

@@ -5,7 +5,7 @@ import io.mobula.api.ObjectRef;
 import java.util.ArrayList;
 
 /** Runs tasks that submit other tasks and wait for them. So a killed node also takes owners of tasks with it. */
-final class NestedLoad extends WindowedLoad<Long> {
+final class NestedLoad extends Load {
     private static final int CHILDREN = 4;
     private final Mobula mobula;
 

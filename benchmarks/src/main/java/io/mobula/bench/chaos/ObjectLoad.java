@@ -4,7 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 
 /** Runs chains of tasks with results of 1 MiB. A result is lost when its node dies, and must then be computed again. */
-final class ObjectLoad extends WindowedLoad<Long> {
+final class ObjectLoad extends Load {
     private static final int LONGS = 128 << 10;
     private final Mobula mobula;
 

@@ -7,7 +7,7 @@ import java.util.BitSet;
 import java.util.function.BooleanSupplier;
 
 /** Sends reports to an actor that may be killed and restarted. Checks that it has counted each acknowledged report exactly once. */
-final class ReportLoad extends WindowedLoad<Long> {
+final class ReportLoad extends Load {
     private final ActorHandle<ReportCounter> counter;
     private final BitSet acknowledged = new BitSet();
 
@@ -37,7 +37,7 @@ final class ReportLoad extends WindowedLoad<Long> {
     }
 
     @Override
-    public void run(BooleanSupplier keepRunning) {
+    void run(BooleanSupplier keepRunning) {
         super.run(keepRunning);
         ReportCounter.State counted = counter.call(ReportCounter::state).get();
         BitSet lost = (BitSet) acknowledged.clone();
@@ -47,7 +47,7 @@ final class ReportLoad extends WindowedLoad<Long> {
     }
 
     @Override
-    public void end() {
+    void end() {
         counter.stop().get();
     }
 }

@@ -4,7 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 
 /** Runs many small tasks at once. */
-final class TaskLoad extends WindowedLoad<Long> {
+final class TaskLoad extends Load {
     private final Mobula mobula;
 
     TaskLoad(Mobula mobula) {

@@ -28,9 +28,12 @@ final class FakeJobs implements JobService {
 
     final List<SubmitRequest> submitted = new ArrayList<>();
 
+    /** The nodes that do not answer. */
+    List<String> silent = List.of();
+
     @Override
     public JobList jobs(Target target) {
-        return new JobList(List.of(JOB), List.of(new JobList.Node("left", "h:1")), List.of());
+        return new JobList(List.of(JOB), List.of(new JobList.Node("left", "h:1")), silent);
     }
 
     @Override

@@ -29,6 +29,15 @@ class JobCommandsTest extends CommandTests {
     }
 
     @Test
+    void anIncompleteListOfJobsIsPrintedAndFails() throws IOException {
+        jobs.silent = List.of("right");
+        assertEquals(1, asked("jobs", "--all"));
+        assertTrue(out.toString().contains("job-1"), out.toString());
+        assertTrue(err.toString().contains("No answer from right"), err.toString());
+        assertEquals(1, asked("list", "jobs"));
+    }
+
+    @Test
     void aJobThatIsNotThereCannotBeStopped() throws IOException {
         assertEquals(1, asked("stop", "other"));
         assertTrue(err.toString().contains("No job has the name or id other."), err.toString());
