@@ -38,6 +38,7 @@ final class ResolvedCode {
     private final MethodHandle[] refFields;
 
     private volatile @Nullable BodyFacts facts;
+    private volatile @Nullable Class<?> returnType;
     private volatile @Nullable Long reachedHash;
     private volatile @Nullable SetUse setUse;
     private volatile @Nullable List<String> statics;
@@ -100,8 +101,12 @@ final class ResolvedCode {
     }
 
     Class<?> returnType() {
-        return MethodType.fromMethodDescriptorString(code.descriptor(), owner.getClassLoader())
+        Class<?> known = returnType;
+        if (known != null) return known;
+        Class<?> found = MethodType.fromMethodDescriptorString(code.descriptor(), owner.getClassLoader())
                 .returnType();
+        returnType = found;
+        return found;
     }
 
     void refsOfThis(@Nullable Object[] captured, Consumer<? super Ref<?>> each) {
