@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
+import io.mobula.api.error.CodedException;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
 import io.mobula.train.Report;
@@ -406,7 +407,7 @@ class BoostingTest {
     @Test
     void aMissingNativeLibraryIsExplainedEveryTime() throws Exception {
         List<URL> classPath = new ArrayList<>();
-        for (Class<?> type : List.of(Table.class, RestartAdvice.class, DMatrix.class, Log.class))
+        for (Class<?> type : List.of(Table.class, CodedException.class, RestartAdvice.class, DMatrix.class, Log.class))
             classPath.add(type.getProtectionDomain().getCodeSource().getLocation());
         try (var loader = new URLClassLoader(classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader()) {
             @Override
