@@ -3,7 +3,6 @@ package io.mobula.run.exec;
 import io.mobula.json.JsonBinder;
 import io.mobula.json.JsonErrors;
 import io.mobula.json.JsonRules;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.deser.bean.BeanDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -146,9 +146,13 @@ public final class JsonInput {
             return Collections.singletonList(example(type.getContentType(), depth - 1));
         if (!raw.isRecord()) return type.isMapLikeType() || !raw.getName().startsWith("java.") ? Map.of() : "";
         var fields = new LinkedHashMap<String, @Nullable Object>();
-        for (RecordComponent field : raw.getRecordComponents()) {
-            JavaType fieldType = MAPPER.getTypeFactory().resolveMemberType(field.getGenericType(), type.getBindings());
-            fields.put(field.getName(), example(fieldType, depth - 1));
+        try {
+            // Annotations may rename the components of the record.
+            if (MAPPER._deserializationContext().findRootValueDeserializer(type) instanceof BeanDeserializer bean)
+                bean.properties()
+                        .forEachRemaining(field -> fields.put(field.getName(), example(field.getType(), depth - 1)));
+        } catch (JacksonException unusable) {
+            // The run reports it, if it ever gets JSON.
         }
         return fields;
     }

@@ -133,6 +133,15 @@ class JsonShapeTest {
         }
     }
 
+    record Nested(int z, Renamed renamed, Box<Boolean> box) {}
+
+    @Test
+    void theExampleHasTheNamesThatJacksonReads() {
+        assertEquals(
+                "{\"z\":0,\"renamed\":{\"a\":0},\"box\":{\"a\":false}}",
+                JsonInput.of(Nested.class).example());
+    }
+
     @Test
     void theDescriptionAcceptsExactlyWhatTheClassesDo() {
         var differences = new ArrayList<String>();
