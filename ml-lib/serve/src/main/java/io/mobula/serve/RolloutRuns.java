@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
 final class RolloutRuns implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutRuns.class);
 
-    /** A step on a node of an earlier release would fail, and so roll back a healthy version. */
+    /** A step on a node of an earlier release would fail the run. */
     private static final int SINCE_PROTOCOL = 5;
 
     /** Begins the id of each signal that reports a promotion. */
@@ -229,7 +229,7 @@ final class RolloutRuns implements AutoCloseable {
         try {
             run.result();
         } catch (WorkflowException ended) {
-            if (ended.code() == Code.RUN_CANCELLED) rollBack.accept(entry.deployment, entry.version);
+            if (ended.code() == Code.RUN_CANCELLED && RolloutWorkflow.wasStopped(mobula, run.id())) rollBack.accept(entry.deployment, entry.version);
         }
     }
 

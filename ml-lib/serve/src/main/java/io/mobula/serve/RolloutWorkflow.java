@@ -1,5 +1,8 @@
 package io.mobula.serve;
 
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.log.RunStore;
+import io.mobula.workflow.StepContext;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.mobula.api.ActorHandle;
@@ -69,6 +72,11 @@ record RolloutWorkflow() implements Workflow.Durable<RolloutWorkflow.Version, @N
         return null;
     }
 
+    /** Whether somebody has cancelled or killed the run. No other end of a run may change the deployment. */
+    static boolean wasStopped(Mobula mobula, String run) {
+        return new RunStore(RunStorage.of(mobula).journal()).commands(run).stop().isPresent();
+    }
+
     private static CodeTask step(Steps w, String name) {
         return w.task(name).cpus(0).retry(WHILE_CONTROLLER_IS_AWAY);
     }
@@ -112,7 +120,12 @@ record RolloutWorkflow() implements Workflow.Durable<RolloutWorkflow.Version, @N
             log("has replaced the earlier version");
         }
 
+        /** Also runs when a later step fails, which says nothing about the version. */
         private void rollBack() {
+            if (!wasStopped(Mobula.current(), StepContext.current().run())) {
+                log("is left as it is, because nobody has cancelled this run");
+                return;
+            }
             withController(there -> {
                 if (new VersionChanges(there).withdraw(deployment, number)) log("was rolled back");
             });

@@ -1,5 +1,12 @@
 package io.mobula.serve;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.mobula.run.core.AttemptId;
+import io.mobula.run.log.Values;
+import io.mobula.run.host.StepBody;
+import io.mobula.run.exec.RunHooks;
+import java.time.InstantSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -166,6 +173,45 @@ class RolloutRunTest extends ServeFixture {
         assertEquals(State.SUCCEEDED, end(run));
     }
 
+    /** Lets a step of the next runs fail before its body, as on a host that lacks its classes. */
+    private void breakStep(String broken) {
+        var _ = Workflows.on(mobula);
+        var _ = RunClient.takeControl(mobula, InstantSource.system(), new RunHooks() {
+            @Override
+            public StepBody body(String path, StepBody original) {
+                return path.equals(broken) ? new MissingClass() : original;
+            }
+        });
+    }
+
+    private record MissingClass() implements StepBody {
+        @Override
+        public Object run(Values values, AttemptId attempt) {
+            throw new NoClassDefFoundError("io/mobula/serve/RolloutWorkflow");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start", "promote"})
+    void aStepThatCannotRunLeavesTheCanaryAsItIs(String step) throws Exception {
+        breakStep(step);
+        adding(Adder::add).canary(10).deploy(() -> new Adder(2));
+        if (step.equals("promote")) decide(waiting(run(1)), "{\"percent\": 100}");
+        assertEquals(State.FAILED, end(run(1)));
+        assertEquals(Optional.of(10), rollout().candidate().map(RolloutDetails.Candidate::percent));
+        serve.promote("adder");
+        assertServesAlone(2);
+    }
+
+    @Test
+    void aCheckThatCannotRunLeavesThePromotedVersion() throws Exception {
+        breakStep("check");
+        Run<?> run = waitingCanary();
+        serve.promote("adder");
+        assertEquals(State.FAILED, end(run));
+        assertServesAlone(2);
+    }
+
     @Test
     void aKillRollsBackToo() throws Exception {
         waitingCanary().kill();
@@ -292,6 +338,6 @@ class RolloutRunTest extends ServeFixture {
             restored.runs().close();
             loop.shutdownNow();
         }
-        assertServesAlone(1);
+        assertTrue(run.status().note().contains("ended before it had reported"), run.status().note());
     }
 }
