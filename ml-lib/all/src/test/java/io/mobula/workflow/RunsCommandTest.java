@@ -107,6 +107,21 @@ class RunsCommandTest {
     }
 
     @Test
+    void aRunThatHasSucceededStillShowsItsRetries() {
+        Trace trace = Trace.in(folder);
+        Workflow<Void, Long> workflow =
+                Workflow.durable("job", (w, _) -> w.task("a").retry(Retry.none()).run(() -> trace.failTimes(1, "a")));
+        Run<Long> run = Workflows.on(mobula).start(workflow, null);
+        assertThrows(WorkflowException.class, run::result);
+        runs("retry", "job-1");
+        run.result();
+        assertContains("\n  Retried once, after the failure of a\n", runs("show", "job-1"));
+        runs("retry", "job-1", "--from", "a");
+        run.result();
+        assertContains("\n  Retried 2 times, the last time from a\n", runs("show", "job-1"));
+    }
+
+    @Test
     void aFailureIsShownWithItsOutputAndRetried() {
         Trace trace = Trace.in(folder);
         Workflow<List<Integer>, Long> workflow = Workflow.define("job", (w, in) -> {

@@ -79,6 +79,24 @@ public record RunNotes(RunClient client) {
                         + (isReplaced ? ", which has replaced the code with which the run began" : ""));
     }
 
+    /** Says how often the run was retried, and why the last time. Empty if never, and for runs that programs resume. */
+    public Optional<String> retries(String id) {
+        List<RunCommand.Restart> all = client.store().commands(id).restarts();
+        if (all.isEmpty()
+                || summary(id)
+                        .filter(run -> AttachedRuns.isAttached(run) || SavedName.isShared(run.identity()))
+                        .isPresent()) return Optional.empty();
+        List<String> failed =
+                all.getLast().causes().stream().filter(path -> !path.isEmpty()).toList();
+        String why = "";
+        if (!all.getLast().from().isEmpty()) why = " from " + all.getLast().from().getFirst();
+        else if (!failed.isEmpty())
+            why = " after the failure of " + failed.getFirst()
+                    + (failed.size() > 1 ? " and " + (failed.size() - 1) + " more" : "");
+        if (all.size() == 1) return Optional.of("Retried once" + (why.isEmpty() ? "" : "," + why));
+        return Optional.of("Retried " + all.size() + " times" + (why.isEmpty() ? "" : ", the last time" + why));
+    }
+
     /** Names the trigger or the backfill that has started the run; empty for all other runs. */
     public Optional<String> cause(String id) {
         var values = new Values(client.storage(), ClassLoader.getPlatformClassLoader());

@@ -141,6 +141,7 @@ record RunReports(Mobula mobula, Workflows workflows, RunClient client, Console 
         String note = note(status);
         if (!note.isEmpty()) console.print("  " + note);
         notes().cause(run.id()).ifPresent(cause -> console.print("  " + cause));
+        notes().retries(run.id()).ifPresent(retries -> console.print("  " + retries));
         progress(run).summary().forEach(line -> console.print("  " + line));
         notes().sweepPointer(run.id()).ifPresent(pointer -> console.print("  " + pointer));
         notes().code(run.id()).ifPresent(code -> console.print("  " + code));
