@@ -104,6 +104,16 @@ public interface RunStorage {
     /** Embedded only: whether the session with this {@link #program} name is still open, in any process. */
     boolean isOpen(String program);
 
+    /** A name for this process, or for this embedded session, that no other ever has. It has no {@code @}. */
+    default String process() {
+        return program();
+    }
+
+    /** Whether the {@link #process} is known to have ended. One that is only slow or silent has not. */
+    default boolean hasEnded(String process) {
+        return !isOpen(process);
+    }
+
     /** On a cluster only: saves the class path of this program. Repeated calls are cheap. */
     SavedValue saveCode();
 

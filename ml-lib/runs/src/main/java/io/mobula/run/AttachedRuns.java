@@ -45,6 +45,9 @@ public final class AttachedRuns {
     /** Precedes the holder in a summary. No decider's program has a dot in its name. */
     static final String PREFIX = "attached.";
 
+    /** Precedes the name of the executing process, which ends the name of a holder. */
+    static final char BEFORE_PROCESS = '@';
+
     /** How long a claim waits for a cluster to notice a killed program; longer than the default driver.grace. */
     private static final Duration HOLDER_WAIT = Duration.ofSeconds(20);
 
@@ -105,8 +108,10 @@ public final class AttachedRuns {
     public boolean isExecuted(RunSummary run) {
         if (run.state().hasEnded()) return false;
         if (!isAttached(run)) return true;
-        if (UnsavedRuns.isUnsaved(run))
-            return UnsavedRuns.isReporting(store.journal(), run.id(), System.currentTimeMillis());
+        if (UnsavedRuns.isUnsaved(run)) // earlier releases name no process
+            return process(run, storage)
+                    .map(process -> !storage.hasEnded(process))
+                    .orElseGet(() -> UnsavedRuns.isReporting(store.journal(), run.id(), System.currentTimeMillis()));
         Optional<String> parent = parent(run);
         if (parent.isPresent()) return run.state() != State.PAUSED && isLive(parent.get());
         String holder = run.program().substring(PREFIX.length());
@@ -114,6 +119,15 @@ public final class AttachedRuns {
         return storage.isEmbedded()
                 ? storage.isOpen(holder)
                 : mobula.withNamespace("default").find(Holder.class, holder).isPresent();
+    }
+
+    /** The {@link RunStorage#process} that has taken the run. Empty if the run has no holder, or that does not name one. */
+    static Optional<String> process(RunSummary run, RunStorage storage) {
+        if (!isAttached(run) || run.state().hasEnded()) return Optional.empty();
+        String holder = run.program().substring(PREFIX.length());
+        int at = holder.indexOf(BEFORE_PROCESS);
+        if (at >= 0) return Optional.of(holder.substring(at + 1));
+        return Optional.of(holder).filter(_ -> storage.isEmbedded() && !holder.isEmpty() && !UnsavedRuns.isUnsaved(run));
     }
 
     private boolean isLive(String workflowRun) {
@@ -127,7 +141,7 @@ public final class AttachedRuns {
     public Optional<RunLease> claim(SavedName name) {
         if (name.step().isPresent()) return claim(name, "", () -> {});
         if (storage.isEmbedded()) return claim(name, storage.program(), () -> {});
-        String holder = "run-holder-" + UUID.randomUUID();
+        String holder = "run-holder-" + UUID.randomUUID() + BEFORE_PROCESS + storage.process();
         ActorHandle<Holder> actor = mobula.withNamespace("default")
                 .actor()
                 .name(holder)
@@ -186,6 +200,9 @@ public final class AttachedRuns {
             Transaction change = known.map(Stored::ifUnchanged).orElseGet(Transaction::new);
             change.expect(name.stream(), link.map(Journal.Stream::version).orElse(Journal.ABSENT));
             RunSummary.Identity run = known.isPresent() ? known.get().summary().identity() : create(change, name, now);
+            known.map(Stored::summary)
+                    .filter(lost -> process(lost, storage).isPresent())
+                    .ifPresent(lost -> LostRuns.addEnd(change, lost, now));
             // A decider that takes the run over later must ignore its earlier steps and cancels.
             RunCommand command = known.isPresent()
                     ? new RunCommand.Restart(List.of(), List.of())

@@ -37,8 +37,11 @@ final class ProgressWriter {
     sealed interface Target {
         record Saved(String id) implements Target {}
 
-        /** @param onCancel stops the run; called when a user has cancelled it */
-        record Unsaved(RunSummary.Identity identity, Runnable onCancel) implements Target {}
+        /**
+         * @param process the process that executes the run
+         * @param onCancel stops the run; called when a user has cancelled it
+         */
+        record Unsaved(RunSummary.Identity identity, String process, Runnable onCancel) implements Target {}
     }
 
     /** The final state of a run, with the reason for {@code FAILED}. */
@@ -79,7 +82,7 @@ final class ProgressWriter {
      * Writes the changes of the source, if there are any or a heartbeat is due. After an exception it may be called
      * again.
      *
-     * @return false if the run was deleted, or another program has taken its log over
+     * @return false if the run was deleted, is unsaved and has ended, or if another program has taken its log over
      */
     boolean write(Optional<End> end) {
         if (model == null)
@@ -137,7 +140,7 @@ final class ProgressWriter {
                     log,
                     new ProgressHeader(edition, unsaved, System.currentTimeMillis(), sum.headline(), job).toBytes());
             boolean changesRun = unsaved && (runVersion == Journal.ABSENT || end.isPresent());
-            if (changesRun) setSummary(change, ((Target.Unsaved) target).identity, end);
+            if (changesRun) setSummary(change, (Target.Unsaved) target, end);
             OptionalLong version = store.commit(change);
             if (version.isPresent()) {
                 logVersion = version.getAsLong();
@@ -149,12 +152,13 @@ final class ProgressWriter {
         return false;
     }
 
-    private void setSummary(Transaction change, RunSummary.Identity run, Optional<End> end) {
+    private void setSummary(Transaction change, Target.Unsaved unsaved, Optional<End> end) {
+        RunSummary.Identity run = unsaved.identity;
         if (runVersion == Journal.ABSENT)
             change.append(
                     Streams.COMMANDS.of(run.id()),
                     RunCodec.bytes(new RunCommand.Start(Value.NOTHING, run.startedMillis())));
-        RunSummary summary = UnsavedRuns.running(run);
+        RunSummary summary = UnsavedRuns.running(run, unsaved.process);
         if (end.isPresent()) AttachedRuns.release(change, summary, end.get().state, end.get().problem);
         else RunStore.setSummary(change, summary);
     }
@@ -165,12 +169,12 @@ final class ProgressWriter {
         Optional<Journal.Stream> log = store.journal().find(Streams.PROGRESS.of(id()));
         boolean own = log.filter(found -> ProgressHeader.of(found).edition().writer() == writer)
                 .isPresent();
-        if (!own && !ownsLog && target instanceof Target.Unsaved(var taken, Runnable onCancel)) {
+        if (!own && !ownsLog && target instanceof Target.Unsaved(var taken, String process, Runnable onCancel)) {
             // A run of the same name has started in the same second, so the number gets three more digits.
             long second = taken.number() < 100_000_000_000_000L ? taken.number() : taken.number() / 1_000;
             long number = second * 1_000 + ThreadLocalRandom.current().nextInt(1_000);
             target = new Target.Unsaved(
-                    new RunSummary.Identity(taken.workflow(), number, "", taken.startedMillis()), onCancel);
+                    new RunSummary.Identity(taken.workflow(), number, "", taken.startedMillis()), process, onCancel);
             return true;
         }
         if (run.isEmpty() || (ownsLog && !own)) return false;
@@ -179,6 +183,6 @@ final class ProgressWriter {
         State state = run.get().summary().state();
         if (target instanceof Target.Unsaved unsaved && (state == State.CANCELLING || state == State.CANCELLED))
             unsaved.onCancel.run();
-        return true;
+        return target instanceof Target.Saved || !state.hasEnded(); // a second end would fire its triggers again
     }
 }

@@ -126,6 +126,12 @@ public final class RunLease {
         }
     }
 
+    /** Pauses the run of a session that is closing, so that it does not count as {@linkplain LostRuns lost}. */
+    synchronized void leave() {
+        ended = true;
+        if (step.isEmpty() && !isDetached) pause();
+    }
+
     private void pause() {
         try {
             while (!tryRelease(State.PAUSED, "")) {}

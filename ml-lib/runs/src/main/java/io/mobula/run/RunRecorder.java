@@ -70,7 +70,8 @@ public final class RunRecorder {
         }
         if (!Providers.get().recordsUnsavedRuns(mobula)) return recorder;
         var run = UnsavedRuns.identity(source.newModel().kind(), source.name(), System.currentTimeMillis());
-        return recorder.start(RunStorage.of(mobula), new Target.Unsaved(run, onCancel), source);
+        RunStorage storage = RunStorage.of(mobula);
+        return recorder.start(storage, new Target.Unsaved(run, storage.process(), onCancel), source);
     }
 
     /**
@@ -102,6 +103,7 @@ public final class RunRecorder {
                 var store = new RunStore(storage.journal());
                 if (cleansUp) Threads.start(() -> deleteOld(store));
                 record(new ProgressWriter(store, target, source, storage.job()));
+                if (sessionClosed) lease.ifPresent(RunLease::leave);
             } catch (RuntimeException failure) {
                 LOG.debug("Could not open the journal to record progress", failure);
             } finally {

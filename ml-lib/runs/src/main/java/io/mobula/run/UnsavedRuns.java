@@ -21,7 +21,7 @@ import java.util.List;
  */
 public final class UnsavedRuns {
     /** The note of an unsaved run whose program was killed. */
-    public static final String LOST = "its program has stopped reporting. With resume() it could be continued";
+    public static final String LOST = "its program is gone. With resume() it could be continued";
 
     /** The longest time between two writes of a running recorder. */
     static final Duration HEARTBEAT = Duration.ofSeconds(5);
@@ -41,9 +41,10 @@ public final class UnsavedRuns {
         return run.program().startsWith(PROGRAM);
     }
 
-    /** The first summary of a run. Each run is its own holder. */
-    static RunSummary running(RunSummary.Identity run) {
-        return new RunSummary(run, PROGRAM + run.id(), RunSummary.State.RUNNING, run.startedMillis(), "");
+    /** The first summary of a run that this process executes. */
+    static RunSummary running(RunSummary.Identity run, String process) {
+        String holder = PROGRAM + AttachedRuns.BEFORE_PROCESS + process;
+        return new RunSummary(run, holder, RunSummary.State.RUNNING, run.startedMillis(), "");
     }
 
     /** The run's number is its start in UTC, so it uses up no number of the saved run with the same name. */

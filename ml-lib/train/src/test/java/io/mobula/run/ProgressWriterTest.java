@@ -1,5 +1,8 @@
 package io.mobula.run;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.mobula.run.log.RunFeed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -95,7 +98,7 @@ class ProgressWriterTest {
     private ProgressWriter writer(Journal journal, int points) {
         return new ProgressWriter(
                 new RunStore(journal),
-                new Target.Unsaved(run, () -> cancelled.set(true)),
+                new Target.Unsaved(run, storage.process(), () -> cancelled.set(true)),
                 new Counter(points),
                 Optional.empty());
     }
@@ -184,10 +187,75 @@ class ProgressWriterTest {
     }
 
     @Test
-    void aRunWhoseProgramIsSilentHasFailed() {
-        store.commit(recorded(new Transaction(), run, System.currentTimeMillis() - 61_000));
+    void aRunWhoseProgramIsGoneFailsOnceAtItsLastReport() {
+        store.commit(recorded(new Transaction(), run, "gone", 5_000));
         assertEquals(RunStatus.State.FAILED, status().state());
+        for (int i = 0; i < 2; i++) LostRuns.endThoseOf(run.workflow(), storage);
+        assertEquals(List.of(State.FAILED), ends());
         assertEquals(UnsavedRuns.LOST, status().note());
+        assertEquals(5_000, status().since().toEpochMilli());
+    }
+
+    @Test
+    void aSilentProgramKeepsItsRun() {
+        store.commit(recorded(new Transaction(), run, storage.process(), 5_000));
+        LostRuns.endThoseOf(run.workflow(), storage);
+        assertEquals(List.of(), ends());
+        assertEquals(RunStatus.State.RUNNING, status().state());
+    }
+
+    @Test
+    void aSilentRunOfAnEarlierReleaseOnlyShowsAsFailed() {
+        store.commit(recorded(new Transaction(), run, "gone", System.currentTimeMillis() - 61_000));
+        var change = new Transaction();
+        RunStore.setSummary(change, UnsavedRuns.running(run, "").ownedBy("attached.unsaved." + run.id()));
+        store.commit(change);
+        LostRuns.endThoseOf(run.workflow(), storage);
+        assertEquals(List.of(), ends());
+        assertEquals(RunStatus.State.FAILED, status().state());
+    }
+
+    @Test
+    void anEndWhoseAnswerIsLostIsNotWrittenAgain() {
+        RunStorage faulty = FaultyStorage.of(
+                storage,
+                change -> storage.journal().write(change).thenApply(version -> {
+                    if (version.isPresent()) throw new IllegalStateException("no answer");
+                    return version;
+                }));
+        ProgressWriter writer = writer(faulty.journal(), 1);
+        var end = Optional.of(new End(State.SUCCEEDED, ""));
+        assertThrows(IllegalStateException.class, () -> writer.write(end));
+        assertFalse(writer.write(end));
+        assertEquals(List.of(State.SUCCEEDED), ends());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLostSavedRunHasOneEndAndCanBeClaimed(boolean isNoticed) {
+        var runs = new AttachedRuns(mobula, storage);
+        SavedName name = SavedName.of("train", "line");
+        String id = runs.claim(name).orElseThrow().data().id();
+        var change = new Transaction();
+        RunStore.setSummary(change, store.find(id).orElseThrow().summary().ownedBy("attached.gone"));
+        store.commit(change);
+        if (isNoticed) LostRuns.endThoseOf("train.line", storage);
+        assertEquals(
+                RunStatus.State.PAUSED,
+                Workflows.on(mobula).find(id).orElseThrow().status().state());
+        assertEquals(isNoticed ? List.of(State.FAILED) : List.of(), ends());
+        RunLease next = runs.claim(name).orElseThrow();
+        LostRuns.endThoseOf("train.line", storage);
+        next.release(State.SUCCEEDED, "");
+        assertEquals(List.of(State.FAILED, State.SUCCEEDED), ends());
+    }
+
+    private List<State> ends() {
+        return new RunFeed(store.journal())
+                .after(Journal.ABSENT, Optional.empty()).events().stream()
+                        .filter(RunFeed.Event::isEnd)
+                        .map(event -> event.run().state())
+                        .toList();
     }
 
     @Test
@@ -195,7 +263,7 @@ class ProgressWriterTest {
         long now = System.currentTimeMillis();
         var change = new Transaction();
         for (int age = 1; age <= 203; age++)
-            recorded(change, new RunSummary.Identity("sweep.s", age, "", 0), now - age * 3_600_000L);
+            recorded(change, new RunSummary.Identity("sweep.s", age, "", 0), "gone", now - age * 3_600_000L);
         store.commit(change);
         UnsavedRuns.deleteOld(store, now);
         assertEquals(200, store.list().size());
@@ -219,8 +287,8 @@ class ProgressWriterTest {
         assertTrue(answer.complete(OptionalLong.of(1)));
     }
 
-    private static Transaction recorded(Transaction change, RunSummary.Identity run, long writtenMillis) {
-        RunStore.setSummary(change, UnsavedRuns.running(run));
+    private static Transaction recorded(Transaction change, RunSummary.Identity run, String process, long writtenMillis) {
+        RunStore.setSummary(change, UnsavedRuns.running(run, process));
         var header = new ProgressHeader(
                 new ProgressHeader.Edition(1, 1), true, writtenMillis, new Headline(0, 0, Map.of()), Optional.empty());
         return change.setHeader(Streams.PROGRESS.of(run.id()), header.toBytes());

@@ -1,5 +1,6 @@
 package io.mobula.notification;
 
+import io.mobula.run.LostRuns;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
 import io.mobula.notification.core.Outbox;
@@ -64,6 +65,7 @@ public final class Notifications {
             LOG.warn(
                     "Notification {} sends without TLS, so `trust` has no effect. Use https:// or mail with TLS, or remove `trust`",
                     notification.rule().name());
+        notification.rule().workflow().ifPresent(workflow -> LostRuns.endThoseOf(workflow, client.storage()));
         store.set(notification.rule(), client.now());
         EmbeddedDuty.start(client);
     }

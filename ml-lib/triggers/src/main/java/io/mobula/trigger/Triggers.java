@@ -1,5 +1,6 @@
 package io.mobula.trigger;
 
+import io.mobula.run.LostRuns;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
@@ -108,6 +109,7 @@ public final class Triggers {
             throw new IllegalArgumentException(
                     "Trigger %s would start workflow %s after each of its own runs, without end. Use a loop in the workflow, or a schedule"
                             .formatted(trigger.name(), workflow));
+        if (trigger.source() instanceof Source.RunEnds ends) LostRuns.endThoseOf(ends.workflow(), client.storage());
         store.set(
                 new TriggerDefinition(trigger.name(), trigger.source(), trigger.overlap(), workflow, inputJson),
                 client.now());

@@ -1,5 +1,8 @@
 package io.mobula.runstorage;
 
+import java.util.concurrent.locks.LockSupport;
+import io.mobula.process.LocalProcess;
+import io.mobula.core.id.ProcessId;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ObjectLostException;
@@ -35,6 +38,11 @@ public final class ClusterRunStorage extends JobRunStorage {
 
     private static final int NAME_LENGTH = 16;
 
+    /** The longest wait for the first news of a process. Without it, the process counts as alive. */
+    private static final Duration NEWS_WAIT = Duration.ofSeconds(2);
+
+    private static final Duration NEWS_PAUSE = Duration.ofMillis(50);
+
     /** Starts another job on the same cluster. */
     public interface JobStarter {
         /** Refuses to start jobs; used in nodes and executors. */
@@ -50,6 +58,7 @@ public final class ClusterRunStorage extends JobRunStorage {
      */
     public record Services(StoredValues store, Journal journal, Token token, JobStarter jobs) {}
 
+    private final LocalProcess local;
     private final Services services;
     private final Supplier<Manifest> present;
     private final String program;
@@ -64,6 +73,7 @@ public final class ClusterRunStorage extends JobRunStorage {
      */
     public ClusterRunStorage(JobRuntime runtime, Manifest code, Supplier<Manifest> present, Services services) {
         super(runtime, SavedValueCodec.onCluster(runtime, services.store));
+        this.local = runtime.process();
         this.services = services;
         this.present = present;
         String hashes = code.entries().stream().map(Manifest.Entry::sha256).collect(Collectors.joining());
@@ -88,6 +98,30 @@ public final class ClusterRunStorage extends JobRunStorage {
     @Override
     public boolean isOpen(String name) {
         throw new IllegalStateException("On a cluster a program's name stands for a build, not for a session");
+    }
+
+    @Override
+    public String process() {
+        ProcessId self = local.self();
+        return "%s-%s-%s-%s".formatted(self.kind(), self.number(), self.executor(), self.incarnation());
+    }
+
+    /** Believes only a death in the control log (CTL-22). */
+    @Override
+    public boolean hasEnded(String process) {
+        String[] parts = process.split("-", -1);
+        var id = new ProcessId(
+                ProcessId.Kind.valueOf(parts[0]),
+                Integer.parseInt(parts[1]),
+                Integer.parseInt(parts[2]),
+                Integer.parseInt(parts[3]));
+        long endNanos = System.nanoTime() + NEWS_WAIT.toNanos();
+        boolean isFollowed = id.isNodeItself() || local.directory().follow(id);
+        while (!isFollowed && !local.links().isDead(id) && System.nanoTime() - endNanos < 0) {
+            isFollowed = local.directory().follow(id);
+            LockSupport.parkNanos(NEWS_PAUSE.toNanos()); // the death arrives just after the answer
+        }
+        return local.links().isDead(id);
     }
 
     /**

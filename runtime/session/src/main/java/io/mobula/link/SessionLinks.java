@@ -71,6 +71,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
         onNewHost = listener;
     }
 
+    @Override
     public boolean isDead(ProcessId peer) {
         return dead.contains(peer);
     }

@@ -34,6 +34,11 @@ public interface Links {
      */
     boolean await(ProcessId peer, BooleanSupplier done, long deadlineNanos) throws InterruptedException;
 
+    /** Whether this process has heard of the peer's death. */
+    default boolean isDead(ProcessId peer) {
+        return false;
+    }
+
     /** Reports that a host is asked to repeat a fetch that has failed. */
     default void fetchRepeated(FailedFetch failed) {}
 }

@@ -1,5 +1,6 @@
 package io.mobula.controlapi.runs;
 
+import io.mobula.run.LostRuns;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.controlapi.operation.ApiException;
@@ -40,6 +41,7 @@ final class RunReader {
         this.client = RunClient.of(session);
         this.store = new RunStore(client.storage().journal().monotonic());
         this.index = new RunIndex(client.storage().journal(), RunIndex.MOST_RUNS);
+        LostRuns.watch(client.storage());
     }
 
     boolean isOf(Mobula other) {

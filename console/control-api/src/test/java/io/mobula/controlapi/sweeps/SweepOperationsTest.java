@@ -1,5 +1,9 @@
 package io.mobula.controlapi.sweeps;
 
+import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.Transaction;
+import io.mobula.run.log.RunStore;
+import io.mobula.run.log.RunSummary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -102,6 +106,29 @@ class SweepOperationsTest {
                 results.failures().getFirst().id(),
                 json.at("/firstFailure/trial").asString());
         assertTrue(json.at("/firstFailure/stack").asString().contains("SweepOperationsTest"), json::toString);
+    }
+
+    @Test
+    void theLogOfAPlainSweepHasALineForEachTrial() {
+        JsonNode log = api.get(sweep.replace("/sweeps/", "/runs/") + "/logs").ok();
+        assertEquals(
+                results.all().stream().map(trial -> trial.id()).toList(),
+                column(log.get("entries"), "/step").stream().distinct().sorted().toList());
+        assertTrue(log.get("ended").asBoolean());
+    }
+
+    @Test
+    void theFeedHasTheEndOfARunWhoseProgramIsGone() {
+        String events = "/api/v1/run-events?workflow=train.lost&waitMillis=10000&after=";
+        var run = new RunSummary.Identity("train.lost", 1, "", 0);
+        var change = new Transaction();
+        RunStore.setSummary(change, new RunSummary(run, "attached.unsaved.@gone", RunSummary.State.RUNNING, 0, ""));
+        long started = new RunStore(RunStorage.of(api.session()).journal())
+                .commit(change)
+                .orElseThrow();
+        assertEquals(List.of("failed"), column(api.get(events + started).ok().get("events"), "/state"));
+        JsonNode log = api.get("/api/v1/runs/train.lost-1/logs").ok();
+        assertTrue(log.at("/entries/0/text").asString().contains("its program is gone"), log::toString);
     }
 
     @Test

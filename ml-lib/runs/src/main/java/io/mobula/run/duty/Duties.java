@@ -1,5 +1,6 @@
 package io.mobula.run.duty;
 
+import io.mobula.run.LostRuns;
 import io.mobula.api.spi.Journal;
 import io.mobula.run.RunClient;
 import io.mobula.run.host.Threads;
@@ -43,6 +44,7 @@ public final class Duties implements AutoCloseable {
         var duties = new Duties(client);
         client.storage().beforeClose(duties::close);
         all.forEach(duties::add);
+        LostRuns.watch(client.storage());
         Threads.start(() -> duties.follow(Streams.RUN, duties::readFeed));
         Threads.start(duties.workers::followClock);
         return duties;

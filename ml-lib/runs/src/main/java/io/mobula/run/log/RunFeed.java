@@ -73,7 +73,7 @@ public record RunFeed(Journal journal) {
     }
 
     /** Adds the entry for the end of a run to the transaction that ends it. */
-    static void addEnd(Transaction change, RunSummary run) {
+    public static void addEnd(Transaction change, RunSummary run) {
         String unique = Long.toHexString(ThreadLocalRandom.current().nextLong());
         change.setHeader(Streams.FEED.of(run.id(), unique), RunCodec.bytes(run));
     }

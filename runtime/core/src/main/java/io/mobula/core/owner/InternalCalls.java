@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  */
 public final class InternalCalls {
     private static final String WORKFLOW_ACTOR =
-            "(?:steps-\\p{XDigit}{8,}-\\d+-\\d+|decider-\\p{XDigit}{8,}|run-holder-[-\\p{XDigit}]{36})";
+            "(?:steps-\\p{XDigit}{8,}-\\d+-\\d+|decider-\\p{XDigit}{8,}|run-holder-[-\\p{XDigit}]{36}(?:@[-\\w]+)?)";
     private static final Pattern WORKFLOW_ACTORS = Pattern.compile(WORKFLOW_ACTOR);
     private static final Pattern CALLS = Pattern.compile("(?:" + WORKFLOW_ACTOR
             + "|ingress \\S+:\\d+|starter .+ [-\\p{XDigit}]{36}|ReportInbox|train .+ attempt \\d+ mailbox)\\..+"
