@@ -113,6 +113,28 @@ describe('the dashboard in Chromium', () => {
     await page.getByRole('table', { name: 'Requests' }).getByText('Cancel run').waitFor();
   });
 
+  test('a list of ended runs loads only when the feed has events', async () => {
+    const { page: tab } = await newVisitor(browser, cluster.url);
+    await tab.clock.install();
+    const following = tab.waitForRequest(/run-events.*after=/);
+    await tab.goto('/runs?state=cancelled');
+    const row = tab.getByRole('link', { name: 'retries-1' });
+    await row.waitFor();
+    await following;
+    let loads = 0;
+    tab.on('request', (request) => (loads += /\/runs\?/.test(request.url()) ? 1 : 0));
+    // Another run may have an event meanwhile, so one quiet period is enough.
+    for (let tries = 0, before = -1; before !== loads; tries++) {
+      assert.ok(tries < 4, 'the list is polled');
+      before = loads;
+      await tab.clock.runFor(3000);
+      await tab.evaluate(() => fetch('/api/v1/session').then((answer) => answer.text()));
+    }
+    cluster.mobula('runs', 'delete', 'retries-1');
+    await row.waitFor({ state: 'detached' });
+    await tab.close();
+  });
+
   test("the list of actors leaves out Mobula's own until they are asked for", async () => {
     await page.goto('/actors');
     await shows(MARKUP);

@@ -1,14 +1,12 @@
 import { api, body } from './client';
-import { Poller } from './poller';
+import { followFeed } from './runFeed';
 
 const WAIT_MILLIS = 10_000;
-/** Events within this time share one refresh. */
-const BATCH_MILLIS = 1_000;
 
 const listeners = new Set<() => void>();
 let stop: (() => void) | undefined;
 
-/** Calls the listener when a run starts, changes its state, ends or is deleted. All listeners share one long poll. */
+/** Calls the listener when a run changes, and after a reconnect. All listeners share one long poll. */
 export function onRunEvents(listener: () => void): () => void {
   listeners.add(listener);
   stop ??= follow();
@@ -21,26 +19,20 @@ export function onRunEvents(listener: () => void): () => void {
 }
 
 function follow(): () => void {
-  let after: number | undefined;
-  const poller = new Poller({
-    load: (signal) =>
+  const onChange = () => [...listeners].forEach((listener) => listener());
+  const poller = followFeed({
+    read: (after, signal) =>
       body(api.GET('/api/v1/run-events', { params: { query: { after, waitMillis: WAIT_MILLIS } }, signal })),
-    pauseMillis: (part) => (part.events.length > 0 || part.more ? BATCH_MILLIS : 0),
     isHidden: () => document.hidden,
-    onValue: (part) => {
-      // The listeners load the present state, so they need none of the further events.
-      after = part.more ? undefined : part.next;
-      if (part.events.length > 0) [...listeners].forEach((listener) => listener());
-    },
-    onError: () => {
-      after = undefined;
-    },
+    onChange,
   });
   const resume = () => poller.resume();
   document.addEventListener('visibilitychange', resume);
-  poller.refresh();
+  // The user may come from a terminal. A registration, and the end of a workflow's embedded program, have no events.
+  window.addEventListener('focus', onChange);
   return () => {
     poller.stop();
     document.removeEventListener('visibilitychange', resume);
+    window.removeEventListener('focus', onChange);
   };
 }

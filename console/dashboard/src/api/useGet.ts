@@ -1,4 +1,4 @@
-import { api, body } from './client';
+import { api, body, type Schemas } from './client';
 import type { paths } from './schema';
 import { usePoll, type Polled, type PollOptions } from './usePoll';
 
@@ -21,15 +21,30 @@ export function get<P extends GetPath>(path: P, params: Params<P>, signal?: Abor
   return body(untyped(path, { params, signal }));
 }
 
-/** The answers for these paths are loaded again as soon as a run changes. */
-const RUN_LISTS: ReadonlySet<GetPath> = new Set(['/api/v1/runs', '/api/v1/run-counts'] as const);
+/** Whether only an event of the feed can change the run. The feed does not carry the progress of steps and trials. */
+export function isAtRest({ state }: Schemas['Run']): boolean {
+  return state !== 'running' && state !== 'cancelling';
+}
 
-/** Polls a GET request: `useGet('/api/v1/jobs/{id}', { path: { id } })`. */
+/** The paths that follow the feed of run events. Each has the condition on which an answer needs no polling. */
+const FOLLOWED: { [P in GetPath]?: (answer: Answer<P>) => boolean } = {
+  '/api/v1/run-counts': () => true,
+  '/api/v1/runs': ({ items }) => items.every(isAtRest),
+  '/api/v1/runs/{id}': ({ run }) => isAtRest(run),
+  '/api/v1/sweeps': ({ items }) => items.every(({ run }) => isAtRest(run)),
+  '/api/v1/training': ({ items }) => items.every(({ run }) => isAtRest(run)),
+};
+
+/** Keeps the answer to a GET request current: `useGet('/api/v1/jobs/{id}', { path: { id } })`. */
 export function useGet<P extends GetPath>(
   path: P,
   params: Params<P>,
   options?: PollOptions<Answer<P>>,
 ): Polled<Answer<P>> {
-  const followsRuns = RUN_LISTS.has(path);
-  return usePoll(path + JSON.stringify(params), (signal) => get(path, params, signal), { followsRuns, ...options });
+  const until = FOLLOWED[path] as ((answer: Answer<P>) => boolean) | undefined;
+  return usePoll(path + JSON.stringify(params), (signal) => get(path, params, signal), {
+    followsRuns: until !== undefined,
+    until,
+    ...options,
+  });
 }

@@ -15,7 +15,7 @@ export interface Polled<T> {
 export interface PollOptions<T> {
   /** The pause between requests. The default is 2,000. */
   everyMillis?: number;
-  /** Polling stops when this returns true, until an action changes something. `() => true` loads once. */
+  /** Polling stops when this returns true, until an action or the feed reports a change. */
   until?: (value: T) => boolean;
   /** With false, nothing is requested. */
   enabled?: boolean;

@@ -24,9 +24,13 @@ function OverviewPage() {
   const { embedded } = useSession();
   const onCluster = { enabled: !embedded };
   const cluster = useGet('/api/v1/cluster', {}, onCluster);
-  const runs = usePoll('active runs', loadActiveRuns, { everyMillis: 3000 });
+  const runs = usePoll('active runs', loadActiveRuns, {
+    everyMillis: 3000,
+    followsRuns: true,
+    until: ({ items }) => items.every(({ progress }) => !progress),
+  });
   const jobs = useGet('/api/v1/jobs', { query: { state: 'RUNNING', limit: MAX_SHOWN } }, onCluster);
-  const failedRuns = useGet('/api/v1/runs', { query: { state: ['failed'], limit: MAX_SHOWN } }, { everyMillis: 5000 });
+  const failedRuns = useGet('/api/v1/runs', { query: { state: ['failed'], limit: MAX_SHOWN } });
   const failedJobs = useGet(
     '/api/v1/jobs',
     { query: { state: 'FAILED', limit: MAX_SHOWN } },

@@ -1,7 +1,8 @@
 import { useGet } from '../../api/useGet';
 import { Ago, Empty, Page, PagedTable, StateBadge, type Column } from '../../components';
-import { formatCount, formatDuration, formatWord, plural } from '../../text/format';
+import { formatCount, formatWord, plural } from '../../text/format';
 import { RUN_STATES, runLink, type Run } from './run';
+import { RunTime } from './RunTime';
 import { StartButton } from './StartButton';
 
 export const runColumns: Column<Run>[] = [
@@ -17,12 +18,12 @@ export const runColumns: Column<Run>[] = [
   { header: 'State', cell: (run) => <StateBadge state={run.state} /> },
   { header: 'Key', cell: (run) => run.key && <div className="run-key truncate">{run.key}</div>, wideOnly: true },
   { header: 'Started', cell: (run) => <Ago time={run.startedAt} /> },
-  { header: 'Time', cell: (run) => formatDuration(run.durationMillis), numeric: true, wideOnly: true },
+  { header: 'Time', cell: (run) => <RunTime run={run} />, numeric: true, wideOnly: true },
   { header: 'Note', cell: (run) => run.note ?? '', grow: true, wideOnly: true },
 ];
 
 export function RunsPage() {
-  const counts = useGet('/api/v1/run-counts', {}, { everyMillis: 5000 }).data;
+  const counts = useGet('/api/v1/run-counts', {}).data;
   const counted = (label: string, count: number | undefined) => (count ? `${label} (${formatCount(count)})` : label);
   return (
     <Page title="Runs" subtitle={counts && plural(counts.total, 'run')} actions={<StartButton />}>

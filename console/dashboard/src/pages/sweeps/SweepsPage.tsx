@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import { navigate, path } from '../../app/router';
 import { Ago, Empty, Page, PagedTable, StateBadge, UsageBar } from '../../components';
-import { formatCount, formatDuration } from '../../text/format';
+import { formatCount } from '../../text/format';
+import { RunTime } from '../runs/RunTime';
 import { MOST_COMPARED } from './ComparePage';
 import { listFilters } from './recordedRun';
 import { formatLine } from './values';
@@ -42,7 +43,7 @@ export function SweepsPage() {
           },
           { header: 'Best', wideOnly: true, cell: ({ metrics }) => formatLine(metrics) || undefined },
           { header: 'Started', wideOnly: true, cell: ({ run }) => <Ago time={run.startedAt} /> },
-          { header: 'Time', numeric: true, wideOnly: true, cell: ({ run }) => formatDuration(run.durationMillis) },
+          { header: 'Time', numeric: true, wideOnly: true, cell: ({ run }) => <RunTime run={run} /> },
           {
             header: 'Compare',
             numeric: true,

@@ -1,6 +1,7 @@
 import { path } from '../../app/router';
 import { Ago, Empty, Page, PagedTable, StateBadge } from '../../components';
-import { formatCount, formatDuration } from '../../text/format';
+import { formatCount } from '../../text/format';
+import { RunTime } from '../runs/RunTime';
 import { listFilters } from '../sweeps/recordedRun';
 import { formatLine } from '../sweeps/values';
 
@@ -26,7 +27,7 @@ export function TrainingRunsPage() {
             cell: ({ metrics }) => formatLine(metrics) || undefined,
           },
           { header: 'Started', wideOnly: true, cell: ({ run }) => <Ago time={run.startedAt} /> },
-          { header: 'Time', numeric: true, wideOnly: true, cell: ({ run }) => formatDuration(run.durationMillis) },
+          { header: 'Time', numeric: true, wideOnly: true, cell: ({ run }) => <RunTime run={run} /> },
         ]}
         empty={
           <Empty title="No training runs" command="mobula demo">
