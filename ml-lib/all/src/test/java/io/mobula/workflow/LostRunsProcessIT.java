@@ -3,12 +3,12 @@ package io.mobula.workflow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.run.cli.TextTerminal;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.cluster.TestCluster;
+import io.mobula.run.cli.TextTerminal;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.train.Trainer;
@@ -87,15 +87,16 @@ class LostRunsProcessIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = TestCluster.start(1, "mobula.driver.grace=2s");
+        cluster = TestCluster.start(1, "mobula.driver.grace=6s");
         mobula = cluster.connect();
     }
 
     @AfterAll
     static void stop() throws IOException {
         PROGRAMS.forEach(Process::destroyForcibly);
-        mobula.close();
-        cluster.close();
+        try (TestCluster _ = cluster) {
+            if (mobula != null) mobula.close();
+        }
     }
 
     /** Returns when the runs of the program have recorded their first results. */
@@ -175,7 +176,8 @@ class LostRunsProcessIT {
                 id("sweep.killed"), workflows.find("follower-1").orElseThrow().result());
 
         assertContains(runs("--all"), id("train.killed") + "||failed|", "sweep.killed-saved-1||paused|");
-        assertContains(runs("show", id("sweep.killed")), "failed after", "its program is gone", "Best: trial-00");
+        assertContains(
+                runs("show", id("sweep.killed")), "failed after", "its program is gone", "1 of 2 trials have ended");
         assertContains(runs("logs", id("sweep.killed")), "(trial-00) completed", "its program is gone");
         var results = TUNER.resume().fit(mobula, "killed-saved", (point, trial) -> trial.report(point));
         assertEquals(2, results.best().config().x());
@@ -187,7 +189,7 @@ class LostRunsProcessIT {
         Triggers.on(mobula).set(Trigger.after("slow", "sweep.slow", RunStatus.State.FAILED), FOLLOWER);
         Process program = program("slow");
         signal("STOP", program);
-        Thread.sleep(8_000);
+        Thread.sleep(2_500); // within driver.grace, after which the cluster ends the job
         assertContains(runs(), id("sweep.slow") + "||running|", "sweep.slow-saved-1||running|");
         signal("CONT", program);
         for (String workflow : List.of("sweep.slow", "train.slow")) {

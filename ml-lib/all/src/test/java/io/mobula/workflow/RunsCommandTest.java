@@ -109,8 +109,8 @@ class RunsCommandTest {
     @Test
     void aRunThatHasSucceededStillShowsItsRetries() {
         Trace trace = Trace.in(folder);
-        Workflow<Void, Long> workflow =
-                Workflow.durable("job", (w, _) -> w.task("a").retry(Retry.none()).run(() -> trace.failTimes(1, "a")));
+        Workflow<Void, Long> workflow = Workflow.durable(
+                "job", (w, _) -> w.task("a").retry(Retry.none()).run(() -> trace.failTimes(1, "a")));
         Run<Long> run = Workflows.on(mobula).start(workflow, null);
         assertThrows(WorkflowException.class, run::result);
         runs("retry", "job-1");

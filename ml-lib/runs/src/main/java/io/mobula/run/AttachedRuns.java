@@ -109,7 +109,7 @@ public final class AttachedRuns {
         if (run.state().hasEnded()) return false;
         if (!isAttached(run)) return true;
         if (UnsavedRuns.isUnsaved(run)) // earlier releases name no process
-            return process(run, storage)
+        return process(run, storage)
                     .map(process -> !storage.hasEnded(process))
                     .orElseGet(() -> UnsavedRuns.isReporting(store.journal(), run.id(), System.currentTimeMillis()));
         Optional<String> parent = parent(run);
@@ -127,7 +127,8 @@ public final class AttachedRuns {
         String holder = run.program().substring(PREFIX.length());
         int at = holder.indexOf(BEFORE_PROCESS);
         if (at >= 0) return Optional.of(holder.substring(at + 1));
-        return Optional.of(holder).filter(_ -> storage.isEmbedded() && !holder.isEmpty() && !UnsavedRuns.isUnsaved(run));
+        return Optional.of(holder)
+                .filter(_ -> storage.isEmbedded() && !holder.isEmpty() && !UnsavedRuns.isUnsaved(run));
     }
 
     private boolean isLive(String workflowRun) {

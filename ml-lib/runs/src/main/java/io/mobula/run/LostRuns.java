@@ -12,7 +12,6 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.StreamChanges;
 import io.mobula.run.log.Streams;
-import io.mobula.run.progress.ProgressHeader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,9 +115,7 @@ public final class LostRuns {
         Transaction change = found.get().ifUnchanged();
         if (run.state() == State.CANCELLING) AttachedRuns.release(change, run, State.CANCELLED, "");
         else if (UnsavedRuns.isUnsaved(run)) {
-            long lastReportMillis = ProgressHeader.find(store.journal(), id)
-                    .map(ProgressHeader::writtenMillis)
-                    .orElse(run.changedMillis());
+            long lastReportMillis = UnsavedRuns.lostAtMillis(store.journal(), run);
             var failure = new Failure("", Failure.Reason.LOST, UnsavedRuns.LOST);
             RunStore.setEnded(change, run.in(State.FAILED, lastReportMillis), new Ending.Failed(failure, List.of()));
         } else {

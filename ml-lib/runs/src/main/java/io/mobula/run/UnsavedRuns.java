@@ -55,6 +55,13 @@ public final class UnsavedRuns {
         return new RunSummary.Identity(kind + "." + safe.substring(0, end), number, "", startedMillis);
     }
 
+    /** A run whose program is gone has ended at its last report. */
+    public static long lostAtMillis(Journal journal, RunSummary run) {
+        return ProgressHeader.find(journal, run.id())
+                .map(ProgressHeader::writtenMillis)
+                .orElse(run.changedMillis());
+    }
+
     /** Whether the run's recorder has written recently. */
     static boolean isReporting(Journal journal, String run, long nowMillis) {
         return ProgressHeader.find(journal, run)

@@ -229,7 +229,8 @@ final class RolloutRuns implements AutoCloseable {
         try {
             run.result();
         } catch (WorkflowException ended) {
-            if (ended.code() == Code.RUN_CANCELLED && RolloutWorkflow.wasStopped(mobula, run.id())) rollBack.accept(entry.deployment, entry.version);
+            if (ended.code() == Code.RUN_CANCELLED && RolloutWorkflow.wasStopped(mobula, run.id()))
+                rollBack.accept(entry.deployment, entry.version);
         }
     }
 

@@ -1,8 +1,5 @@
 package io.mobula.serve;
 
-import io.mobula.api.spi.RunStorage;
-import io.mobula.run.log.RunStore;
-import io.mobula.workflow.StepContext;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.mobula.api.ActorHandle;
@@ -11,10 +8,13 @@ import io.mobula.api.Retry;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.ActorUnavailableException;
 import io.mobula.api.error.ConnectionException;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.log.RunStore;
 import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.workflow.CodeTask;
 import io.mobula.workflow.Signal;
+import io.mobula.workflow.StepContext;
 import io.mobula.workflow.Steps;
 import io.mobula.workflow.Workflow;
 import java.time.Duration;
@@ -74,7 +74,10 @@ record RolloutWorkflow() implements Workflow.Durable<RolloutWorkflow.Version, @N
 
     /** Whether somebody has cancelled or killed the run. No other end of a run may change the deployment. */
     static boolean wasStopped(Mobula mobula, String run) {
-        return new RunStore(RunStorage.of(mobula).journal()).commands(run).stop().isPresent();
+        return new RunStore(RunStorage.of(mobula).journal())
+                .commands(run)
+                .stop()
+                .isPresent();
     }
 
     private static CodeTask step(Steps w, String name) {

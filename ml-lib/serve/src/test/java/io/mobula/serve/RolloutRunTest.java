@@ -1,12 +1,5 @@
 package io.mobula.serve;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.mobula.run.core.AttemptId;
-import io.mobula.run.log.Values;
-import io.mobula.run.host.StepBody;
-import io.mobula.run.exec.RunHooks;
-import java.time.InstantSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,7 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.run.RunClient;
+import io.mobula.run.core.AttemptId;
+import io.mobula.run.exec.RunHooks;
+import io.mobula.run.host.StepBody;
 import io.mobula.run.log.RunCommand;
+import io.mobula.run.log.Values;
 import io.mobula.run.view.JsonSignal;
 import io.mobula.serve.Adder.Point;
 import io.mobula.serve.monitor.RolloutDetails;
@@ -28,6 +25,7 @@ import io.mobula.workflow.Workflows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +36,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rollouts as runs, on an embedded node. Version 1 serves at the start of each test. */
 @Timeout(120)
@@ -338,6 +338,8 @@ class RolloutRunTest extends ServeFixture {
             restored.runs().close();
             loop.shutdownNow();
         }
-        assertTrue(run.status().note().contains("ended before it had reported"), run.status().note());
+        assertTrue(
+                run.status().note().contains("ended before it had reported"),
+                run.status().note());
     }
 }

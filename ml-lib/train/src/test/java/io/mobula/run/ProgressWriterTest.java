@@ -1,8 +1,5 @@
 package io.mobula.run;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.mobula.run.log.RunFeed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -18,6 +15,7 @@ import io.mobula.run.ProgressWriter.End;
 import io.mobula.run.ProgressWriter.Target;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunData;
+import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
@@ -45,6 +43,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The writing of progress logs, against the journal of an embedded program. */
 class ProgressWriterTest {
@@ -190,6 +190,7 @@ class ProgressWriterTest {
     void aRunWhoseProgramIsGoneFailsOnceAtItsLastReport() {
         store.commit(recorded(new Transaction(), run, "gone", 5_000));
         assertEquals(RunStatus.State.FAILED, status().state());
+        assertEquals(5_000, status().since().toEpochMilli());
         for (int i = 0; i < 2; i++) LostRuns.endThoseOf(run.workflow(), storage);
         assertEquals(List.of(State.FAILED), ends());
         assertEquals(UnsavedRuns.LOST, status().note());
@@ -287,7 +288,8 @@ class ProgressWriterTest {
         assertTrue(answer.complete(OptionalLong.of(1)));
     }
 
-    private static Transaction recorded(Transaction change, RunSummary.Identity run, String process, long writtenMillis) {
+    private static Transaction recorded(
+            Transaction change, RunSummary.Identity run, String process, long writtenMillis) {
         RunStore.setSummary(change, UnsavedRuns.running(run, process));
         var header = new ProgressHeader(
                 new ProgressHeader.Edition(1, 1), true, writtenMillis, new Headline(0, 0, Map.of()), Optional.empty());

@@ -1,6 +1,5 @@
 package io.mobula.notification;
 
-import io.mobula.run.LostRuns;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
 import io.mobula.notification.core.Outbox;
@@ -9,6 +8,7 @@ import io.mobula.notification.exec.Samples;
 import io.mobula.notification.log.NotificationStore;
 import io.mobula.notification.log.StoredRule;
 import io.mobula.notification.send.Sender;
+import io.mobula.run.LostRuns;
 import io.mobula.run.RunClient;
 import io.mobula.workflow.Workflows;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.mobula.trigger;
 
-import io.mobula.run.LostRuns;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
 import io.mobula.json.JsonRules;
+import io.mobula.run.LostRuns;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duties;

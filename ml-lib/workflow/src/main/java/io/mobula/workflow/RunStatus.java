@@ -38,7 +38,7 @@ public record RunStatus(
                 view.key(),
                 State.valueOf(view.state().name()),
                 Instant.ofEpochMilli(run.identity().startedMillis()),
-                Instant.ofEpochMilli(run.changedMillis()),
+                Instant.ofEpochMilli(view.sinceMillis(client.store().journal())),
                 view.note(client));
     }
 }

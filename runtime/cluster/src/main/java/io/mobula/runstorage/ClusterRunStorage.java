@@ -1,8 +1,5 @@
 package io.mobula.runstorage;
 
-import java.util.concurrent.locks.LockSupport;
-import io.mobula.process.LocalProcess;
-import io.mobula.core.id.ProcessId;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ObjectLostException;
@@ -16,7 +13,9 @@ import io.mobula.code.LazyMap;
 import io.mobula.code.Manifest;
 import io.mobula.code.Sha256;
 import io.mobula.code.ShippedCode;
+import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
+import io.mobula.process.LocalProcess;
 import io.mobula.secret.JournalSecrets;
 import io.mobula.secret.KeySource;
 import io.mobula.session.JobRuntime;
@@ -27,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,6 @@ import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.Streams;
-import io.mobula.run.progress.ProgressHeader;
 import io.mobula.run.view.RunNotes;
 import io.mobula.run.view.RunView;
 import java.time.Instant;
@@ -198,12 +197,7 @@ final class RunLists {
     RunJson json(RunView run, String note) {
         RunSummary summary = run.summary();
         long started = summary.identity().startedMillis();
-        // A run that was lost with its program has ended at its last report.
-        long since = run.isOrphaned() && run.state().hasEnded()
-                ? ProgressHeader.find(reader.store().journal(), summary.id())
-                        .map(ProgressHeader::writtenMillis)
-                        .orElse(started)
-                : summary.changedMillis();
+        long since = run.sinceMillis(reader.store().journal());
         long end = run.state().hasEnded() ? since : reader.client().now();
         return new RunJson(
                 summary.id(),

@@ -1,9 +1,9 @@
 package io.mobula.controlapi.runs;
 
-import io.mobula.run.LostRuns;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.controlapi.operation.ApiException;
+import io.mobula.run.LostRuns;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunEvent;

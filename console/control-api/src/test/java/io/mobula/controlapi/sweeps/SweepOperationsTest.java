@@ -1,16 +1,16 @@
 package io.mobula.controlapi.sweeps;
 
-import io.mobula.api.spi.RunStorage;
-import io.mobula.api.spi.Transaction;
-import io.mobula.run.log.RunStore;
-import io.mobula.run.log.RunSummary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.Transaction;
 import io.mobula.controlapi.ApiFixture;
+import io.mobula.run.log.RunStore;
+import io.mobula.run.log.RunSummary;
 import io.mobula.session.JobRuntime;
 import io.mobula.train.Trainer;
 import io.mobula.train.collective.Op;

@@ -1,7 +1,7 @@
 package io.mobula.run.duty;
 
-import io.mobula.run.LostRuns;
 import io.mobula.api.spi.Journal;
+import io.mobula.run.LostRuns;
 import io.mobula.run.RunClient;
 import io.mobula.run.host.Threads;
 import io.mobula.run.log.RunFeed;

@@ -89,7 +89,8 @@ public record RunNotes(RunClient client) {
         List<String> failed =
                 all.getLast().causes().stream().filter(path -> !path.isEmpty()).toList();
         String why = "";
-        if (!all.getLast().from().isEmpty()) why = " from " + all.getLast().from().getFirst();
+        if (!all.getLast().from().isEmpty())
+            why = " from " + all.getLast().from().getFirst();
         else if (!failed.isEmpty())
             why = " after the failure of " + failed.getFirst()
                     + (failed.size() > 1 ? " and " + (failed.size() - 1) + " more" : "");

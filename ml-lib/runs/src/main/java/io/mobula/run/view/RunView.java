@@ -1,5 +1,6 @@
 package io.mobula.run.view;
 
+import io.mobula.api.spi.Journal;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RunClient;
 import io.mobula.run.SavedName;
@@ -20,6 +21,11 @@ public record RunView(RunSummary summary, boolean isOrphaned) {
     public RunSummary.State state() {
         if (!isOrphaned) return summary.state();
         return UnsavedRuns.isUnsaved(summary) ? RunSummary.State.FAILED : RunSummary.State.PAUSED;
+    }
+
+    /** When the run entered its {@link #state}. */
+    public long sinceMillis(Journal journal) {
+        return isOrphaned && state().hasEnded() ? UnsavedRuns.lostAtMillis(journal, summary) : summary.changedMillis();
     }
 
     /** The key that the user has given; may be empty. */
