@@ -99,6 +99,10 @@ class LibraryRunsTest {
         String failed = runs("logs", "sweep.s-1", "trial-02");
         assertContains(failed, "at io.mobula.workflow.LibraryRunsTest");
         assertFalse(failed.contains("trial-00"), failed);
+        assertContains(
+                assertThrows(WorkflowException.class, () -> runs("logs", "sweep.s-1", "trial-2"))
+                        .getMessage(),
+                "a name such as trial-00");
     }
 
     @Test

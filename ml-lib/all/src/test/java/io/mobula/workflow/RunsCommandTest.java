@@ -85,6 +85,18 @@ class RunsCommandTest {
     }
 
     @Test
+    void aFailureOfSeveralLinesKeepsThemInTheNoteAndHasItsLastInTables() {
+        Command script = Command.of("sh", "-c", "printf 'Traceback\\n  line 4\\nValueError\\n' >&2; exit 1");
+        Workflow<Void, Command.Result> workflow =
+                Workflow.define("job", (w, _) -> w.task("a").retry(Retry.none()).run(script));
+        assertThrows(WorkflowException.class, Workflows.on(mobula).start(workflow, null)::result);
+        String shown = runs("show", "job-1");
+        assertContains("Traceback\n      line 4\n    ValueError\n", shown);
+        assertContains("Traceback … ValueError", shown);
+        assertContains("Traceback … ValueError", runs());
+    }
+
+    @Test
     void artifactsAreListedWithTheirLineage() {
         ArtifactStore store = ArtifactStore.folder(folder.resolve("artifacts"));
         Workflow<Void, Artifact<String>> workflow = Workflow.durable("job", (w, _) -> {
@@ -275,6 +287,7 @@ class RunsCommandTest {
         assertContains("keeps it for later", runs("signal", "ask-1", "approve", "{\"yes\": true, \"by\": \"ops\"}"));
         Trace.awaitStep(run, "go", StepStatus.State.WAITING);
         assertContains("waits for signal go", runs());
+        assertContains("`mobula runs signal ask-1 go JSON --local` sends it", runs("show", "ask-1"));
         assertContains("It waits for go", runs("signal", "ask-1", "og", "1"));
         run.send(go, 1);
         assertEquals("1ops9", run.result());

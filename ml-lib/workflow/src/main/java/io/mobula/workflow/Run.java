@@ -371,7 +371,8 @@ public final class Run<O extends @Nullable Object> {
             Ending ending =
                     store.ending(id).orElseThrow(() -> refusal(run, "be retried", ". Wait for its end, or cancel it"));
             if (from.isEmpty() && ending instanceof Ending.Succeeded)
-                throw refusal(run, "be retried", ". Name a step from which it shall run again");
+                throw refusal(
+                        run, "be retried", ". To run a step again, name it with --from, or with retryFrom in Java");
             List<RunCommand> restart = List.of(new RunCommand.Restart(
                     ending instanceof Ending.Failed failed ? failed.causes() : List.of(), from, kept));
             RunSummary running = run.summary().in(RunSummary.State.RUNNING, client.now());

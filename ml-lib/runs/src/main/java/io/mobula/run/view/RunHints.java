@@ -1,11 +1,14 @@
 package io.mobula.run.view;
 
 import io.mobula.api.error.MobulaException;
+import io.mobula.run.RolloutNames;
 import io.mobula.run.RunClient;
 import io.mobula.run.exec.JsonChecks;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunCommand;
+import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Values;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +41,17 @@ public record RunHints(RunClient client, String id) {
         return List.of(
                 runs("logs") + " has the details.",
                 retryWith(file) + " continues it from the failed steps, with the file as it is then.");
+    }
+
+    /** Names the command that sends a signal for which the run waits. Signals named {@code mobula.…} are not for people. */
+    public Optional<String> signal(RunSummary run) {
+        return RunNotes.awaited(client.store().stepsInOrder(id), StepKind.SIGNAL).stream()
+                .filter(name -> !name.startsWith("mobula."))
+                .findFirst()
+                .map(name -> RolloutNames.isRollout(run.identity())
+                        ? runs("signal", name, quote("{\"percent\": 100}")) + " promotes the version; " + runs("cancel")
+                                + " rolls it back."
+                        : runs("signal", quote(name), "JSON") + " sends it, with its payload in place of JSON.");
     }
 
     /** The name of the run's workflow file, without its folder. Empty for a workflow in Java. */

@@ -4,6 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RegisteredWorkflows;
+import io.mobula.run.RolloutNames;
 import io.mobula.run.RunClient;
 import io.mobula.run.UnsavedRuns;
 import io.mobula.run.cli.Console;
@@ -101,7 +102,12 @@ record RunReports(Mobula mobula, Workflows workflows, RunClient client, Console 
                 .sorted(Comparator.comparing(run -> run.state().hasEnded()))
                 .toList())
             rows.add(() -> List.of(
-                    run.id(), run.key(), Words.of(run.state()), age(run.started()) + " ago", time(run), note(run)));
+                    run.id(),
+                    run.key(),
+                    Words.of(run.state()),
+                    age(run.started()) + " ago",
+                    time(run),
+                    oneLine(note(run))));
         if (rows.isEmpty()) console.print("There are no " + what + " " + place() + ".");
         else table(List.of("RUN", "KEY", "STATE", "STARTED", "TIME", "NOTE"), rows, form, Supplier::get);
     }
@@ -139,16 +145,17 @@ record RunReports(Mobula mobula, Workflows workflows, RunClient client, Console 
                         status.state().hasEnded() ? " after " + time(status) : "",
                         age(status.started())));
         String note = note(status);
-        if (!note.isEmpty()) console.print("  " + note);
+        note.lines().limit(1).forEach(line -> console.print("  " + line));
+        note.lines().skip(1).forEach(line -> console.print("    " + line.replace("\t", "    ")));
+        Optional<RunSummary> summary = client.store().find(run.id()).map(RunStore.Stored::summary);
+        if (!status.state().hasEnded() && steps.stream().anyMatch(step -> step.state() == StepStatus.State.WAITING))
+            summary.flatMap(hints(run)::signal).ifPresent(hint -> console.print("  " + hint));
         notes().cause(run.id()).ifPresent(cause -> console.print("  " + cause));
         notes().retries(run.id()).ifPresent(retries -> console.print("  " + retries));
         progress(run).summary().forEach(line -> console.print("  " + line));
         notes().sweepPointer(run.id()).ifPresent(pointer -> console.print("  " + pointer));
         notes().code(run.id()).ifPresent(code -> console.print("  " + code));
-        client.store()
-                .find(run.id())
-                .map(RunStore.Stored::summary)
-                .filter(stored -> status.state() == RunStatus.State.FAILED && !AttachedRuns.isAttached(stored))
+        summary.filter(stored -> status.state() == RunStatus.State.FAILED && !AttachedRuns.isAttached(stored))
                 .ifPresent(failed -> remedy(run, failed).forEach(line -> console.print("  " + line)));
         printNotStarted(run.graph(), steps);
         if (form == Form.BRIEF && steps.size() > MOST_ROWS) {
@@ -169,11 +176,22 @@ record RunReports(Mobula mobula, Workflows workflows, RunClient client, Console 
                         Words.of(step.state()),
                         Integer.toString(step.attempts()),
                         time(step),
-                        step.note()));
+                        oneLine(step.note())));
+    }
+
+    /** Keeps the first line and the last, where the traceback of a script has its error. */
+    private static String oneLine(String note) {
+        List<String> lines = note.strip().lines().toList();
+        return lines.size() < 2
+                ? note.strip()
+                : lines.getFirst() + " … " + lines.getLast().strip();
     }
 
     private List<String> remedy(Run<?> run, RunSummary failed) {
         RunHints hints = hints(run);
+        if (RolloutNames.isRollout(failed.identity()))
+            return List.of(
+                    hints.runs("logs") + " has the details. A rollout cannot be retried: deploy a corrected version.");
         boolean hasProgram = !client.storage().isEmbedded() || client.storage().isOpen(failed.program());
         boolean hasNewerCode = run.hasNewerCode();
         String retry = hasNewerCode
@@ -216,7 +234,8 @@ record RunReports(Mobula mobula, Workflows workflows, RunClient client, Console 
             found.set(true);
             StepLog.of(event).ifPresent(entry -> printLines(entry.step(), entry.text()));
         });
-        for (StepLog entry : progress(run).log()) {
+        List<StepLog> progress = progress(run).log();
+        for (StepLog entry : progress) {
             if (!step.isEmpty() && !step.equals(entry.step())) continue;
             found.set(true);
             printLines(entry.step(), entry.text());
@@ -224,12 +243,16 @@ record RunReports(Mobula mobula, Workflows workflows, RunClient client, Console 
         if (!found.get())
             throw access.refusal(
                     WorkflowException.Code.STEP_UNKNOWN,
-                    "Run %s has no step '%s'.%s %s lists its steps"
+                    "Run %s has no step '%s'.%s %s"
                             .formatted(
                                     run.id(),
                                     PrintableText.of(step),
                                     access.suggestPath(run, step),
-                                    hints(run).runs("show")));
+                                    progress.isEmpty()
+                                            ? hints(run).runs("show") + " lists its steps"
+                                            : hints(run).runs("logs")
+                                                    + " prints all its lines, each after a name such as "
+                                                    + progress.getFirst().step()));
         if (step.isEmpty())
             client.store().ending(run.id()).flatMap(StepLog::of).ifPresent(entry -> printLines(run.id(), entry.text()));
     }
