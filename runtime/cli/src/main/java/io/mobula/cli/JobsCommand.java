@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
             "  mobula jobs --all",
             "  mobula jobs --all --json | jq -r '.jobs[] | select(.state == \"FAILED\") | .id'",
             "",
-            "Exit codes: 0 success, 1 the cluster did not answer or the list is incomplete, 2 wrong usage."
+            "Exit codes: 0 success, 1 the cluster did not answer, 2 wrong usage."
         })
 final class JobsCommand extends TargetedCommand {
     @Option(names = "--all", description = "Also list jobs that have ended.")
@@ -46,6 +46,6 @@ final class JobsCommand extends TargetedCommand {
         if (!list.silent().isEmpty())
             console.failure(
                     "No answer from %s: jobs that ran there are missing.".formatted(String.join(", ", list.silent())));
-        return list.silent().isEmpty() ? Main.OK : Main.FAILED;
+        return Main.OK;
     }
 }

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "  mobula list tasks --job driver-7 --name fit --limit 1000",
             "  mobula list objects --node node-2 --json",
             "",
-            "Exit codes: 0 success, 1 the cluster did not answer or the list is incomplete, 2 wrong usage."
+            "Exit codes: 0 success, 1 the cluster did not answer, 2 wrong usage."
         })
 final class ListCommand extends TargetedCommand {
     @Parameters(paramLabel = "WHAT", description = "One of: tasks, actors, objects, nodes, jobs, placement-groups.")
@@ -102,7 +102,7 @@ final class ListCommand extends TargetedCommand {
                     .formatted(String.join(", ", silent), silent.size() == 1 ? "its" : "their"));
         if (!json) waits(kind, target, query);
         node.ifPresent(wanted -> warnIfUnknown(wanted, target));
-        return silent.isEmpty() ? Main.OK : Main.FAILED;
+        return Main.OK;
     }
 
     /** Not a failure: jobs and actors may name a node that has left, and a script may wait for one to join. */

@@ -46,7 +46,7 @@ class InspectCommandsTest extends CommandTests {
 
     @Test
     void listsSayHowMuchTheyLeaveOut() throws IOException {
-        assertEquals(1, asked("list", "tasks"));
+        assertEquals(0, asked("list", "tasks"));
         assertTrue(
                 out.toString().contains("00112233  fit   driver-7  left  RUNNING    1   12s      -"), out.toString());
         assertTrue(out.toString().contains("… 900 more: add --limit 901"), out.toString());
@@ -54,8 +54,8 @@ class InspectCommandsTest extends CommandTests {
     }
 
     @Test
-    void anIncompleteListIsPrintedAndFails() throws IOException {
-        assertEquals(1, asked("list", "tasks", "--json", "--node", "right"));
+    void anIncompleteListIsPrintedWithAWarning() throws IOException {
+        assertEquals(0, asked("list", "tasks", "--json", "--node", "right"));
         assertTrue(out.toString().contains("\"total\" : 901"), out.toString());
         assertTrue(err.toString().contains("No answer from right: its entries are missing."), err.toString());
     }

@@ -29,12 +29,12 @@ class JobCommandsTest extends CommandTests {
     }
 
     @Test
-    void anIncompleteListOfJobsIsPrintedAndFails() throws IOException {
+    void anIncompleteListOfJobsIsPrintedWithAWarning() throws IOException {
         jobs.silent = List.of("right");
-        assertEquals(1, asked("jobs", "--all"));
+        assertEquals(0, asked("jobs", "--all"));
         assertTrue(out.toString().contains("job-1"), out.toString());
         assertTrue(err.toString().contains("No answer from right"), err.toString());
-        assertEquals(1, asked("list", "jobs"));
+        assertEquals(0, asked("list", "jobs"));
     }
 
     @Test

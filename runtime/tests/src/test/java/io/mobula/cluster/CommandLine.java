@@ -66,16 +66,6 @@ final class CommandLine implements AutoCloseable {
         return ended.code() == 0 || command.equals("submit") ? ended.out() : ended.err();
     }
 
-    /** The output of a complete {@code mobula list}. It is incomplete while a process of an earlier test's job ends. */
-    static String list(LocalCluster cluster, String... arguments) throws Exception {
-        return Until.value(
-                        "all processes answer",
-                        Duration.ofMinutes(1),
-                        () -> here(words(cluster, "list", arguments)),
-                        ended -> ended.code() == 0)
-                .out();
-    }
-
     private record Ended(int code, String out, String err) {}
 
     private static Ended inItsOwnJvm(LocalCluster cluster, String command, String... arguments) throws Exception {

@@ -318,7 +318,7 @@ class ExecutorsProcessIT {
                     .submit(() -> System.out.println("together"))
                     .get(LIMIT);
             Matcher listed = Pattern.compile("driver-[0-9]+")
-                    .matcher(CommandLine.list(cluster, "tasks", "--name", "speaker", "--json"));
+                    .matcher(CommandLine.run(cluster, 0, "list", "tasks", "--name", "speaker", "--json"));
             assertTrue(listed.find());
             String job = listed.group();
             ActorHandle<StringBuilder> actor =

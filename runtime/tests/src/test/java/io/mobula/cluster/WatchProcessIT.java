@@ -222,18 +222,20 @@ class WatchProcessIT {
         JsonNode running = Until.value(
                 "six tasks run",
                 LIMIT,
-                () -> json(CommandLine.list(cluster, "tasks", "--state", "running", "--name", name, "--json")),
+                () -> json(
+                        CommandLine.run(cluster, 0, "list", "tasks", "--state", "running", "--name", name, "--json")),
                 found -> found.get("total").asInt() == 6);
         assertEquals(name, running.get("rows").get(0).get("name").asString());
         assertTrue(running.get("rows").get(0).get("millis").asLong() >= 0);
-        JsonNode waiting = json(CommandLine.list(cluster, "tasks", "--state", "waiting", "--name", name, "--json"));
+        JsonNode waiting =
+                json(CommandLine.run(cluster, 0, "list", "tasks", "--state", "waiting", "--name", name, "--json"));
         assertTrue(waiting.get("total").asInt() <= 6, waiting.toString());
-        String table = CommandLine.list(cluster, "tasks", "--name", name, "--limit", "4");
+        String table = CommandLine.run(cluster, 0, "list", "tasks", "--name", name, "--limit", "4");
         assertTrue(table.contains(" more: add --limit "), table);
-        JsonNode objects = json(CommandLine.list(cluster, "objects", "--json"));
+        JsonNode objects = json(CommandLine.run(cluster, 0, "list", "objects", "--json"));
         assertTrue(objects.toString().contains("\"bytes\":10"), objects.toString());
         for (String what : List.of("actors", "nodes", "jobs", "placement-groups"))
-            assertTrue(!CommandLine.list(cluster, what).isBlank(), what);
+            assertTrue(!CommandLine.run(cluster, 0, "list", what).isBlank(), what);
 
         Files.createFile(gate);
         awaitEnd(process, out);
