@@ -56,7 +56,7 @@
     <version.pcollections>5.0.0</version.pcollections>
     <version.pekko>1.7.0</version.pekko>
     <version.picocli>4.7.7</version.picocli>
-    <version.protobuf>4.36.2</version.protobuf>
+    <version.protoc>4.36.2</version.protoc> <!-- not newer than protobuf-java in the BOM -->
     <version.pytorch>2.7.1</version.pytorch>
     <version.ratis>3.3.0</version.ratis>
     <version.scala>2.13</version.scala>
@@ -133,11 +133,6 @@
         <groupId>com.typesafe</groupId>
         <artifactId>config</artifactId>
         <version>${version.config}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.google.protobuf</groupId>
-        <artifactId>protobuf-java</artifactId>
-        <version>${version.protobuf}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.pekko</groupId>
@@ -383,7 +378,7 @@
           <!-- The newest release series that runs on Maven 3.8. -->
           <version>3.10.3</version>
           <configuration>
-            <protocVersion>${version.protobuf}</protocVersion>
+            <protocVersion>${version.protoc}</protocVersion>
           </configuration>
         </plugin>
         <plugin>

@@ -7,11 +7,12 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Mobula BOM</name>
-  <description>The versions of Mobula's artifacts, and of Kryo, Scala and Netty, which they share with other libraries of a program.</description>
+  <description>The versions of Mobula's artifacts, and of Kryo, Scala, Netty and Protobuf, which they share with other libraries of a program.</description>
 
   <properties>
     <version.kryo>5.7.1</version.kryo>
     <version.netty>4.2.18.Final</version.netty>
+    <version.protobuf>4.36.2</version.protobuf>
     <version.scala-library>2.13.18</version.scala-library>
   </properties>
 
@@ -158,6 +159,12 @@
         <groupId>com.esotericsoftware</groupId>
         <artifactId>kryo</artifactId>
         <version>${version.kryo}</version>
+      </dependency>
+      <dependency>
+        <!-- Generated messages refuse an older library. -->
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${version.protobuf}</version>
       </dependency>
       <dependency>
         <!-- All Netty modules must have the same version. -->
