@@ -97,7 +97,7 @@ public final class JsonRules {
                 .annotationIntrospector(AnnotationIntrospector.pair(new YearPatterns(), new Jackson2Annotations()))
                 .addModule(new SimpleModule("times").setDeserializerModifier(new MisreadTimes()))
                 .addModule(new SimpleModule()
-                        .setDeserializerModifier(new NullTexts())
+                        .setDeserializerModifier(new MisreadTexts())
                         .addDeserializer(byte.class, new SignedByte(byte.class, (byte) 0))
                         .addDeserializer(Byte.class, new SignedByte(Byte.class, null)));
     }

@@ -21,6 +21,7 @@ import java.time.YearMonth;
 import java.time.ZonedDateTime;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
@@ -52,6 +53,10 @@ class JsonRulesTest {
             java.lang.Integer       | "null"
             float                   | 1e39
             double                  | 1e400
+            double                  | "1e400"
+            java.lang.Float         | "-1e39"
+            java.util.UUID          | ""
+            java.nio.file.Path      | ""
             java.lang.Object        | 1e400
             java.lang.Object        | 1 2
             java.time.Instant       | ""
@@ -78,6 +83,19 @@ class JsonRulesTest {
                     JacksonException.class, () -> rules.binder(boolean.class).read("1"));
             assertThrows(
                     JacksonException.class, () -> rules.binder(DayOfWeek.class).read("1"));
+        }
+    }
+
+    record Months(Map<Integer, Map<Integer, String>> days) {}
+
+    @Test
+    void twoKeysForOneNumberAreRefused() {
+        for (JsonRules rules : ALL) {
+            JsonBinder months = rules.binder(Months.class);
+            assertEquals(
+                    new Months(Map.of(1, Map.of(1, "a"), 2, Map.of(1, "b"))),
+                    months.read("{\"days\": {\"01\": {\"1\": \"a\"}, \"2\": {\"01\": \"b\"}}}"));
+            assertThrows(JacksonException.class, () -> months.read("{\"days\": {\"1\": {}, \"01\": {}}}"));
         }
     }
 
