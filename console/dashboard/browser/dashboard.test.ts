@@ -114,6 +114,7 @@ describe('the dashboard in Chromium', () => {
   });
 
   test('a list of ended runs loads only when the feed has events', async () => {
+    await page.goto('/jobs'); // The page of the run would report its deletion as an error.
     const { page: tab } = await newVisitor(browser, cluster.url);
     await tab.clock.install();
     const following = tab.waitForRequest(/run-events.*after=/);
