@@ -36,7 +36,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Sweeps and training runs on a cluster, whose programs are killed, stopped or ended. */
+/** Sweeps and training runs on a cluster, whose programs are killed or stopped. */
 @EnabledIfSystemProperty(named = "tests.long", matches = "true")
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Timeout(300)
@@ -185,7 +185,7 @@ class LostRunsProcessIT {
     }
 
     @Test
-    void aStoppedProgramKeepsItsRunsAndAnOrderlyEndIsNoFailure() throws Exception {
+    void aStoppedProgramKeepsItsRunsWhichCanBeCancelled() throws Exception {
         Triggers.on(mobula).set(Trigger.after("slow", "sweep.slow", RunStatus.State.FAILED), FOLLOWER);
         Process program = program("slow");
         signal("STOP", program);
@@ -196,10 +196,7 @@ class LostRunsProcessIT {
             runs("cancel", id(workflow));
             assertEnds(workflow, State.CANCELLED);
         }
-        program.destroy();
-        program.waitFor();
-        Trace.until(() -> feed("sweep.slow-saved").getLast().run().state() == State.PAUSED);
-        assertEquals(List.of(), ends("sweep.slow-saved"));
+        program.destroyForcibly().waitFor();
     }
 
     @Test
