@@ -3,6 +3,8 @@ package io.mobula.run;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.SessionException;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Tracer;
@@ -133,7 +135,9 @@ public final class Decider implements AutoCloseable {
             try {
                 if (action.getAsBoolean()) return;
             } catch (RuntimeException failure) {
-                if (!ended.isDone() && !failure.toString().equals(warned))
+                boolean isShuttingDown =
+                        failure instanceof SessionException session && session.code() == ErrorCode.SESSION_CLOSED;
+                if (!ended.isDone() && !isShuttingDown && !failure.toString().equals(warned))
                     LOG.warn("Runs cannot continue at the moment: {}", failure.toString());
                 warned = failure.toString();
                 Threads.pause(RETRY_MILLIS);

@@ -131,6 +131,7 @@ record RolloutWorkflow() implements Workflow.Durable<RolloutWorkflow.Version, @N
             }
             withController(there -> {
                 if (new VersionChanges(there).withdraw(deployment, number)) log("was rolled back");
+                else log("was withdrawn by a rollback, a newer version or a removal, which has cancelled this run");
             });
         }
 

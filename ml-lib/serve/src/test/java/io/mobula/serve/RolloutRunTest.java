@@ -11,6 +11,7 @@ import io.mobula.run.core.AttemptId;
 import io.mobula.run.exec.RunHooks;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.RunCommand;
+import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.Values;
 import io.mobula.run.view.JsonSignal;
 import io.mobula.serve.Adder.Point;
@@ -275,6 +276,18 @@ class RolloutRunTest extends ServeFixture {
         assertEquals(Optional.of(4L), rollout().candidate().map(RolloutDetails.Candidate::version));
         serve.close();
         assertEquals(State.CANCELLED, end(run(3)));
+    }
+
+    @Test
+    void theLogSaysWhyARollbackHasCancelledTheRun() throws Exception {
+        Run<?> run = waitingCanary();
+        serve.rollback("adder");
+        assertEquals(State.CANCELLED, end(run));
+        var log = new StringBuilder();
+        RunClient.of(mobula).store().events(run.id(), 0, event -> {
+            if (event instanceof RunEvent.Printed printed) log.append(printed.text());
+        });
+        assertTrue(log.toString().contains("Version 2 of adder was withdrawn by a rollback"), log::toString);
     }
 
     @Test

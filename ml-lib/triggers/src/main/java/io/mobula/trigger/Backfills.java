@@ -133,7 +133,8 @@ public final class Backfills {
                 && registered.find(workflow).isEmpty())
             throw new IllegalArgumentException(
                     "'" + workflow + "' is neither a trigger with a schedule nor a registered"
-                            + " workflow. `mobula triggers` and `mobula runs workflows` list those");
+                            + " workflow. " + new TriggerStore(client.storage().journal()).advice(workflow)
+                            + ", and `mobula runs workflows` lists the workflows");
         ZoneId zone = registered.requireStartable(workflow).zone();
         String input = settings.inputJson()
                 .or(() -> trigger.flatMap(TriggerDefinition::inputJson))

@@ -51,6 +51,7 @@ record ListedDeployment(String id, String deployment, Enum<?> state, String note
 
     /** Names the commands for this deployment. */
     String pointer() {
-        return "`mobula serve status` shows its replicas and traffic; `mobula serve remove " + deployment + "` ends it";
+        return "`mobula serve status` shows its replicas and traffic, `mobula actors` their job, and"
+                + " `mobula logs JOB --tasks` their output. `mobula serve remove " + deployment + "` ends it";
     }
 }
