@@ -138,8 +138,7 @@ public final class ClusterRunStorage extends JobRunStorage {
             saveJar(jar);
             files.add(new SavedValue.File(jar.sha256(), jar.sizeBytes()));
         }
-        SavedValue names =
-                save(code.entries().stream().map(Manifest.Entry::name).toArray(String[]::new), "the class path");
+        SavedValue names = save(code.names().toArray(String[]::new), "the class path");
         files.addAll(names.files());
         savedCode = new SavedValue(names.bytes(), files);
         claimedNanos = startNanos;

@@ -25,6 +25,14 @@ public record Manifest(List<Entry> entries) {
         return new Manifest(marked);
     }
 
+    /** The names of the jars, without the mark of saved code. */
+    public List<String> names() {
+        return entries.stream()
+                .map(Entry::name)
+                .map(name -> name.endsWith(SAVED) ? name.substring(0, name.length() - SAVED.length()) : name)
+                .toList();
+    }
+
     boolean isSaved() {
         return !entries.isEmpty() && entries.getFirst().name.endsWith(SAVED);
     }
