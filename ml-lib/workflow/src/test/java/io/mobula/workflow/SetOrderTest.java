@@ -122,6 +122,21 @@ class SetOrderTest {
     }
 
     @Test
+    void aTaskWithEqualValuesInEachTurnKeepsItsTurnAfterAnInnerLoop() throws Exception {
+        Run<String> run = continueInOtherOrder((w, _) -> {
+            var tickets = new TreeMap<String, String>();
+            String prefix = w.runId();
+            for (String name : ORDER) {
+                w.task("greet", () -> "hi " + name);
+                for (String other : ORDER) w.task("introduce", () -> name + other);
+                tickets.put(name, w.task("ticket", () -> StepContext.current().path() + " of " + prefix));
+            }
+            return tickets.toString() + w.signal(GO);
+        });
+        assertEquals("{ann=ticket of job-1, bob=ticket#2 of job-1, cy=ticket#3 of job-1}1", finish(run));
+    }
+
+    @Test
     void aTaskIsFoundByTheNameOfItsActor() throws Exception {
         Run<String> run = continueInOtherOrder((w, _) -> {
             var results = new TreeMap<String, String>();

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -68,7 +70,7 @@ final class RecordedSteps {
     private final Map<String, List<Use>> successors = new HashMap<>();
     private final Map<Content, Set<Use>> byContent = new HashMap<>();
     /** The uses that are not taken although their predecessors are. */
-    private final Set<Use> due = new LinkedHashSet<>();
+    private final SequencedSet<Use> due = new LinkedHashSet<>();
 
     private final Map<String, Integer> highestNumbers = new HashMap<>();
 
@@ -147,6 +149,19 @@ final class RecordedSteps {
     /** The tasks of this name and with these values that are not taken, in their order. */
     Stream<Use> withValuesOf(String name, RunEvent.Step task) {
         return byContent.getOrDefault(content(name, task), Set.of()).stream();
+    }
+
+    /**
+     * One of {@link #withValuesOf}. If several turns of a loop have such a task, it is the one that has become due last,
+     * because that belongs to the present turn.
+     */
+    Optional<Use> findByValues(String name, RunEvent.Step task, Predicate<Use> fits) {
+        Set<Use> equal = byContent.getOrDefault(content(name, task), Set.of());
+        Stream<Use> preferred = equal.size() > 1 ? due.reversed().stream().filter(equal::contains) : Stream.empty();
+        return preferred
+                .filter(fits)
+                .findFirst()
+                .or(() -> equal.stream().filter(fits).findFirst());
     }
 
     /** Whether each task of this name has a body of its own, as in a loop over a map of bodies. */

@@ -145,8 +145,7 @@ public final class StepSequence {
                 .findFirst()
                 .or(() -> task.map(TaskStep.Call::identity)
                         .filter(step -> mayBeginTurn(name, step))
-                        .flatMap(step ->
-                                recorded.withValuesOf(name, step).filter(fits).findFirst()))
+                        .flatMap(step -> recorded.findByValues(name, step, fits)))
                 .or(() -> recorded.due().stream().filter(fits).findFirst())
                 .or(() -> successors.stream()
                         .filter(use -> !use.isTaken && use.name.equals(name) && !counts(use))
