@@ -18,6 +18,7 @@ import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
 import io.mobula.wire.CommonProtos;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 
 /** Converts {@link ToNode} and {@link ToDriver} messages to Protobuf and back. */
@@ -301,11 +302,19 @@ final class AttachCodec {
                 .setInfeasibleGraceMillis(started.infeasibleGrace().toMillis())
                 .setDriverGraceMillis(started.driverGrace().toMillis())
                 .addAllMissing(started.missing())
-                .putAllTraces(started.traces())
+                .addAllTraces(started.traces().entrySet().stream()
+                        .map(variable -> ToDriverProto.Variable.newBuilder()
+                                .setName(variable.getKey())
+                                .setValue(variable.getValue())
+                                .build())
+                        .toList())
                 .build();
     }
 
     private static ToDriver started(ToDriverProto.Started proto) {
+        var traces = new HashMap<String, String>();
+        for (ToDriverProto.Variable variable : proto.getTracesList())
+            traces.put(variable.getName(), variable.getValue());
         return new ToDriver.Started(
                 CommonProtos.id(proto.getCluster()),
                 CommonProtos.process(proto.getDriver()),
@@ -314,6 +323,6 @@ final class AttachCodec {
                 Duration.ofMillis(proto.getInfeasibleGraceMillis()),
                 Duration.ofMillis(proto.getDriverGraceMillis()),
                 proto.getMissingList(),
-                proto.getTracesMap());
+                traces);
     }
 }

@@ -81,7 +81,7 @@ final class Link implements AutoCloseable {
     static Link over(Dialer.Dialed dialed, Address node, AttachTiming timing, Consumer<StateUpdate> events) {
         var link = new Link(node, dialed.welcome(), new Connection(dialed.channel(), timing), events);
         link.connection.startPings(AttachCodec.encode(AttachCodec.NO_ID, new ToNode.Ping()));
-        Threads.virtual("attach-to-" + node).start(link::read);
+        Threads.startForSocket("attach-to-" + node, link::read);
         return link;
     }
 

@@ -111,7 +111,7 @@ public final class BulkLinks implements AutoCloseable {
             return;
         }
         if (!dialing.add(id)) return;
-        Threads.virtual("mobula-bulk-dial").start(() -> {
+        Threads.startForSocket("mobula-bulk-dial", () -> {
             try {
                 dial(peer);
             } finally {

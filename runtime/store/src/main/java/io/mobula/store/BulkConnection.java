@@ -67,8 +67,8 @@ final class BulkConnection {
     }
 
     void start() {
-        Threads.virtual("bulk-writer-" + peer.peer()).start(this::write);
-        Threads.virtual("bulk-reader-" + peer.peer()).start(this::read);
+        Threads.startForSocket("bulk-writer-" + peer.peer(), this::write);
+        Threads.startForSocket("bulk-reader-" + peer.peer(), this::read);
         if (overNetwork) Threads.virtual("bulk-silence-" + peer.peer()).start(this::watch);
     }
 

@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
@@ -28,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * already have them ({@link CodeStore}).
  */
 public final class ClassPathScan {
-    private final SequencedSet<Path> found = new LinkedHashSet<>();
+    private final Set<Path> seen = new HashSet<>();
+    private final SequencedSet<Path> shipped = new LinkedHashSet<>();
     private final Path javaHome;
     private final Path currentFolder;
 
@@ -72,7 +75,7 @@ public final class ClassPathScan {
     }
 
     private List<Path> shipped() {
-        return found.stream().filter(entry -> !OwnCode.is(entry)).toList();
+        return List.copyOf(shipped);
     }
 
     private void addPaths(String classPath, String modulePath) {
@@ -142,11 +145,25 @@ public final class ClassPathScan {
     private void add(Path entry) {
         if (!Files.exists(entry)) return;
         Path path = real(entry);
-        if (path.startsWith(javaHome) || found.contains(path)) return;
-        List<Path> nested = Files.isRegularFile(path) ? nested(path) : List.of();
-        if (nested.isEmpty()) found.add(path);
-        else found.addAll(nested);
-        if (Files.isRegularFile(path)) namedInManifest(path).forEach(this::add);
+        if (path.startsWith(javaHome) || !seen.add(path)) return;
+        if (!Files.isRegularFile(path)) {
+            addUnlessOwn(path);
+            return;
+        }
+        JarKind kind = JarKind.of(path);
+        if (kind == JarKind.PLAIN) shipped.add(path);
+        else if (kind == JarKind.WITH_OTHERS) addWithOthers(path);
+    }
+
+    private void addWithOthers(Path jar) {
+        List<Path> nested = nested(jar);
+        if (nested.isEmpty()) addUnlessOwn(jar);
+        else nested.forEach(this::addUnlessOwn);
+        namedInManifest(jar).forEach(this::add);
+    }
+
+    private void addUnlessOwn(Path entry) {
+        if (!OwnCode.is(entry)) shipped.add(entry);
     }
 
     private static List<Path> nested(Path jar) {

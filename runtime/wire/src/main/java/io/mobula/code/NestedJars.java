@@ -34,6 +34,10 @@ final class NestedJars {
 
     private NestedJars() {}
 
+    static boolean areIn(ZipFile archive) throws IOException {
+        return MainAttributes.find(archive, CLASSES).isPresent();
+    }
+
     /** The jar with the program's classes, then its libraries. Empty if the file is an ordinary jar. */
     static List<Path> of(Path archive) throws IOException {
         try (var zip = new ZipFile(archive.toFile())) {

@@ -15,7 +15,7 @@ import java.util.zip.ZipFile;
  * API is not used, because {@code io.mobula.api} always comes from the node.
  */
 final class OwnCode {
-    /** One class of each module that every node has. */
+    /** One class of each module that every node has. {@link JarKind} remembers what was found with this list. */
     private static final List<String> MARKERS = Stream.of(
                     "api/Mobula",
                     "config/MobulaConfig",

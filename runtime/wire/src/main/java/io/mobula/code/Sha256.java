@@ -8,22 +8,26 @@ import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Computes the names of blobs: SHA-256 in lower-case hex. */
 public final class Sha256 {
     private static final int BUFFER_BYTES = 1 << 18;
-    private static final Pattern NAME = Pattern.compile("[0-9a-f]{64}");
+    private static final int NAME_LENGTH = 64;
+
     /** Created at first use, because an embedded session hashes nothing. */
     private static final class Known {
-        static final HashCache CACHE = HashCache.ofThisUser();
+        static final FileFacts HASHES = FileFacts.ofThisUser("hashes", Sha256::isName);
     }
 
     private Sha256() {}
 
     public static boolean isName(String text) {
-        return NAME.matcher(text).matches();
+        if (text.length() != NAME_LENGTH) return false;
+        for (int i = 0; i < NAME_LENGTH; i++) {
+            char digit = text.charAt(i);
+            if ((digit < '0' || digit > '9') && (digit < 'a' || digit > 'f')) return false;
+        }
+        return true;
     }
 
     public static String of(byte[] bytes) {
@@ -32,18 +36,7 @@ public final class Sha256 {
 
     /** The file's hash. Computed only if the file has changed since this user's programs last hashed it. */
     public static String of(Path file) throws IOException {
-        return of(file, Known.CACHE);
-    }
-
-    static String of(Path file, HashCache cache) throws IOException {
-        Path path = file.toAbsolutePath().normalize();
-        Optional<FileStamp> before = FileStamp.of(path);
-        Optional<String> known = before.flatMap(stamp -> cache.find(path, stamp));
-        if (known.isPresent()) return known.get();
-        String sha256 = ofContent(path);
-        // If the file changed while it was read, the hash may match no state of it and is not remembered.
-        if (before.isPresent() && before.equals(FileStamp.of(path))) cache.add(path, before.get(), sha256);
-        return sha256;
+        return Known.HASHES.of(file, Sha256::ofContent);
     }
 
     /** The hash of the file's present content, always computed. */
