@@ -4,6 +4,8 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.TaskBuilder;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -11,6 +13,8 @@ import java.util.stream.IntStream;
 /**
  * Does on each of the named nodes what most programs do. {@code bin/make-aot} runs it while the JVMs record which classes
  * they load and which methods they run often.
+ *
+ * <p>Arguments: {@code [--libraries] NODE…}. The option adds the {@link LibraryWork}.
  */
 public final class CommonWork {
     private static final int TASKS = 2_000;
@@ -19,12 +23,15 @@ public final class CommonWork {
 
     private CommonWork() {}
 
-    public static void main(String[] nodes) {
+    public static void main(String[] arguments) throws IOException {
+        var nodes = new ArrayList<>(List.of(arguments));
+        boolean libraries = nodes.remove("--libraries");
         try (Mobula mobula = Mobula.connect()) {
             for (String node : nodes) {
                 runTasks(mobula, mobula.task().onNode(node));
                 callActor(mobula, mobula.actor().onNode(node).start(AtomicLong::new));
             }
+            if (libraries) LibraryWork.run(mobula);
         }
     }
 

@@ -1,0 +1,4 @@
+@NullMarked
+package io.mobula.examples.startup;
+
+import org.jspecify.annotations.NullMarked;
