@@ -2,7 +2,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import io.mobula.serve.Serve;
 
-/** Serves a deployment that echoes its input, until the standard input ends. Argument: the port. */
+/** Serves a deployment that echoes its input, until the standard input ends. Argument: the port, or 0 for a free one. */
 public class Serving {
     record Input(int x) {}
 
@@ -23,7 +23,7 @@ public class Serving {
                     .maxQueued(4_096)
                     .post("/noop", Input.class, Echo::noop)
                     .deploy(Echo::new);
-            System.out.println("serving");
+            System.out.println("serving " + serve.uri());
             System.in.readAllBytes();
         }
     }

@@ -1,6 +1,6 @@
 """Shared by the scripts that measure a peer's durable steps. Repeats and prints as DurableSteps.java does.
 
-Arguments of each script: FOLDER PATTERNS WARM_UP REPEATS SECONDS CHAIN_STEPS FAN_OUT_STEPS CACHED_STEPS [SERVER_PROGRAM]
+Arguments of each script: FOLDER PATTERNS WARM_UP REPEATS SECONDS CHAIN_STEPS FAN_OUT_STEPS CACHED_STEPS [SERVER_PORT]
 """
 
 import os
@@ -26,7 +26,7 @@ folder = sys.argv[1]
 _patterns = sys.argv[2].lower().split("\n")
 _warm_up_seconds, _repeats, _repeat_seconds = float(sys.argv[3]), int(sys.argv[4]), float(sys.argv[5])
 chain_steps, fan_out_steps, cached_steps = map(int, sys.argv[6:9])
-server_program = sys.argv[9] if len(sys.argv) > 9 else None
+server_port = sys.argv[9] if len(sys.argv) > 9 else None
 
 _servers = []
 

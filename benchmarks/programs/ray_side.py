@@ -3,27 +3,20 @@
 micro PATTERNS WARM_UP REPEATS SECONDS   Ray's own microbenchmarks, with arrays that have been written
 puts BYTES COUNT                         large puts into memory that the store has never used, then into used memory
 first                                    one result; then waits for the end of its standard input
+head                                     a cluster for ray_programs.py, until SIGTERM; prints its address
 sweep TRIALS REPORTS ROUNDS              sweeps whose trials only report
 serve PORT                               a deployment that only answers, until the end of its standard input
 embeddings FOLDER PORT                   the same with the embedding model in this folder
 """
 
 import functools
-import os
 import shutil
+import signal
 import sys
 import tempfile
 import time
 
-os.environ["RAY_USAGE_STATS_ENABLED"] = "0"
-os.environ["RAY_SERVE_PROXY_READY_CHECK_TIMEOUT_S"] = "60"  # its 5 s are too short for a slow machine
-os.environ["RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER"] = "0"  # keeps Ray on the loopback address, also on Linux
-
-# Without this file in the home folder, Ray asks the metadata services of clouds where it runs, even if statistics are off.
-home = tempfile.TemporaryDirectory(prefix="ray-home")
-os.environ["HOME"] = home.name
-with open(os.path.join(home.name, "ray_bootstrap_config.yaml"), "w", encoding="utf-8") as config:
-    config.write("{}")
+import ray_settings  # noqa: F401
 
 import numpy as np
 import ray
@@ -94,6 +87,11 @@ def first():
     assert ray.get(one.remote()) == 1
     print("first result", flush=True)
     sys.stdin.read()
+
+
+def head():
+    print("The server is ready at", ray.init().address_info["address"], flush=True)
+    signal.pause()
 
 
 def sweep(trials, reports, rounds):

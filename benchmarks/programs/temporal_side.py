@@ -1,14 +1,13 @@
-"""The Temporal side of `mobula bench --peer temporal`: a development server, and one process for client and worker. See durable_peer.py for the arguments."""
+"""The Temporal side of `mobula bench --peer temporal`: one process for client and worker. See durable_peer.py for the arguments."""
 
 import asyncio
-import os
 import statistics
 import uuid
 from datetime import timedelta
 
 import durable_peer as peer
 
-peer.isolate("TEMPORAL_", TEMPORAL_VERSION_CHECK_DISABLED="1")
+peer.isolate("TEMPORAL_")
 
 from temporalio.client import Client
 from temporalio.runtime import Runtime, TelemetryConfig
@@ -22,25 +21,6 @@ QUEUE = "bench"
 RUN_LIMIT = timedelta(minutes=5)
 
 
-def start_server():
-    port = peer.free_port()
-    command = [peer.server_program, "server", "start-dev", "--headless", "--ip", peer.LOOPBACK, "--port", str(port)]
-    command += ["--disable-config-file", "--env-file", os.path.join(peer.folder, "none.yaml")]
-    command += ["--db-filename", os.path.join(peer.folder, "temporal.sqlite")]
-    command += ["--sqlite-pragma", "journal_mode=WAL", "--sqlite-pragma", "synchronous=FULL"]
-    for setting in (
-        "frontend.enableServerVersionCheck=false",
-        # The server hands new work directly to the worker that asked for it, without its task queue.
-        "system.enableEagerWorkflowStart=true",
-        "system.enableActivityEagerExecution=true",
-        # By default the server reads its queue 20 times a second, so that each step would wait 50 ms.
-        "history.transferProcessorMaxPollRPS=10000",
-    ):
-        command += ["--dynamic-config-value", setting]
-    peer.start_server(command, port)
-    return f"{peer.LOOPBACK}:{port}"
-
-
 async def start_worker(address):
     runtime = Runtime(telemetry=TelemetryConfig(), worker_heartbeat_interval=None)
     client = await Client.connect(address, runtime=runtime)
@@ -50,7 +30,7 @@ async def start_worker(address):
 
 def start():
     loop = asyncio.new_event_loop()
-    client, worker = loop.run_until_complete(start_worker(start_server()))
+    client, worker = loop.run_until_complete(start_worker(f"{peer.LOOPBACK}:{peer.server_port}"))
 
     def run(workflow, *arguments):
         result = loop.create_task(

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * Name and unit of one benchmark. All systems report it under this name.
  *
- * @param description the work that counts as one unit
+ * @param description the work that counts as one unit; empty if the name says all
  */
 record Benchmark(String name, Unit unit, String description) {
     static final String FRESH = "put gigabytes, fresh memory";
@@ -75,6 +75,7 @@ record Benchmark(String name, Unit unit, String description) {
     static final List<Benchmark> DURABLE = Stream.concat(durable(EMBEDDED).stream(), durable(REPLICATED).stream())
             .toList();
 
+    /** All benchmarks that run by default, except for the whole programs. */
     static final List<Benchmark> ALL = Stream.of(
                     BESIDE_RAY, BatchedRequests.ALL, TrainingRuns.ALL, TriggerCosts.ALL, DURABLE)
             .flatMap(List::stream)
@@ -102,7 +103,8 @@ record Benchmark(String name, Unit unit, String description) {
     }
 
     static Optional<Benchmark> named(String name) {
-        return Stream.concat(ALL.stream(), EmbeddingService.ALL.stream())
+        return Stream.of(WholeProgram.BENCHMARKS, ALL, EmbeddingService.ALL)
+                .flatMap(List::stream)
                 .filter(each -> each.name.equals(name))
                 .findFirst();
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +23,12 @@ final class ChildProcess implements AutoCloseable {
     private static final List<String> MEASURED_FLAGS = List.of("-Xms3g", "-Xmx3g", "-Xmn700m", "-XX:+UseSerialGC");
 
     private static final List<String> COMMAND_FLAGS = List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+
+    /** Time that a whole program may take. */
+    private static final Duration RUN_LIMIT = Duration.ofMinutes(5);
+
+    private static final Pattern SETTINGS_OF_SYSTEMS =
+            Pattern.compile("(MOBULA_|HZ_|IGNITE_|RAY_|TEMPORAL_|DBOS|PG|OTEL_).*|(?i).*_proxy");
 
     private final Process process;
 
@@ -55,6 +62,17 @@ final class ChildProcess implements AutoCloseable {
         return new ChildProcess(new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
                 .start());
+    }
+
+    /** Starts any command in a folder. It does not inherit settings of a measured system, which could name a cloud, a collector or a proxy. */
+    static ChildProcess isolated(List<String> command, Map<String, String> environment, Path folder, LogFile errors)
+            throws IOException {
+        var builder = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectError(errors.path().toFile());
+        builder.environment().keySet().removeIf(SETTINGS_OF_SYSTEMS.asMatchPredicate());
+        builder.environment().putAll(environment);
+        return new ChildProcess(builder.start());
     }
 
     /** Runs any command to its end, and returns the last line of its output. Throws with the last lines if it fails. */
@@ -130,6 +148,16 @@ final class ChildProcess implements AutoCloseable {
         for (Optional<String> line = line(); line.isPresent(); line = line()) results.addLine(line.get());
         int code = process.waitFor();
         if (code != 0) throw new IOException("A measuring process ended with exit code " + code);
+    }
+
+    /** Closes the process's standard input and waits for its end. Returns the rest of its output, which must fit into a pipe. Throws if it fails. */
+    List<String> finish() throws IOException, InterruptedException {
+        process.getOutputStream().close();
+        if (!process.waitFor(RUN_LIMIT))
+            throw new IOException("A program has not ended within " + RUN_LIMIT.toMinutes() + " minutes.");
+        if (process.exitValue() != 0)
+            throw new IOException("A program ended with exit code " + process.exitValue() + ".");
+        return process.inputReader().lines().toList();
     }
 
     /** Closes the process's standard input, which asks it to end. Kills it if it does not end in time. */

@@ -17,7 +17,8 @@ record DiskFolder(Path path) implements AutoCloseable {
         for (Path parent : parents) {
             if (Files.isWritable(parent)
                     && !IN_MEMORY.contains(Files.getFileStore(parent).type()))
-                return new DiskFolder(Files.createTempDirectory(parent, "mobula-bench"));
+                return new DiskFolder(
+                        Files.createTempDirectory(parent, "mobula-bench").toAbsolutePath());
         }
         throw new IOException("None of " + parents
                 + " is a writable folder on a disk. Name one with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=FOLDER");

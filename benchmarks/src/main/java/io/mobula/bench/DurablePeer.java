@@ -1,7 +1,6 @@
 package io.mobula.bench;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,9 +10,9 @@ import java.util.Optional;
  *
  * @param name the peer's name and installed version
  * @param chain steps in a row; like {@code fanOut}, chosen so that a run takes the peer a few seconds at most
- * @param server the peer's server program, if its Python package has none
+ * @param server starts the peer's server, if its Python package has none
  */
-record DurablePeer(String name, PythonPeer python, int chain, int fanOut, Optional<Path> server) {
+record DurablePeer(String name, PythonPeer python, int chain, int fanOut, Optional<Server.Starter> server) {
     private static final int QUICK_DIVISOR = 10;
 
     static DurablePeer of(PythonPeer python, int chain, int fanOut) {
@@ -22,7 +21,7 @@ record DurablePeer(String name, PythonPeer python, int chain, int fanOut, Option
 
     DurablePeer with(TemporalServer temporal) {
         String both = "Temporal " + temporal.version() + " (SDK " + python.version() + ")";
-        return new DurablePeer(both, python, chain, fanOut, Optional.of(temporal.program()));
+        return new DurablePeer(both, python, chain, fanOut, Optional.of(temporal::start));
     }
 
     void measure(Selection selection, Timing timing, Results results) throws IOException, InterruptedException {
@@ -32,9 +31,10 @@ record DurablePeer(String name, PythonPeer python, int chain, int fanOut, Option
         arguments.add(Integer.toString(chain / divisor));
         arguments.add(Integer.toString(fanOut / divisor));
         arguments.add(Integer.toString(DurableSteps.Sizes.of(timing).cached()));
-        server.ifPresent(program -> arguments.add(program.toString()));
-        try (DiskFolder folder = DiskFolder.create()) {
-            python.measure(results, folder.path().toAbsolutePath().toString(), arguments.toArray(String[]::new));
+        try (DiskFolder folder = DiskFolder.create();
+                Server running = server.isPresent() ? server.get().start(folder.path()) : null) {
+            if (running != null) arguments.add(running.address());
+            python.measure(results, folder.path().toString(), arguments.toArray(String[]::new));
         }
     }
 }

@@ -2,9 +2,11 @@ package io.mobula.bench;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -31,7 +33,11 @@ final class HttpLoad {
     /** A server warms up this many times as long as a microbenchmark. On two busy cores, the JIT compiler needs over 20 s for the code of a request. */
     private static final int WARM_UP_FACTOR = 10;
 
+    /** Requests after which the JIT compiler has compiled the code of this class. */
+    private static final int OWN_WARM_UP_REQUESTS = 20_000;
+
     private final byte[] request;
+    private final String expected;
     private final int connections;
 
     HttpLoad(String path, int connections) {
@@ -39,6 +45,12 @@ final class HttpLoad {
     }
 
     HttpLoad(String path, String body, int connections) {
+        this(path, body, connections, "");
+    }
+
+    /** @param expected a text in lower case that each answer must contain */
+    private HttpLoad(String path, String body, int connections, String expected) {
+        this.expected = expected;
         this.request = ("POST " + path
                         + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
                         + body.length() + "\r\n\r\n" + body)
@@ -59,10 +71,39 @@ final class HttpLoad {
             results.add(Benchmark.REQUESTS, load.perSecond(port, timing.seconds()));
     }
 
+    /** Sends this number of requests to a route that must echo them, and returns the responses per second. */
+    static double echoesPerSecond(int port, int requests) throws IOException {
+        var load = new HttpLoad("/noop", BODY, Math.min(CONNECTIONS, requests), BODY);
+        return checkedRate(load.run(port, requests, Double.MAX_VALUE));
+    }
+
+    /** Sends requests to threads of this process, so that the first measured requests do not wait for the generator itself. */
+    static void warmUp() throws IOException {
+        try (var server = new ServerSocket(0, CONNECTIONS, InetAddress.getLoopbackAddress())) {
+            int requestBytes = new HttpLoad("/noop", 1).request.length;
+            for (int i = 0; i < CONNECTIONS; i++) Thread.ofPlatform().daemon().start(() -> echo(server, requestBytes));
+            double _ = echoesPerSecond(server.getLocalPort(), OWN_WARM_UP_REQUESTS);
+        }
+    }
+
+    private static void echo(ServerSocket server, int requestBytes) {
+        byte[] response = ("HTTP/1.1 200 OK\r\nContent-Length: " + BODY.length() + END_OF_HEAD + BODY)
+                .getBytes(StandardCharsets.US_ASCII);
+        try (Socket client = server.accept()) {
+            while (client.getInputStream().readNBytes(requestBytes).length == requestBytes)
+                client.getOutputStream().write(response);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Returns the responses per second. Throws if a status is not 200. */
     @CanIgnoreReturnValue
     double perSecond(int port, double seconds) throws IOException {
-        Answers answers = run(port, seconds);
+        return checkedRate(run(port, seconds));
+    }
+
+    private static double checkedRate(Answers answers) throws IOException {
         if (answers.failure().isPresent())
             throw new IOException("The server answered " + answers.failure().get());
         return answers.perSecond();
@@ -70,20 +111,27 @@ final class HttpLoad {
 
     /** Sends requests for this time, but at least one on each connection, and waits for all responses. */
     Answers run(int port, double seconds) throws IOException {
+        return run(port, Long.MAX_VALUE, seconds);
+    }
+
+    private Answers run(int port, long maxRequests, double seconds) throws IOException {
         var answers = new Answers();
         var clients = new ArrayList<Client>();
         try (Selector selector = Selector.open()) {
             for (int i = 0; i < connections; i++) clients.add(new Client(port, selector));
             long start = System.nanoTime();
             for (Client client : clients) client.send();
+            long sent = connections;
+            long answeredNanos = start;
             for (int waiting = connections; waiting > 0; ) {
-                if (System.nanoTime() - start > seconds * 1e9 + TIMEOUT_NANOS)
+                if (System.nanoTime() - answeredNanos > TIMEOUT_NANOS)
                     throw new IOException("The server has not answered within a minute");
                 selector.select(100);
                 for (SelectionKey key : selector.selectedKeys()) {
                     var client = (Client) key.attachment();
                     if (!client.read(answers)) continue;
-                    if (System.nanoTime() - start < seconds * 1e9) client.send();
+                    answeredNanos = System.nanoTime();
+                    if (answeredNanos - start < seconds * 1e9 && sent++ < maxRequests) client.send();
                     else waiting--;
                 }
                 selector.selectedKeys().clear();
@@ -116,7 +164,7 @@ final class HttpLoad {
             return 100.0 * succeededNanos.size() / (succeededNanos.size() + failures.size());
         }
 
-        /** The first response whose status was not 200. */
+        /** The first response whose status was not 200, or whose body was wrong. */
         Optional<String> failure() {
             return failures.stream().findFirst();
         }
@@ -150,7 +198,7 @@ final class HttpLoad {
             int head = text.indexOf(END_OF_HEAD);
             if (head < 0 || !isComplete(text, head + END_OF_HEAD.length())) return false;
             in.clear();
-            if (Integer.parseInt(text.substring(9, 12)) == OK)
+            if (Integer.parseInt(text.substring(9, 12)) == OK && text.contains(expected))
                 answers.succeededNanos.add(System.nanoTime() - sentNanos);
             else answers.failures.add(text);
             return true;

@@ -45,8 +45,8 @@ public final class LocalCluster implements AutoCloseable {
         return startIn(DiskFolder.create().path(), nodes, cpus, Map.of(), "--control", Integer.toString(nodes));
     }
 
-    private static LocalCluster startIn(
-            Path folder, int nodes, int cpus, Map<String, String> environment, String... more) throws IOException {
+    static LocalCluster startIn(Path folder, int nodes, int cpus, Map<String, String> environment, String... more)
+            throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 "cluster",
                 "up",

@@ -1,12 +1,26 @@
 package io.mobula.bench;
 
-import io.mobula.bench.PythonPeer.Release;
+import static io.mobula.bench.WholeProgram.ACTOR_CALLS;
+import static io.mobula.bench.WholeProgram.CHAIN;
+import static io.mobula.bench.WholeProgram.COMPUTING_TASKS;
+import static io.mobula.bench.WholeProgram.MANY_TASKS;
+import static io.mobula.bench.WholeProgram.MAP;
+import static io.mobula.bench.WholeProgram.ONE_TASK;
+import static io.mobula.bench.WholeProgram.TASKS;
+import static io.mobula.bench.WholeProgram.TASKS_IN_TURN;
+
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A system that {@code --peer} measures beside Mobula. */
 enum Peer {
+    HAZELCAST,
+    IGNITE,
     RAY,
+    TEMPORAL_JAVA,
+    DBOS_JAVA,
     DBOS,
     TEMPORAL,
     PREFECT,
@@ -14,31 +28,36 @@ enum Peer {
 
     static Peer parse(String name) {
         for (Peer peer : values()) if (peer.word().equals(name)) return peer;
-        throw new IllegalArgumentException("--peer must be ray, dbos, temporal, prefect or luigi, not '" + name + "'");
+        String words = Stream.of(values()).map(Peer::word).collect(Collectors.joining(", "));
+        throw new IllegalArgumentException("--peer must be one of " + words + ", not '" + name + "'");
     }
 
-    /** The peer's name on the command line, in the cache folder and in the name of its script. */
+    /** The peer's name on the command line, in the cache folder and in the names of its files. */
     String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    Release release() {
+    boolean isJava() {
         return switch (this) {
-            case RAY -> new Release("Ray", "ray[default,serve,tune]", "2.60.0", "750 MB");
-            case DBOS -> new Release("DBOS", "dbos", "3.9.0", "80 MB");
-            case TEMPORAL -> new Release("Temporal", "temporalio", "1.35.0", "90 MB");
-            case PREFECT -> new Release("Prefect", "prefect", "3.9.1", "270 MB");
-            case LUIGI -> new Release("Luigi", "luigi", "3.8.1", "40 MB");
+            case HAZELCAST, IGNITE, TEMPORAL_JAVA, DBOS_JAVA -> true;
+            case RAY, DBOS, TEMPORAL, PREFECT, LUIGI -> false;
         };
     }
 
-    /** The rows of this peer's table. */
-    List<Benchmark> benchmarks() {
-        return this == RAY ? Benchmark.BESIDE_RAY : Benchmark.DURABLE;
+    boolean hasDurableSteps() {
+        return switch (this) {
+            case TEMPORAL_JAVA, DBOS_JAVA, DBOS, TEMPORAL, PREFECT, LUIGI -> true;
+            case HAZELCAST, IGNITE, RAY -> false;
+        };
     }
 
-    /** The line of a Markdown page after which this peer's table stands. */
-    String marker() {
-        return this == RAY ? Report.BEGIN : "<!-- figures of mobula bench, durable steps -->";
+    /** The whole programs that the peer runs. Ray leaves out those that would take it more than a minute. */
+    List<WholeProgram> programs() {
+        return switch (this) {
+            case HAZELCAST, IGNITE -> List.of(ONE_TASK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS);
+            case RAY -> List.of(ONE_TASK, TASKS, TASKS_IN_TURN, ACTOR_CALLS);
+            case TEMPORAL_JAVA, DBOS_JAVA -> List.of(MAP, CHAIN);
+            case DBOS, TEMPORAL, PREFECT, LUIGI -> List.of();
+        };
     }
 }

@@ -23,6 +23,18 @@ record PythonPeer(String title, String version, Path python, Path script, Path e
      * @param size the room that the installation needs
      */
     record Release(String name, String requirement, String version, String size) {
+        static Release of(Peer peer) {
+            return switch (peer) {
+                case RAY -> new Release("Ray", "ray[default,serve,tune]", "2.60.0", "750 MB");
+                case DBOS -> new Release("DBOS", "dbos", "3.9.0", "80 MB");
+                case TEMPORAL -> new Release("Temporal", "temporalio", "1.35.0", "90 MB");
+                case PREFECT -> new Release("Prefect", "prefect", "3.9.1", "270 MB");
+                case LUIGI -> new Release("Luigi", "luigi", "3.8.1", "40 MB");
+                case HAZELCAST, IGNITE, TEMPORAL_JAVA, DBOS_JAVA ->
+                    throw new IllegalArgumentException(peer.word() + " is not written in Python");
+            };
+        }
+
         String packageName() {
             return requirement.replaceFirst("\\[.*", "");
         }
@@ -31,7 +43,7 @@ record PythonPeer(String title, String version, Path python, Path script, Path e
     /** Installs the peer's release into the cache unless it is already there. Takes the newest version if that release cannot be installed. */
     static PythonPeer install(Peer peer, Path cache, Path programs, Consumer<String> progress)
             throws IOException, InterruptedException {
-        Release release = peer.release();
+        Release release = Release.of(peer);
         String title = release.name() + " " + release.version();
         Path folder = cache.resolve(peer.word() + "-" + release.version()).toAbsolutePath();
         Path python = folder.resolve("bin/python");
@@ -69,9 +81,15 @@ record PythonPeer(String title, String version, Path python, Path script, Path e
         return title + " " + version;
     }
 
-    ChildProcess program(String firstArgument, String... arguments) throws IOException {
+    List<String> command(Path program, List<String> arguments) {
         // -B keeps compiled files out of the folder of the scripts.
-        List<String> command = new ArrayList<>(List.of(python.toString(), "-B", script.toString(), firstArgument));
+        List<String> command = new ArrayList<>(List.of(python.toString(), "-B", program.toString()));
+        command.addAll(arguments);
+        return command;
+    }
+
+    ChildProcess program(String firstArgument, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(command(script, List.of(firstArgument)));
         command.addAll(List.of(arguments));
         return ChildProcess.other(command, errors);
     }

@@ -1,5 +1,6 @@
 package io.mobula.bench;
 
+import io.mobula.bench.Results.Role;
 import io.mobula.cli.text.Console;
 import io.mobula.cli.text.Table;
 import io.mobula.cli.text.Table.Column;
@@ -12,27 +13,33 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes the results as a table for the terminal, as JSON or as Markdown.
+ * Writes the results of one section as a table for the terminal, as JSON or as Markdown.
  *
- * @param all Mobula's results, followed by those of the peers
+ * @param all the results of each column
  */
-record Report(Machine machine, List<Benchmark> benchmarks, List<Results> all) {
+record Report(Machine machine, Section.Kind kind, List<Benchmark> benchmarks, List<Results> all) {
     private static final String NOT_MEASURED = "–";
 
-    /** The generated part of a page lies between this line, or a peer's own marker, and the next {@link #END}. */
-    static final String BEGIN = "<!-- figures of mobula bench -->";
-
+    /** The generated part of a page lies between the marker of its section and the next such line. */
     private static final String END = "<!-- end of figures -->";
 
     void print(Console console) {
         List<Column> columns = new ArrayList<>(List.of(Column.word("BENCHMARK")));
-        for (Results results : all) columns.add(Column.figure(results.system().toUpperCase(Locale.ROOT)));
-        if (all.size() > 1) columns.add(Column.figure(advantageTitle().toUpperCase(Locale.ROOT)));
+        for (String title : titles()) columns.add(Column.figure(title.toUpperCase(Locale.ROOT)));
         Table table = new Table(columns.toArray(Column[]::new));
-        for (Benchmark benchmark : benchmarks) table.row(cells(benchmark).toArray(String[]::new));
+        for (Benchmark benchmark : benchmarks) {
+            List<String> row = new ArrayList<>(List.of(benchmark.name()));
+            row.addAll(figures(
+                    benchmark,
+                    (unit, values) -> unit.text(Results.Spread.of(values).median())));
+            table.row(row.toArray(String[]::new));
+        }
         console.line("");
         table.print(console);
         console.line("");
@@ -40,28 +47,40 @@ record Report(Machine machine, List<Benchmark> benchmarks, List<Results> all) {
         for (Results results : all) results.failures().forEach(console::failure);
     }
 
-    /** The name, each system's median, and how many times better Mobula is. */
-    private List<String> cells(Benchmark benchmark) {
-        List<String> cells = new ArrayList<>(List.of(benchmark.name()));
+    private Stream<Results> of(Role role) {
+        return all.stream().filter(results -> results.role() == role);
+    }
+
+    private List<String> titles() {
+        List<String> titles = new ArrayList<>(all.stream().map(Results::system).toList());
+        long peers = of(Role.PEER).count();
+        if (peers > 0) titles.add(peers > 1 ? "times better than the best peer" : "times better");
+        return titles;
+    }
+
+    /** A cell for each system, and one that says how many times better each of Mobula's columns is. */
+    private List<String> figures(Benchmark benchmark, BiFunction<Unit, List<Double>, String> format) {
+        List<String> cells = new ArrayList<>();
         for (Results results : all) {
-            cells.add(results.spread(benchmark)
-                    .map(spread -> benchmark.unit().text(spread.median()))
-                    .orElse(NOT_MEASURED));
+            List<Double> values = results.of(benchmark);
+            cells.add(values.isEmpty() ? NOT_MEASURED : format.apply(benchmark.unit(), values));
         }
-        if (all.size() > 1) cells.add(advantage(benchmark).map(Report::times).orElse(NOT_MEASURED));
+        if (of(Role.PEER).findAny().isEmpty()) return cells;
+        List<Optional<Double>> advantages =
+                of(Role.MOBULA).map(ours -> advantage(benchmark, ours)).toList();
+        cells.add(
+                advantages.stream().allMatch(Optional::isEmpty)
+                        ? NOT_MEASURED
+                        : advantages.stream()
+                                .map(advantage -> advantage.map(Report::times).orElse(NOT_MEASURED))
+                                .collect(Collectors.joining(" / ")));
         return cells;
     }
 
-    private String advantageTitle() {
-        return all.size() > 2 ? "times better than the best peer" : "times better";
-    }
-
-    /** Compares Mobula with the best of the peers that were measured in this benchmark. */
-    private Optional<Double> advantage(Benchmark benchmark) {
-        return all.getFirst()
-                .spread(benchmark)
-                .flatMap(ours -> all.stream()
-                        .skip(1)
+    /** Compares a column of Mobula with the best of the peers that were measured in this benchmark. */
+    private Optional<Double> advantage(Benchmark benchmark, Results mobula) {
+        return mobula.spread(benchmark)
+                .flatMap(ours -> of(Role.PEER)
                         .flatMap(peer -> peer.spread(benchmark).stream())
                         .map(theirs -> benchmark.unit().advantage(ours.median(), theirs.median()))
                         .min(Double::compare));
@@ -71,7 +90,9 @@ record Report(Machine machine, List<Benchmark> benchmarks, List<Results> all) {
         return String.format(Locale.ROOT, advantage >= 10 ? "%,.0f" : "%.2f", advantage);
     }
 
-    void writeJson(Path file) throws IOException {
+    /** Writes every repeat of all reports into one file. */
+    static void writeJson(Path file, List<Report> reports) throws IOException {
+        Machine machine = reports.getLast().machine;
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("date", machine.at().toString());
         document.put(
@@ -83,8 +104,18 @@ record Report(Machine machine, List<Benchmark> benchmarks, List<Results> all) {
                         "system", machine.system(),
                         "java", machine.java(),
                         "load", machine.load()));
-        document.put("systems", all.stream().map(Results::system).toList());
-        document.put("benchmarks", benchmarks.stream().map(this::tree).toList());
+        document.put(
+                "systems",
+                reports.stream()
+                        .flatMap(report -> report.all.stream())
+                        .map(Results::system)
+                        .distinct()
+                        .toList());
+        document.put(
+                "benchmarks",
+                reports.stream()
+                        .flatMap(report -> report.benchmarks.stream().map(report::tree))
+                        .toList());
         Files.writeString(
                 file, JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n");
     }
@@ -99,47 +130,54 @@ record Report(Machine machine, List<Benchmark> benchmarks, List<Results> all) {
         return tree;
     }
 
-    /** Replaces the figures after the marker line in a page, or begins a page with them. */
-    void writeMarkdown(Path page, String marker) throws IOException {
-        String text = Files.exists(page) ? Files.readString(page) : marker + "\n" + END + "\n";
-        int begin = text.indexOf(marker);
-        int end = text.indexOf(END, begin);
-        if (begin < 0 || end < begin)
-            throw new IOException(
-                    page + " has no lines '" + marker + "' and '" + END + "', between which the figures go");
-        Files.writeString(page, text.substring(0, begin) + marker + "\n" + markdown() + text.substring(end));
+    /**
+     * Replaces the figures after each report's marker in a page, or begins a page with them. A table whose marker the page lacks is added at its end.
+     *
+     * @throws IOException if the page has none of the markers, and so was probably not meant
+     */
+    static void writeMarkdown(Path page, List<Report> reports) throws IOException {
+        String text = Files.exists(page) ? Files.readString(page) : "";
+        List<String> markers =
+                reports.stream().map(report -> report.kind.marker()).toList();
+        if (Files.exists(page) && markers.stream().noneMatch(text::contains)) throw noPlace(page, markers.getFirst());
+        for (Report report : reports) {
+            String marker = report.kind.marker();
+            if (!text.contains(marker)) text += (text.isEmpty() ? "" : "\n") + marker + "\n" + END + "\n";
+            int begin = text.indexOf(marker);
+            int end = text.indexOf(END, begin);
+            if (end < 0) throw noPlace(page, marker);
+            text = text.substring(0, begin) + marker + "\n" + report.markdown() + text.substring(end);
+        }
+        Files.writeString(page, text);
+    }
+
+    private static IOException noPlace(Path page, String marker) {
+        return new IOException(page + " has no lines '" + marker + "' and '" + END + "', between which the figures go");
     }
 
     private String markdown() {
-        var text =
-                new StringBuilder(machine.text()).append(". Median (minimum to maximum).\n\n| benchmark | one unit |");
-        for (Results results : all) text.append(' ').append(results.system()).append(" |");
-        text.append(all.size() > 1 ? " " + advantageTitle() + " |\n" : "\n")
-                .append("|---|---|")
-                .append("---|".repeat(all.size()));
-        text.append(all.size() > 1 ? "---|\n" : "\n");
+        boolean described = benchmarks.stream()
+                .anyMatch(benchmark -> !benchmark.description().isEmpty());
+        List<String> titles = new ArrayList<>(described ? List.of("benchmark", "one unit") : List.of("benchmark"));
+        titles.addAll(titles());
+        var text = new StringBuilder(machine.text()).append(". Median (minimum to maximum).\n\n");
+        text.append(row(titles)).append("|---".repeat(titles.size())).append("|\n");
         for (Benchmark benchmark : benchmarks) {
-            text.append("| ")
-                    .append(benchmark.name())
-                    .append(" | ")
-                    .append(benchmark.description())
-                    .append(" |");
-            for (Results results : all)
-                text.append(' ').append(spread(benchmark, results)).append(" |");
-            if (all.size() > 1)
-                text.append(' ')
-                        .append(advantage(benchmark).map(Report::times).orElse(NOT_MEASURED))
-                        .append(" |");
-            text.append('\n');
+            List<String> cells = new ArrayList<>(List.of(benchmark.name()));
+            if (described) cells.add(benchmark.description());
+            cells.addAll(figures(benchmark, Report::spread));
+            text.append(row(cells));
         }
         return text.toString();
     }
 
-    private static String spread(Benchmark benchmark, Results results) {
-        Unit unit = benchmark.unit();
-        return results.spread(benchmark)
-                .map(spread -> unit.text(spread.median()) + " (" + unit.number(spread.min()) + " to "
-                        + unit.number(spread.max()) + ")")
-                .orElse(NOT_MEASURED);
+    private static String row(List<String> cells) {
+        return "| " + String.join(" | ", cells) + " |\n";
+    }
+
+    private static String spread(Unit unit, List<Double> values) {
+        var spread = Results.Spread.of(values);
+        String range = values.size() == 1 ? "once" : unit.number(spread.min()) + " to " + unit.number(spread.max());
+        return unit.text(spread.median()) + " (" + range + ")";
     }
 }

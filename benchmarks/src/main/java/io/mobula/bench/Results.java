@@ -18,10 +18,18 @@ final class Results {
     private static final String SAMPLE_PREFIX = "sample\t";
 
     private final String system;
+    private final Role role;
     private final PrintStream progress;
     private final Map<String, List<Double>> values = new LinkedHashMap<>();
     private final List<String> failures = new ArrayList<>();
     private String shown = "";
+
+    enum Role {
+        MOBULA,
+        PEER,
+        /** The same work without any system. Mobula is not compared with it. */
+        LIMIT
+    }
 
     /** Minimum, median and maximum of a benchmark's repeats. */
     record Spread(double min, double median, double max) {
@@ -32,7 +40,8 @@ final class Results {
         }
     }
 
-    Results(String system, PrintStream progress) {
+    Results(String system, Role role, PrintStream progress) {
+        this.role = role;
         this.system = system;
         this.progress = progress;
     }
@@ -40,6 +49,10 @@ final class Results {
     /** The system's name and version. */
     String system() {
         return system;
+    }
+
+    Role role() {
+        return role;
     }
 
     void add(String name, double value) {

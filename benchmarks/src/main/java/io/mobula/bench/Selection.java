@@ -21,6 +21,12 @@ record Selection(List<String> patterns) {
                 || patterns.stream().anyMatch(pattern -> lower.contains(pattern.toLowerCase(Locale.ROOT)));
     }
 
+    /** Whether a pattern begins with this word, and so asks for a group of benchmarks by its name. */
+    boolean names(String group) {
+        return patterns.stream()
+                .anyMatch(pattern -> pattern.toLowerCase(Locale.ROOT).startsWith(group));
+    }
+
     List<Benchmark> of(List<Benchmark> all) {
         return all.stream().filter(benchmark -> has(benchmark.name())).toList();
     }

@@ -1,16 +1,13 @@
 package io.mobula.bench;
 
-import io.mobula.system.FileTrees;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The program {@code temporal}, which contains Temporal's development server.
@@ -18,19 +15,22 @@ import java.util.stream.Stream;
  * @param version the version of that server
  */
 record TemporalServer(Path program, String version) {
-    private static final String PACKAGE = "temporalio-cli";
-    private static final String RELEASE = "1.7.0";
+    private static final CondaPackage PACKAGE =
+            new CondaPackage("the Temporal CLI", "temporalio-cli", "1.7.0", "temporal", "600 MB");
     private static final Pattern SERVER_VERSION = Pattern.compile("Server ([^,) ]+)");
 
-    /**
-     * Takes the program from the search path. Otherwise installs it into the cache, unless it is already there.
-     *
-     * @param searchPath the value of {@code PATH}
-     */
+    private static final List<String> SETTINGS = List.of(
+            "frontend.enableServerVersionCheck=false",
+            // The server hands new work directly to the worker that asked for it, without its task queue.
+            "system.enableEagerWorkflowStart=true",
+            "system.enableActivityEagerExecution=true",
+            // By default the server reads its queue 20 times a second, so that each step would wait 50 ms.
+            "history.transferProcessorMaxPollRPS=10000");
+
+    /** Finds or installs the program, as {@link CondaPackage#find} does. */
     static TemporalServer find(String searchPath, Path cache, Consumer<String> progress)
             throws IOException, InterruptedException {
-        Optional<Path> own = onPath("temporal", searchPath);
-        Path program = own.isPresent() ? own.get() : install(searchPath, cache, progress);
+        Path program = PACKAGE.find(searchPath, cache, progress);
         String answer = ChildProcess.lastLineOf(List.of(program.toString(), "--version"));
         Matcher version = SERVER_VERSION.matcher(answer);
         if (!version.find())
@@ -39,38 +39,15 @@ record TemporalServer(Path program, String version) {
         return new TemporalServer(program, version.group(1));
     }
 
-    private static Path install(String searchPath, Path cache, Consumer<String> progress)
-            throws IOException, InterruptedException {
-        Path folder = cache.resolve(PACKAGE + "-" + RELEASE).toAbsolutePath();
-        Path installed = folder.resolve("installed");
-        if (!Files.exists(installed)) {
-            Path micromamba = onPath("micromamba", searchPath)
-                    .orElseThrow(() -> new IOException(
-                            "Cannot measure Temporal: neither 'temporal' nor 'micromamba' is on the PATH. Install"
-                                    + " the Temporal CLI, or micromamba, which then gets it from conda-forge."));
-            progress.accept("Installing Temporal's server into " + folder + " (once, 600 MB) ...");
-            if (Files.exists(folder)) FileTrees.delete(folder); // left by an interrupted installation
-            ChildProcess.lastLineOf(List.of(
-                    micromamba.toString(),
-                    "create",
-                    "--yes",
-                    "--quiet",
-                    "--prefix",
-                    folder.toString(),
-                    "--override-channels",
-                    "--channel",
-                    "conda-forge",
-                    PACKAGE + "=" + RELEASE));
-            Files.createFile(installed);
-        }
-        return folder.resolve("bin/temporal");
-    }
-
-    private static Optional<Path> onPath(String name, String searchPath) {
-        return Stream.of(searchPath.split(File.pathSeparator, -1))
-                .filter(folder -> !folder.isEmpty())
-                .map(folder -> Path.of(folder, name).toAbsolutePath())
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst();
+    /** Starts the server on loopback, with a database that forces each commit to the disk. */
+    Server start(Path folder) throws IOException, InterruptedException {
+        int port = HttpLoad.freePort();
+        List<String> command = new ArrayList<>(List.of(program.toString(), "server", "start-dev", "--headless"));
+        command.addAll(List.of("--ip", "127.0.0.1", "--port", Integer.toString(port)));
+        command.addAll(List.of("--disable-config-file", "--env-file", "none.yaml", "--db-filename", "temporal.sqlite"));
+        command.addAll(List.of("--sqlite-pragma", "journal_mode=WAL", "--sqlite-pragma", "synchronous=FULL"));
+        for (String setting : SETTINGS) command.addAll(List.of("--dynamic-config-value", setting));
+        return Server.start(command, Map.of("TEMPORAL_VERSION_CHECK_DISABLED", "1"), folder, "Server:  ")
+                .at(port);
     }
 }

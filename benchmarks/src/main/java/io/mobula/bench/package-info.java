@@ -1,7 +1,7 @@
 /**
  * The benchmarks of {@code mobula bench}, for Mobula and its peers. Also separate programs that measure recovery, actors, placement groups, executor modes, large runs and the object store.
  *
- * <p>May depend on: api, ml-lib, runtime. Nothing depends on it. The programs for sweeps and serving are source files in {@code benchmarks/programs}, run as a user would run them.
+ * <p>May depend on: api, ml-lib, runtime. Nothing depends on it. The whole programs and those of the peers are in {@code benchmarks/programs}. They are compiled for each run, so the build needs no library of a peer.
  *
  * <p>Concurrency: {@link io.mobula.bench.Bench} starts one process after another and reads what they print; a measured process has one measuring thread.
  *

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.bench.Results.Role;
+import io.mobula.bench.Section.Kind;
 import io.mobula.cli.text.Console;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.StringWriter;
@@ -14,7 +17,6 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine.ParameterException;
 import tools.jackson.databind.json.JsonMapper;
 
 class ReportTest {
@@ -22,7 +24,10 @@ class ReportTest {
             new Machine("Xeon", 2, 24_000_000_000L, "Linux 6", "Java 25", Instant.parse("2026-01-02T03:04:05Z"), 0.5);
 
     private static Results results(String system, double rate, double seconds) {
-        var results = new Results(system, new PrintStream(OutputStream.nullOutputStream()));
+        var results = new Results(
+                system,
+                system.startsWith("Mobula") ? Role.MOBULA : system.equals("plain") ? Role.LIMIT : Role.PEER,
+                new PrintStream(OutputStream.nullOutputStream()));
         for (double share : new double[] {1, 0.5, 2}) {
             results.addLine("sample\tsingle client tasks sync\t" + rate * share);
             results.addLine("sample\t" + Benchmark.START + "\t" + seconds * share);
@@ -32,8 +37,12 @@ class ReportTest {
     }
 
     private static Report report() {
+        return report(Kind.RATES);
+    }
+
+    private static Report report(Kind kind) {
         List<Benchmark> wanted = new Selection(List.of("TASKS sync", "to first result")).of(Benchmark.ALL);
-        return new Report(MACHINE, wanted, List.of(results("Mobula", 20_000, 2), results("Ray 2", 500, 10)));
+        return new Report(MACHINE, kind, wanted, List.of(results("Mobula", 20_000, 2), results("Ray 2", 500, 10)));
     }
 
     @Test
@@ -53,7 +62,7 @@ class ReportTest {
     void aPageKeepsItsTextAndGetsNewFigures(@TempDir Path folder) throws Exception {
         Path page = folder.resolve("page.md");
         Files.writeString(page, "before\n<!-- figures of mobula bench -->\nold\n<!-- end of figures -->\nafter\n");
-        report().writeMarkdown(page, Peer.RAY.marker());
+        Report.writeMarkdown(page, List.of(report()));
         String text = Files.readString(page);
         assertTrue(text.startsWith("before\n") && text.endsWith("after\n") && !text.contains("old"), text);
         assertTrue(text.contains("| 20,000 /s (10,000 to 40,000) | 500 /s (250 to 1,000) | 40 |"), text);
@@ -62,37 +71,43 @@ class ReportTest {
     @Test
     void aPeerReplacesOnlyItsOwnTable(@TempDir Path folder) throws Exception {
         Path page = folder.resolve("page.md");
-        String kept = Peer.RAY.marker() + "\nkept\n<!-- end of figures -->\n" + Peer.DBOS.marker();
+        String kept = Kind.RATES.marker() + "\nkept\n<!-- end of figures -->\n" + Kind.DURABLE.marker();
         Files.writeString(page, kept + "\nold\n<!-- end of figures -->\n");
-        report().writeMarkdown(page, Peer.DBOS.marker());
+        Report.writeMarkdown(page, List.of(report(Kind.DURABLE)));
         String text = Files.readString(page);
         assertTrue(text.startsWith(kept) && text.contains("20,000 /s") && !text.contains("old"), text);
     }
 
     @Test
-    void durableBenchmarksRunBesideDbosAndNotBesideRay() {
-        assertEquals(selected("--only", "durable"), selected("--peer", "dbos"));
-        assertTrue(selected("--peer", "ray").stream().noneMatch(Benchmark.DURABLE::contains));
-        assertThrows(IllegalArgumentException.class, () -> selected("--peer", "ray", "--peer", "dbos"));
+    void aTableIsAddedOnlyToAPageThatHasAnotherOfTheRun(@TempDir Path folder) throws Exception {
+        Path page = Files.writeString(folder.resolve("page.md"), "notes\n");
+        List<Report> both = List.of(report(Kind.PROGRAMS), report());
+        assertThrows(IOException.class, () -> Report.writeMarkdown(page, both));
+        assertEquals("notes\n", Files.readString(page));
+
+        Files.writeString(page, Kind.RATES.marker() + "\nold\n<!-- end of figures -->\nnotes\n");
+        Report.writeMarkdown(page, both);
+        String text = Files.readString(page);
+        assertTrue(text.contains("notes\n\n" + Kind.PROGRAMS.marker() + "\n2 × Xeon") && !text.contains("old"), text);
     }
 
     @Test
-    void severalPeersAreMeasuredOnceEachInTheGivenOrder() {
-        var options = Bench.Options.parse(new String[] {"--peer", "luigi,dbos", "--peer", "temporal,prefect,luigi"});
-        assertEquals(List.of(Peer.LUIGI, Peer.DBOS, Peer.TEMPORAL, Peer.PREFECT), options.peers());
-        assertEquals(Benchmark.DURABLE, options.benchmarks());
-        assertEquals(Peer.DBOS.marker(), options.marker());
-        for (String wrong : List.of("", "dbos,", "dbos,spark", "luigi,ray"))
-            assertThrows(IllegalArgumentException.class, () -> selected("--peer", wrong), wrong);
+    void bothColumnsOfMobulaAreComparedWithPeersAndNotWithTheLimit(@TempDir Path folder) throws Exception {
+        List<Results> all = List.of(
+                results("Mobula 1", 1, 4), results("Mobula 2", 1, 2), results("A", 1, 8), results("plain", 1, 1));
+        Path page = folder.resolve("page.md");
+        Report.writeMarkdown(page, List.of(new Report(MACHINE, Kind.PROGRAMS, report().benchmarks(), all)));
+        String text = Files.readString(page);
+        assertTrue(text.contains("| 1.00 s (0.50 to 2.00) | 2.00 / 4.00 |"), text);
     }
 
     @Test
     void eachPeerHasAColumnAndTheBestIsCompared(@TempDir Path folder) throws Exception {
-        var unmeasured = new Results("C", new PrintStream(OutputStream.nullOutputStream()));
+        var unmeasured = new Results("C", Role.PEER, new PrintStream(OutputStream.nullOutputStream()));
         List<Results> all =
                 List.of(results("Mobula", 20_000, 2), results("A", 500, 1), results("B", 4_000, 10), unmeasured);
         Path page = folder.resolve("page.md");
-        new Report(MACHINE, report().benchmarks(), all).writeMarkdown(page, Peer.LUIGI.marker());
+        Report.writeMarkdown(page, List.of(new Report(MACHINE, Kind.DURABLE, report().benchmarks(), all)));
         String text = Files.readString(page);
         assertTrue(
                 text.contains("| Mobula | A | B | C | times better than the best peer |\n" + "|---".repeat(7)), text);
@@ -100,27 +115,15 @@ class ReportTest {
         assertTrue(text.contains("| 1.00 s (0.50 to 2.00) | 10.0 s (5.00 to 20.0) | – | 0.50 |"), text);
     }
 
-    private static List<Benchmark> selected(String... arguments) {
-        return Bench.Options.parse(arguments).benchmarks();
-    }
-
     @Test
     void jsonHasEveryRepeat(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("bench.json");
-        report().writeJson(file);
+        Report.writeJson(file, List.of(report()));
         var first = JsonMapper.shared()
                 .readTree(Files.readString(file))
                 .get("benchmarks")
                 .get(0);
         assertEquals("single client tasks sync", first.get("name").asString());
         assertEquals(250, first.get("repeats").get("Ray 2").get(1).asDouble());
-    }
-
-    @Test
-    void anOptionThatIsWrongIsNamed() {
-        for (String wrong : List.of("--fast", "--json"))
-            assertThrows(ParameterException.class, () -> selected(wrong), wrong);
-        for (String[] wrong : new String[][] {{"--peer", "spark"}, {"--only", "nothing like it"}})
-            assertThrows(IllegalArgumentException.class, () -> Bench.Options.parse(wrong), wrong[0]);
     }
 }

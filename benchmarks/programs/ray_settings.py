@@ -1,0 +1,19 @@
+"""Keeps Ray on this machine and turns its telemetry off. Import this module before Ray."""
+
+import os
+import tempfile
+
+os.environ["RAY_USAGE_STATS_ENABLED"] = "0"
+os.environ["RAY_SERVE_PROXY_READY_CHECK_TIMEOUT_S"] = "60"  # its 5 s are too short for a slow machine
+os.environ["RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER"] = "0"  # keeps Ray on the loopback address, also on Linux
+
+# The programs on a running cluster share its home folder, where Ray keeps its token.
+if "BENCH_RAY_HOME" in os.environ:
+    os.environ["HOME"] = os.environ["BENCH_RAY_HOME"]
+else:
+    _home = tempfile.TemporaryDirectory(prefix="ray-home")
+    os.environ["HOME"] = _home.name
+
+# Without this file in the home folder, Ray asks the metadata services of clouds where it runs, even if statistics are off.
+with open(os.path.join(os.environ["HOME"], "ray_bootstrap_config.yaml"), "w", encoding="utf-8") as config:
+    config.write("{}")

@@ -1,0 +1,154 @@
+package io.mobula.bench;
+
+import io.mobula.bench.Results.Role;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * A peer whose programs are written in Java. Its libraries are fetched into the cache, and are no part of Mobula's build.
+ *
+ * @param name the peer's name and version
+ */
+record JavaPeer(String name, Peer peer, ProgramJar jar, List<String> flags, String mainClass, Server.Starter server) {
+    private static final Library HAZELCAST = new Library("com.hazelcast", "hazelcast", "5.7.0");
+    private static final Library IGNITE = new Library("org.apache.ignite", "ignite-core", "2.18.0");
+    private static final Library TEMPORAL = new Library("io.temporal", "temporal-sdk", "1.38.0");
+    private static final Library DBOS = new Library("dev.dbos", "transact", "1.1.0-m6");
+
+    /** A server's heap has a fixed size and is touched at the start, so that no program waits for its growth. */
+    private static final List<String> SERVER_HEAP = List.of("-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch");
+
+    private record Library(String group, String artifact, String version) {
+        /** Returns the folder with this library and its dependencies. Fetches them unless they are in the cache. */
+        Path install(Folders folders, Consumer<String> progress) throws IOException, InterruptedException {
+            Path folder = folders.cache().resolve(artifact + "-" + version);
+            Path installed = folder.resolve("installed");
+            if (!Files.exists(installed)) {
+                progress.accept("Installing " + artifact + " " + version + " into " + folder + " (once) ...");
+                Path pom = Files.writeString(Files.createDirectories(folder).resolve("pom.xml"), pom());
+                ChildProcess.lastLineOf(List.of(
+                        folders.root().resolve("mvnw").toString(),
+                        "--batch-mode",
+                        "--quiet",
+                        "--file",
+                        pom.toString(),
+                        "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies",
+                        "-DoutputDirectory=" + folder));
+                Files.createFile(installed);
+            }
+            return folder;
+        }
+
+        private String pom() {
+            return """
+                    <project>
+                      <modelVersion>4.0.0</modelVersion>
+                      <groupId>io.mobula.bench</groupId><artifactId>peer</artifactId><version>1</version>
+                      <dependencies>
+                        <dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>
+                      </dependencies>
+                    </project>
+                    """.formatted(group, artifact, version);
+        }
+    }
+
+    /** Fetches the peer's libraries and its server, and compiles its programs. */
+    static JavaPeer install(Peer peer, Folders folders, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        String searchPath = System.getenv().getOrDefault("PATH", "");
+        return switch (peer) {
+            case HAZELCAST -> grid(peer, "Hazelcast", HAZELCAST, folders, progress);
+            case IGNITE -> grid(peer, "Ignite", IGNITE, folders, progress);
+            case TEMPORAL_JAVA -> {
+                var server = TemporalServer.find(searchPath, folders.cache(), progress);
+                String name = "Temporal " + server.version() + " (Java SDK " + TEMPORAL.version() + ")";
+                yield durable(name, peer, "TemporalSteps", TEMPORAL.install(folders, progress), server::start, folders);
+            }
+            case DBOS_JAVA -> {
+                var server = PostgresServer.find(searchPath, folders.cache(), progress);
+                String name = "DBOS for Java " + DBOS.version() + " (PostgreSQL " + server.version() + ")";
+                yield durable(name, peer, "DbosSteps", DBOS.install(folders, progress), server::start, folders);
+            }
+            case RAY, DBOS, TEMPORAL, PREFECT, LUIGI ->
+                throw new IllegalArgumentException(peer.word() + " is not written in Java");
+        };
+    }
+
+    /** A peer whose server is a JVM that has the classes of the programs. */
+    private static JavaPeer grid(Peer peer, String title, Library library, Folders folders, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        var jar = ProgramJar.compile(
+                folders,
+                peer.word(),
+                List.of(library.install(folders, progress)),
+                "whole/Work.java",
+                "whole/" + title + "Tasks.java",
+                "whole/" + title + "Server.java");
+        List<String> flags = List.of("@" + folders.programs().resolve("whole/" + peer.word() + ".options"));
+        List<String> serverFlags = new ArrayList<>(flags);
+        serverFlags.addAll(SERVER_HEAP);
+        Server.Starter server = folder -> {
+            int port = HttpLoad.freePort();
+            List<String> command = jar.command(serverFlags, List.of(title + "Server", Integer.toString(port)));
+            return Server.start(command, Map.of(), folder, Server.READY).at(port);
+        };
+        return new JavaPeer(title + " " + library.version(), peer, jar, flags, title + "Tasks", server);
+    }
+
+    private static JavaPeer durable(
+            String name, Peer peer, String mainClass, Path libraries, Server.Starter server, Folders folders)
+            throws IOException {
+        var jar = ProgramJar.compile(
+                folders,
+                peer.word(),
+                List.of(libraries),
+                "whole/Work.java",
+                "whole/PeerSteps.java",
+                "whole/" + mainClass + ".java");
+        return new JavaPeer(name, peer, jar, List.of(), mainClass, server);
+    }
+
+    ProgramSystem wholePrograms() {
+        WholeProgram warmUp = peer.programs().contains(WholeProgram.TASKS) ? WholeProgram.TASKS : WholeProgram.CHAIN;
+        return new ProgramSystem(name, Role.PEER, peer.programs(), warmUp, server, this::command);
+    }
+
+    private List<String> command(WholeProgram program, int size, String address) {
+        return jar.command(flags, List.of(mainClass, program.word(), Integer.toString(size), address));
+    }
+
+    /** Measures a step and a fan-out after a warm-up, with the workflows of the whole programs. */
+    void measureSteps(Selection selection, Timing timing, Results results) throws IOException, InterruptedException {
+        String step = Benchmark.STEP + Benchmark.EMBEDDED;
+        String fanOut = Benchmark.FAN_OUT + Benchmark.EMBEDDED;
+        try (DiskFolder folder = DiskFolder.create();
+                Server running = server.start(folder.path())) {
+            if (selection.has(step))
+                for (double seconds : secondsPerStep(WholeProgram.CHAIN, timing, running, folder.path()))
+                    results.add(step, seconds * 1e3);
+            if (selection.has(fanOut))
+                for (double seconds : secondsPerStep(WholeProgram.MAP, timing, running, folder.path()))
+                    results.add(fanOut, 1 / seconds);
+        }
+    }
+
+    private List<Double> secondsPerStep(WholeProgram program, Timing timing, Server running, Path folder)
+            throws IOException, InterruptedException {
+        int size = program.size(timing);
+        List<String> command = new ArrayList<>(command(program, size, running.address()));
+        command.addAll(timing.arguments());
+        var log = new LogFile(folder.resolve("program.log"));
+        try (ChildProcess process = ChildProcess.isolated(command, running.environment(), folder, log)) {
+            return process.finish().stream()
+                    .map(line -> Double.parseDouble(line) / size)
+                    .toList();
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + " " + log.lastLines(), e);
+        }
+    }
+}

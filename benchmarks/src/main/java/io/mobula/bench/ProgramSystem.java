@@ -1,0 +1,124 @@
+package io.mobula.bench;
+
+import static io.mobula.bench.WholeProgram.ACTOR_CALLS;
+import static io.mobula.bench.WholeProgram.CHAIN;
+import static io.mobula.bench.WholeProgram.COMMANDS;
+import static io.mobula.bench.WholeProgram.COMPUTING_TASKS;
+import static io.mobula.bench.WholeProgram.LIST_RUNS;
+import static io.mobula.bench.WholeProgram.MANY_TASKS;
+import static io.mobula.bench.WholeProgram.MAP;
+import static io.mobula.bench.WholeProgram.ONE_TASK;
+import static io.mobula.bench.WholeProgram.TASKS;
+import static io.mobula.bench.WholeProgram.TASKS_IN_TURN;
+
+import io.mobula.bench.Results.Role;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * One column of the table of whole programs: a system, and a way to start programs on it.
+ *
+ * @param programs those that it can run
+ * @param warmUp the program that runs first on the new server, and is not measured
+ */
+record ProgramSystem(
+        String name,
+        Role role,
+        List<WholeProgram> programs,
+        WholeProgram warmUp,
+        Server.Starter server,
+        Launcher launcher) {
+    private static final int REPORTS_PER_TRIAL = 10;
+
+    @FunctionalInterface
+    interface Launcher {
+        /** The command line of a program, for the server at this address. */
+        List<String> command(WholeProgram program, int size, String address);
+    }
+
+    /** The same work in one JVM without any system, which no system can beat. */
+    static ProgramSystem plainJava(Folders folders) throws IOException {
+        var jar = ProgramJar.compile(folders, "plain", List.of(), "whole/Work.java", "whole/PlainJava.java");
+        return new ProgramSystem(
+                "plain Java",
+                Role.LIMIT,
+                List.of(ONE_TASK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS, ACTOR_CALLS, MAP, CHAIN, COMMANDS),
+                ONE_TASK,
+                folder -> new Server(folder.toString(), Map.of(), () -> {}),
+                (program, size, folder) ->
+                        jar.command(List.of(), List.of("PlainJava", program.word(), Integer.toString(size), folder)));
+    }
+
+    /** Mobula twice: with programs that plain {@code java} starts, and with those that the command {@code mobula} starts. */
+    static List<ProgramSystem> mobula(Folders folders) throws IOException {
+        var jar = ProgramJar.compile(
+                folders,
+                "mobula",
+                List.of(folders.root().resolve("dist/lib")),
+                "whole/Work.java",
+                "whole/MobulaTasks.java",
+                "whole/MobulaSteps.java",
+                "Sweep.java",
+                "Serving.java");
+        List<WholeProgram> all = List.of(WholeProgram.values());
+        List<WholeProgram> inJava = new ArrayList<>(all);
+        inJava.removeAll(List.of(COMMANDS, LIST_RUNS));
+        Launcher byJava = (program, size, _) -> jar.command(List.of(), mobulaArguments(program, size, folders));
+        Launcher byCommand = (program, size, _) -> {
+            List<String> command =
+                    new ArrayList<>(List.of(folders.root().resolve("mobula").toString()));
+            if (inJava.contains(program))
+                command.addAll(List.of("run", "-cp", jar.file().toString()));
+            command.addAll(mobulaArguments(program, size, folders));
+            return command;
+        };
+        return List.of(
+                new ProgramSystem("Mobula by java", Role.MOBULA, inJava, ONE_TASK, ProgramSystem::node, byJava),
+                new ProgramSystem("Mobula by mobula run", Role.MOBULA, all, ONE_TASK, ProgramSystem::node, byCommand));
+    }
+
+    /** The main class or the subcommand, with its arguments. */
+    private static List<String> mobulaArguments(WholeProgram program, int size, Folders folders) {
+        String count = Integer.toString(size);
+        return switch (program) {
+            case ONE_TASK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS, ACTOR_CALLS ->
+                List.of("MobulaTasks", program.word(), count);
+            case MAP, CHAIN -> List.of("MobulaSteps", program.word(), count);
+            case SWEEP -> List.of("Sweep", count, Integer.toString(REPORTS_PER_TRIAL), "1");
+            case DEPLOYMENT -> List.of("Serving", "0");
+            case COMMANDS ->
+                List.of(
+                        "workflow",
+                        "run",
+                        folders.programs().resolve("whole/commands.yaml").toString(),
+                        "{\"items\": " + IntStream.range(0, size).boxed().toList() + "}");
+            case LIST_RUNS -> List.of("runs");
+        };
+    }
+
+    private static Server node(Path folder) throws IOException {
+        var cluster = LocalCluster.startIn(folder, 1, Runtime.getRuntime().availableProcessors(), Map.of());
+        return new Server(cluster.nodes().getFirst().address(), cluster.environment(), cluster::close);
+    }
+
+    static ProgramSystem ray(PythonPeer ray) {
+        Server.Starter head = folder -> {
+            Map<String, String> shared = Map.of("BENCH_RAY_HOME", folder.toString(), "RAY_AUTH_MODE", "token");
+            return Server.start(ray.command(ray.script(), List.of("head")), shared, folder, Server.READY)
+                    .at(line -> line.substring(line.lastIndexOf(' ') + 1));
+        };
+        Path script = ray.script().resolveSibling("ray_programs.py");
+        return new ProgramSystem(
+                ray.name(),
+                Role.PEER,
+                Peer.RAY.programs(),
+                ONE_TASK,
+                head,
+                (program, size, address) ->
+                        ray.command(script, List.of(program.word(), Integer.toString(size), address)));
+    }
+}

@@ -1,0 +1,87 @@
+package io.mobula.bench;
+
+import io.mobula.bench.Results.Role;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Starts the server of one system, and times whole programs on it. */
+final class ProgramTimer {
+    /** The pause before each program, in which a server can finish with the previous one. */
+    private static final Duration PAUSE = Duration.ofMillis(Long.getLong("mobula.bench.pause-millis", 2_000));
+
+    /** A program that takes longer than this is not repeated. */
+    private static final double MAX_REPEATED_SECONDS = 10;
+
+    private final ProgramSystem system;
+    private final Timing timing;
+    private final ShutdownGuard guard;
+    private final Results results;
+
+    ProgramTimer(ProgramSystem system, Timing timing, ShutdownGuard guard) {
+        this.system = system;
+        this.timing = timing;
+        this.guard = guard;
+        this.results = new Results(system.name(), system.role(), System.err);
+    }
+
+    /** Runs those of the system's programs that give one of these figures. The results include the failures. */
+    Results measure(List<Benchmark> selected) throws InterruptedException {
+        List<WholeProgram> programs = new ArrayList<>(system.programs());
+        programs.removeIf(program -> program.benchmarks().stream().noneMatch(selected::contains));
+        if (programs.isEmpty()) return results;
+        guard.check();
+        try (DiskFolder folder = DiskFolder.create();
+                Server server = system.server().start(folder.path())) {
+            if (programs.contains(WholeProgram.DEPLOYMENT)) HttpLoad.warmUp();
+            var _ = run(system.warmUp(), server, folder.path());
+            // The programs take turns, so that all of them meet a warm server from the second round on.
+            for (int round = 0; round < timing.starts(); round++)
+                for (WholeProgram program : List.copyOf(programs))
+                    if (!measure(program, server, folder.path())) programs.remove(program);
+        } catch (IOException e) {
+            guard.check();
+            results.failed("whole programs", e);
+        }
+        results.endLine();
+        return results;
+    }
+
+    /** Adds one repeat to the results. Returns whether the program should run again. */
+    private boolean measure(WholeProgram program, Server server, Path folder) throws InterruptedException {
+        boolean pauses = system.role() != Role.LIMIT && !timing.equals(Timing.QUICK);
+        if (pauses) Thread.sleep(PAUSE);
+        guard.check();
+        try {
+            double seconds = run(program, server, folder);
+            results.add(program.benchmark().name(), seconds);
+            return seconds <= MAX_REPEATED_SECONDS;
+        } catch (IOException e) {
+            guard.check();
+            results.failed(program.benchmark().name(), e);
+            return false;
+        }
+    }
+
+    /** Returns the seconds from the start of the program's process to its end. */
+    private double run(WholeProgram program, Server server, Path folder) throws IOException, InterruptedException {
+        int size = program.size(timing);
+        List<String> command = system.launcher().command(program, size, server.address());
+        var log = new LogFile(folder.resolve("program.log"));
+        long start = System.nanoTime();
+        try (ChildProcess process = ChildProcess.isolated(command, server.environment(), folder, log)) {
+            if (program == WholeProgram.DEPLOYMENT) {
+                String line = process.lineWith("serving ");
+                int port = URI.create(line.substring(line.lastIndexOf(' ') + 1)).getPort();
+                results.add(WholeProgram.FIRST_REQUESTS.name(), HttpLoad.echoesPerSecond(port, size));
+            }
+            var _ = process.finish();
+            return Timing.secondsSince(start);
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + " " + log.lastLines(), e);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.mobula.bench;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One table of the results, with its rows and the peers among its columns. */
+record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
+    enum Kind {
+        PROGRAMS("<!-- figures of mobula bench, whole programs -->"),
+        RATES("<!-- figures of mobula bench -->"),
+        DURABLE("<!-- figures of mobula bench, durable steps -->");
+
+        private final String marker;
+
+        Kind(String marker) {
+            this.marker = marker;
+        }
+
+        /** The line of a Markdown page after which this table stands. */
+        String marker() {
+            return marker;
+        }
+    }
+
+    /**
+     * The tables that the options ask for. Without peers, these are all benchmarks. Peers select the tables that they stand in, but Ray
+     * selects the whole programs only together with a pattern that names them.
+     *
+     * @throws IllegalArgumentException if no benchmark is selected, or a peer has none
+     */
+    static List<Section> select(Selection selection, List<Peer> peers) {
+        List<Section> offered = offered(selection, peers);
+        List<Section> selected = offered.stream()
+                .map(section -> new Section(section.kind, selection.of(section.benchmarks), section.peers))
+                .filter(section -> !section.benchmarks.isEmpty())
+                .toList();
+        if (selected.isEmpty())
+            throw new IllegalArgumentException("no benchmark's name has " + String.join(" or ", selection.patterns())
+                    + " in it. There are: "
+                    + offered.stream()
+                            .flatMap(section -> section.benchmarks.stream())
+                            .map(Benchmark::name)
+                            .collect(Collectors.joining("; ")));
+        for (Peer peer : peers)
+            if (selected.stream().noneMatch(section -> section.peers.contains(peer)))
+                throw new IllegalArgumentException(peer.word() + " runs none of the benchmarks that --only selects");
+        return selected;
+    }
+
+    private static List<Section> offered(Selection selection, List<Peer> peers) {
+        List<Section> offered = new ArrayList<>();
+        if (peers.isEmpty() || peers.stream().anyMatch(Peer::isJava) || selection.names(WholeProgram.PREFIX)) {
+            Predicate<Peer> runsOne = peer ->
+                    !selection.of(WholeProgram.benchmarksOf(peer.programs())).isEmpty();
+            offered.add(new Section(
+                    Kind.PROGRAMS,
+                    WholeProgram.BENCHMARKS,
+                    peers.stream().filter(runsOne).toList()));
+        }
+        if (peers.isEmpty() || peers.contains(Peer.RAY)) {
+            Stream<Benchmark> rates = Stream.concat(
+                    (peers.isEmpty() ? Benchmark.ALL : Benchmark.BESIDE_RAY).stream(),
+                    selection.names(EmbeddingService.PREFIX) ? EmbeddingService.ALL.stream() : Stream.empty());
+            offered.add(new Section(Kind.RATES, rates.toList(), peers.isEmpty() ? List.of() : List.of(Peer.RAY)));
+        }
+        List<Peer> durable = peers.stream().filter(Peer::hasDurableSteps).toList();
+        if (!durable.isEmpty()) offered.add(new Section(Kind.DURABLE, Benchmark.DURABLE, durable));
+        return offered;
+    }
+}

@@ -1,0 +1,65 @@
+package io.mobula.bench;
+
+import java.util.List;
+
+/** A program that is timed from the start of its process to its end. The sources are in {@code benchmarks/programs}. */
+enum WholeProgram {
+    ONE_TASK("one task", "tasks", 1),
+    TASKS("10,000 empty tasks", "tasks", 10_000),
+    MANY_TASKS("100,000 empty tasks", "tasks", 100_000),
+    TASKS_IN_TURN("5,000 tasks in a row", "in-turn", 5_000),
+    COMPUTING_TASKS("2,000 tasks that compute", "compute", 2_000),
+    ACTOR_CALLS("5,000 actor calls in a row", "actor", 5_000),
+    SWEEP("sweep of 100 trials", "sweep", 100),
+    MAP("map of 1,000 durable steps", "map", 1_000),
+    CHAIN("chain of 200 durable steps", "chain", 200),
+    DEPLOYMENT("deployment and 5,000 requests", "deployment", 5_000),
+    COMMANDS("workflow file with 1,000 commands", "commands", 1_000),
+    LIST_RUNS("mobula runs", "runs", 1);
+
+    /** The first word of each benchmark's name. */
+    static final String PREFIX = "program";
+
+    /** The part of {@link #DEPLOYMENT} from its first request to its last answer. */
+    static final Benchmark FIRST_REQUESTS =
+            new Benchmark(PREFIX + ": deployment, only its requests", Unit.PER_SECOND, "");
+
+    static final List<Benchmark> BENCHMARKS = benchmarksOf(List.of(values()));
+
+    private static final int QUICK_DIVISOR = 50;
+
+    private final String title;
+    private final String word;
+    private final int size;
+
+    WholeProgram(String title, String word, int size) {
+        this.title = title;
+        this.word = word;
+        this.size = size;
+    }
+
+    static List<Benchmark> benchmarksOf(List<WholeProgram> programs) {
+        return programs.stream()
+                .flatMap(program -> program.benchmarks().stream())
+                .toList();
+    }
+
+    Benchmark benchmark() {
+        return new Benchmark(PREFIX + ": " + title, Unit.SECONDS, "");
+    }
+
+    /** All figures that one run gives. */
+    List<Benchmark> benchmarks() {
+        return this == DEPLOYMENT ? List.of(benchmark(), FIRST_REQUESTS) : List.of(benchmark());
+    }
+
+    /** The first argument, by which a main class knows what to run. */
+    String word() {
+        return word;
+    }
+
+    /** The number of tasks, calls, trials, steps or requests. */
+    int size(Timing timing) {
+        return timing.equals(Timing.QUICK) ? Math.ceilDiv(size, QUICK_DIVISOR) : size;
+    }
+}

@@ -1,0 +1,77 @@
+package io.mobula.bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.mobula.bench.Section.Kind;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine.ParameterException;
+
+class SectionTest {
+    private static List<Section> sections(String... arguments) {
+        return Bench.Options.parse(arguments).sections();
+    }
+
+    @Test
+    void wholeProgramsComeFirst() {
+        assertEquals(
+                List.of(
+                        new Section(Kind.PROGRAMS, WholeProgram.BENCHMARKS, List.of()),
+                        new Section(Kind.RATES, Benchmark.ALL, List.of())),
+                sections());
+    }
+
+    @Test
+    void rayAloneSelectsOnlyItsRates() {
+        assertEquals(
+                List.of(new Section(Kind.RATES, Benchmark.BESIDE_RAY, List.of(Peer.RAY))), sections("--peer", "ray"));
+    }
+
+    @Test
+    void severalPeersAreMeasuredOnceEachInTheGivenOrder() {
+        List<Peer> peers = List.of(Peer.LUIGI, Peer.DBOS, Peer.TEMPORAL, Peer.PREFECT);
+        assertEquals(
+                List.of(new Section(Kind.DURABLE, Benchmark.DURABLE, peers)),
+                sections("--peer", "luigi,dbos", "--peer", "temporal,prefect,luigi"));
+    }
+
+    @Test
+    void eachPeerOfAMixStandsInItsOwnTables() {
+        assertEquals(
+                List.of(
+                        new Section(
+                                Kind.PROGRAMS, WholeProgram.BENCHMARKS, List.of(Peer.RAY, Peer.IGNITE, Peer.DBOS_JAVA)),
+                        new Section(Kind.RATES, Benchmark.BESIDE_RAY, List.of(Peer.RAY)),
+                        new Section(Kind.DURABLE, Benchmark.DURABLE, List.of(Peer.LUIGI, Peer.DBOS_JAVA))),
+                sections("--peer", "ray,luigi,ignite,dbos-java"));
+    }
+
+    @Test
+    void onePatternSelectsOnlyTheWholePrograms() {
+        assertEquals(
+                List.of(new Section(Kind.PROGRAMS, WholeProgram.BENCHMARKS, List.of(Peer.RAY, Peer.TEMPORAL_JAVA))),
+                sections("--only", "program", "--peer", "ray,temporal-java"));
+        assertEquals(
+                Kind.PROGRAMS,
+                sections("--only", "program: one", "--peer", "ray").getFirst().kind());
+    }
+
+    @Test
+    void wrongOptionsAreRefused() {
+        for (String wrong : List.of("--fast", "--json"))
+            assertThrows(ParameterException.class, () -> sections(wrong), wrong);
+        for (String wrong : List.of("", "dbos,", "dbos,spark"))
+            assertThrows(IllegalArgumentException.class, () -> sections("--peer", wrong), wrong);
+        assertThrows(IllegalArgumentException.class, () -> sections("--only", "nothing like it"));
+    }
+
+    @Test
+    void aPeerThatWouldRunNothingIsRefused() {
+        for (String peer : List.of("luigi", "dbos-java")) {
+            var refusal = assertThrows(
+                    IllegalArgumentException.class, () -> sections("--only", "program: one task", "--peer", peer));
+            assertEquals(peer + " runs none of the benchmarks that --only selects", refusal.getMessage());
+        }
+    }
+}
