@@ -6,6 +6,8 @@ dist=$root/dist
 modules=(api cluster-config runtime/{bytecode,core,sim,wire,store,control,session,cli,cluster,kryo}
   ml-lib/{json,yaml,runs,workflow,triggers,workflow-files,tune,train,serve,all} console/control-api examples)
 jvm_flags=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+# Flags for the JVM of a program. DriverCommand has the same for submitted jobs.
+program_flags=(-XX:UserThreadWaitAttemptsAtExit=0)
 # bin/dashboard begins a line with these words if it cannot bundle the dashboard.
 no_dashboard='Mobula is built without its dashboard:'
 
@@ -42,20 +44,32 @@ use_jdk() {
 # Builds Mobula in a clone. An archive made by bin/package has all jars and no build script.
 build_if_checkout() { [[ ! -x $root/bin/build-dist ]] || "$root/bin/build-dist" "$@"; }
 
-# The class path. The order of the jars is fixed, because the AOT cache works only with the same order. Mobula's jars come first, because Java searches the jars in order.
-class_path() {
-  local jars=("$dist"/lib/mobula-*.jar) jar
-  for jar in "$dist"/lib/*.jar; do [[ ${jar##*/} == mobula-* ]] || jars+=("$jar"); done
-  joined_by : "${jars[@]}"
+# Sets `jars`. Their order is fixed, because an AOT cache works only with the same order. Mobula's jars come first, because Java searches the jars in order.
+# The first `driver_jar_count` are those that a submitted job gets: all but those of the control API, which DriverCommand names too.
+list_jars() {
+  local LC_ALL=C jar others=() control_api=()
+  jars=()
+  for jar in "$dist"/lib/*.jar; do
+    case ${jar##*/} in
+      mobula-control-api-* | jetty-* | micrometer-* | prometheus-* | opentelemetry-* | HdrHistogram-* | json-schema-validator-* | itu-* | jackson-dataformat-yaml-*) control_api+=("$jar") ;;
+      mobula-*) jars+=("$jar") ;;
+      *) others+=("$jar") ;;
+    esac
+  done
+  jars+=(${others[@]+"${others[@]}"})
+  driver_jar_count=${#jars[@]}
+  jars+=(${control_api[@]+"${control_api[@]}"})
 }
+
+class_path() { list_jars && joined_by : "${jars[@]}"; }
 
 # Prints the folder of each example with a real model: the modules of the Maven profile `models`.
 model_examples() { sed -n 's|.*<module>\(examples/models/.*\)</module>.*|\1|p' "$root/pom.xml"; }
 
-# Sets `aot` to the flags for the AOT cache of the command. Nodes use another cache, which JvmCommand selects. If a jar was copied, Java ignores the cache without an error.
+# aot_flags KIND: sets `aot` to the flags for the AOT cache of a `command` or a `program`. JvmCommand selects the cache of nodes. If a jar was copied, Java ignores the cache without an error.
 aot_flags() {
   aot=()
-  [[ ! -f $dist/mobula-command.aot ]] || aot=(-XX:AOTCache="$dist/mobula-command.aot" -Xlog:aot=off)
+  [[ ! -f $dist/mobula-$1.aot ]] || aot=(-XX:AOTCache="$dist/mobula-$1.aot" -Xlog:aot=off)
 }
 
 # exec_node COMMAND...: replaces this process by a node. The command checks the node's settings and writes the command line of the node's JVM to a file.
@@ -74,8 +88,46 @@ exec_cli() {
   local flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx128m)
   [[ ${1:-} != sim ]] || flags=(-XX:+UseParallelGC -Xmx1g)
   [[ ${1:-} != ui ]] || flags=(-XX:+UseSerialGC -Xmx512m) # without a cluster, it is the server
-  aot_flags
+  aot_flags command
   local cli=("$java" "${jvm_flags[@]}" ${aot[@]+"${aot[@]}"} "${flags[@]}" -cp "$(class_path)" io.mobula.cli.Main "$@")
   [[ ${1:-} != node ]] || exec_node "${cli[@]}"
   exec "${cli[@]}"
+}
+
+# exec_program [-cp PATH] [JVM OPTION...] APP [ARGUMENT...]: replaces this process by a program (`mobula run`, ADR 67).
+exec_program() {
+  local path='' options=() early=() in_place=true
+  while [[ ${1:-} == [-@]* ]]; do
+    case $1 in
+      -h | --help) exec_cli run --help ;;
+      -cp | -classpath | --class-path) path=${2:-} && shift ;;
+      --class-path=*) path=${1#*=} ;;
+      -jar) ;;
+      -p | --module-path | --upgrade-module-path | --patch-module | --limit-modules | --add-modules | --add-opens | --add-exports | --add-reads | --enable-native-access | --source)
+        options+=("$1" "${2:-}") in_place=false && shift
+        ;;
+      # These conflict with the cache, or must not take effect twice if Launcher starts another JVM.
+      -Xshare* | -XX:AOT* | -XX:*SharedArchive* | -XX:ArchiveClassesAtExit* | -Xrun*) options+=("$1") in_place=false ;;
+      -D* | -X* | -ea* | -da* | -enableassertions* | -verbose*) options+=("$1") early+=("$1") ;;
+      *) options+=("$1") in_place=false ;;
+    esac
+    shift || break
+  done
+  [[ -n ${1:-} ]] || exec_cli run
+  if [[ -f $1 ]]; then
+    [[ $1 == *.java ]] || path=$1${path:+:$path}
+  elif [[ -z $path && -f ${1//.//}.class ]]; then
+    path=.
+  fi
+
+  local own=("${jvm_flags[@]}" "${program_flags[@]}") chosen="${options[*]:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
+  # On two CPUs, the helper threads of G1 cost more than they gain. A JVM refuses two collectors, and an @file may name one.
+  [[ $chosen =~ -XX:\+Use[A-Za-z0-9]+GC|(^|\ )@ ]] || (($(getconf _NPROCESSORS_ONLN) > 2)) || own+=(-XX:+UseSerialGC)
+  aot_flags program
+  [[ ! "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" =~ -Xshare|-XX:AOT|SharedArchive ]] || aot=()
+  options=("${own[@]}" ${options[@]+"${options[@]}"})
+  list_jars
+  local IFS=:
+  exec "$java" "${own[@]}" ${aot[@]+"${aot[@]}"} ${early[@]+"${early[@]}"} -Dio.mobula.libraries.count=${#jars[@]} -cp "${jars[*]}${path:+:$path}" \
+    io.mobula.launch.Launcher "$in_place" ${#options[@]} "${options[@]}" "$@"
 }

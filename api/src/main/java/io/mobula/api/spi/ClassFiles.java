@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
+import java.net.URL;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,12 @@ import org.jspecify.annotations.Nullable;
  * Finds and parses the class files of a class loader. Each instance parses a file only once. Confined to one thread.
  */
 public final class ClassFiles {
+    /**
+     * A system property: the start of the URLs of Mobula's jars, if they were put before the program only for the AOT
+     * cache. A class that a fat jar has too then counts as part of that jar, as it does on the nodes.
+     */
+    public static final String LIBRARIES_FIRST = "io.mobula.libraries.url";
+
     private final @Nullable ClassLoader loader;
     private final Map<String, Optional<ClassModel>> parsed = new HashMap<>();
     private final Map<String, Optional<String>> entries = new HashMap<>();
@@ -53,8 +60,19 @@ public final class ClassFiles {
             }
         }
         long packages = internalName.chars().filter(each -> each == '/').count();
-        return Optional.ofNullable(loader.getResource(internalName + ".class"))
-                .map(url -> url.toString().replaceFirst("([^/:]+/){" + packages + "}[^/:]+$", ""));
+        return url(loader, internalName + ".class")
+                .map(url -> url.replaceFirst("([^/:]+/){" + packages + "}[^/:]+$", ""));
+    }
+
+    private static Optional<String> url(ClassLoader loader, String file) {
+        Optional<String> first = Optional.ofNullable(loader.getResource(file)).map(URL::toString);
+        String libraries = System.getProperty(LIBRARIES_FIRST);
+        if (libraries == null || first.isEmpty() || !first.get().startsWith(libraries)) return first;
+        return loader.resources(file)
+                .map(URL::toString)
+                .filter(url -> !url.startsWith(libraries))
+                .findFirst()
+                .or(() -> first);
     }
 
     static boolean ofJShell(String internalName) {

@@ -1,6 +1,7 @@
 package io.mobula.examples.startup;
 
 import io.mobula.api.ActorHandle;
+import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.TaskBuilder;
@@ -11,14 +12,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /**
- * Does on each of the named nodes what most programs do. {@code bin/make-aot} runs it while the JVMs record which classes
+ * Does on each of the named nodes, and then embedded, what most programs do. {@code bin/make-aot} runs it while the JVMs record which classes
  * they load and which methods they run often.
  *
  * <p>Arguments: {@code [--libraries] NODE…}. The option adds the {@link LibraryWork}.
  */
 public final class CommonWork {
-    private static final int TASKS = 2_000;
-    private static final int CALLS = 500;
+    private static final int TASKS = 20_000;
+    private static final int CALLS = 2_000;
     private static final int STORED_BYTES = 1 << 20;
 
     private CommonWork() {}
@@ -33,6 +34,11 @@ public final class CommonWork {
             }
             if (libraries) LibraryWork.run(mobula);
         }
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
+            runTasks(mobula, mobula.task());
+            callActor(mobula, mobula.actor().start(AtomicLong::new));
+            if (libraries) LibraryWork.run(mobula);
+        }
     }
 
     private static void runTasks(Mobula mobula, TaskBuilder tasks) {
@@ -40,6 +46,7 @@ public final class CommonWork {
                 .mapToObj(number -> tasks.<Integer>submit(() -> number))
                 .toList();
         mobula.getAll(many);
+        for (int i = 0; i < CALLS; i++) tasks.submit(() -> "one at a time").get();
 
         ObjectRef<byte[]> stored = mobula.put(new byte[STORED_BYTES]);
         tasks.submit(() -> stored.get().clone()).get();
@@ -56,5 +63,6 @@ public final class CommonWork {
         mobula.getAll(IntStream.range(0, CALLS)
                 .mapToObj(_ -> counter.call(AtomicLong::incrementAndGet))
                 .toList());
+        for (int i = 0; i < CALLS; i++) counter.call(AtomicLong::get).get();
     }
 }

@@ -86,7 +86,7 @@ class PagesTest {
         assertTrue(output.find());
         try (var terminal = Terminal.withTestClasses(folder)) {
             terminal.save("First.java", readme.blocks("java").getFirst());
-            terminal.run(new Command("java -cp \"dist/lib/*\" First.java", List.of(output.group(1))));
+            terminal.run(new Command("./mobula run First.java", List.of(output.group(1))));
         }
     }
 

@@ -19,33 +19,36 @@ import java.util.Map;
  * folder and the Mobula folder are temporary, and a free port replaces 8000.
  */
 final class Terminal implements AutoCloseable {
-    private static final String JAVA = "java -cp \"dist/lib/*\"";
+    private static final String RUN = "./mobula run";
 
     private final Path folder;
+    private final String run;
     private final String port;
     private final Map<String, String> variables = new HashMap<>();
     private final List<Process> started = new ArrayList<>();
 
-    private Terminal(Path folder, String classPath) throws IOException {
+    /** @param run the command that stands for {@code ./mobula run} */
+    private Terminal(Path folder, String run) throws IOException {
+        this.run = run + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Duser.language=en";
         this.folder = folder;
         try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = String.valueOf(free.getLocalPort());
         }
         set("MOBULA_DIR", folder.resolve("home").toString());
         set("JAVA_HOME", System.getProperty("java.home"));
-        set("PAGE_CLASS_PATH", classPath);
+        set("PAGE_CLASS_PATH", System.getProperty("java.class.path"));
         set("no_proxy", "127.0.0.1");
     }
 
     /** Runs programs with the class path of the tests, so that {@code dist/lib} need not be built. */
     static Terminal withTestClasses(Path folder) throws IOException {
-        return new Terminal(folder, System.getProperty("java.class.path"));
+        return new Terminal(folder, "exec \"$JAVA_HOME/bin/java\" -cp \"$PAGE_CLASS_PATH\"");
     }
 
-    /** Runs programs with {@code dist/lib}, and has {@code ./mobula}. */
+    /** Runs all commands with {@code ./mobula}. */
     static Terminal withBuild(Path folder) throws IOException, InterruptedException {
         Files.createSymbolicLink(folder.resolve("mobula"), Page.ROOT.resolve("mobula"));
-        var terminal = new Terminal(folder, Page.ROOT.resolve("dist/lib") + "/*");
+        var terminal = new Terminal(folder, "exec " + RUN);
         terminal.run(new Command("./mobula version", List.of())); // builds the jars if they are old
         return terminal;
     }
@@ -96,9 +99,7 @@ final class Terminal implements AutoCloseable {
     }
 
     private Process start(String line) throws IOException {
-        String java = "exec \"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Duser.language=en"
-                + " -cp \"$PAGE_CLASS_PATH\"";
-        var builder = new ProcessBuilder("bash", "-c", withFreePort(line).replace(JAVA, java))
+        var builder = new ProcessBuilder("bash", "-c", withFreePort(line).replace(RUN, run))
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("MOBULA_"));

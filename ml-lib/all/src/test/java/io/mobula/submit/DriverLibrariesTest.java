@@ -1,12 +1,16 @@
 package io.mobula.submit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.cluster.TestCluster;
 import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** This module's class path has the libraries of the runtime and of the ML libraries, and none of the control API. */
 class DriverLibrariesTest {
@@ -21,6 +25,21 @@ class DriverLibrariesTest {
                 .toList();
 
         assertEquals(List.of(), others, "Add these to DriverCommand.CONTROL_API_JAR");
+    }
+
+    /** Otherwise the AOT cache of programs would not fit the drivers of submitted jobs. */
+    @Test
+    void theScriptsPutTheJarsOfADriverFirst(@TempDir Path root) throws Exception {
+        Path lib = Files.createDirectories(root.resolve("dist/lib"));
+        for (String entry : TestCluster.CLASS_PATH.split(File.pathSeparator, -1))
+            if (entry.endsWith(".jar")) Files.createFile(lib.resolve(new File(entry).getName()));
+        String script =
+                "root=$0; source ../../bin/common.sh; class_path; joined_by : \"${jars[@]:0:driver_jar_count}\"";
+
+        Process bash = new ProcessBuilder("bash", "-c", script, root.toString()).start();
+        List<String> lines = bash.inputReader(UTF_8).lines().toList();
+
+        assertEquals(DriverCommand.withoutControlApi(lines.getFirst()), lines.getLast());
     }
 
     /** The names of the jars of other projects, without their versions. */

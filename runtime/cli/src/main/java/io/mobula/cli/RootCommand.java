@@ -20,11 +20,12 @@ import picocli.CommandLine.Spec;
             "  mobula cluster up --nodes 3",
             "  export MOBULA_ADDRESS=...     (printed by the command above)",
             "  mobula status",
+            "  mobula run First.java",
             "  mobula submit app.jar",
             "",
             "`mobula demo` shows tasks, tuning, training and serving on a small cluster. In a clone of the source code there are also `mobula example`, `bench`, `install`, `package`, `test` and `verify`; run each with --help.",
             "",
-            "Exit codes: 0 success, 1 failure, 2 wrong usage, 130 ended by Ctrl-C. `mobula submit` returns the exit code of the program."
+            "Exit codes: 0 success, 1 failure, 2 wrong usage, 130 ended by Ctrl-C. `mobula run` and `submit` return the exit code of the program."
         },
         synopsisSubcommandLabel = "COMMAND",
         mixinStandardHelpOptions = false)
@@ -35,6 +36,7 @@ final class RootCommand implements Runnable {
             StatusCommand.class,
             DrainCommand.class,
             AutoscaleCommand.class,
+            RunCommand.class,
             SubmitCommand.class,
             JobsCommand.class,
             LogsCommand.class,

@@ -26,6 +26,7 @@ class MainTest extends CommandTests {
                 "drain",
                 "node",
                 "status",
+                "run",
                 "submit",
                 "jobs",
                 "logs",
@@ -69,6 +70,8 @@ class MainTest extends CommandTests {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "run",
+                "run app.jar",
                 "submit",
                 "submit app.jar --driver-heap much",
                 "submit app.jar --name -x",

@@ -6,13 +6,13 @@ import io.mobula.api.resource.Bytes;
 import io.mobula.code.CodeStore;
 import io.mobula.config.ClusterConfig;
 import io.mobula.config.CodeConfig;
-import java.io.File;
+import io.mobula.launch.LaunchPath;
+import io.mobula.launch.Overlap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /** Reads the cluster's id and token from the configuration, and opens the node's code store. */
 final class ClusterAccess {
@@ -47,14 +47,6 @@ final class ClusterAccess {
 
     /** The jars of this JVM, and the originals of those that were rewritten for the AOT cache. Jobs need not upload these jars. */
     private static List<Path> ownJars() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(entry -> Path.of(entry).toAbsolutePath())
-                .flatMap(jar -> Stream.of(
-                        jar,
-                        jar.resolve("../../originals")
-                                .resolve(jar.getFileName())
-                                .normalize()))
-                .filter(path -> path.toString().endsWith(".jar") && Files.isRegularFile(path))
-                .toList();
+        return Overlap.withOriginals(LaunchPath.split(System.getProperty("java.class.path")));
     }
 }

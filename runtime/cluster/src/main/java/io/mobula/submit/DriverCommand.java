@@ -1,11 +1,15 @@
 package io.mobula.submit;
 
 import io.mobula.api.spi.HttpRoute;
+import io.mobula.cli.cluster.JvmCommand;
+import io.mobula.launch.LaunchPath;
+import io.mobula.launch.Overlap;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Builds the command and the environment that start a submitted job's driver. The driver runs on the node's own Java,
- * with the job's jars before the node's. Its environment depends only on the job and the cluster. Pure.
+ * and the job's jars win over the node's. Its environment depends only on the job and the cluster.
  */
 record DriverCommand(List<String> command, Map<String, String> environment) {
     /** Variables that a driver takes over from the node's environment. */
@@ -29,6 +33,12 @@ record DriverCommand(List<String> command, Map<String, String> environment) {
             "-Dstdout.encoding=UTF-8",
             "-Dstderr.encoding=UTF-8");
 
+    /** The same as {@code program_flags} in bin/common.sh, which gives the reasons. */
+    private static final List<String> PROGRAM_FLAGS = List.of("-XX:UserThreadWaitAttemptsAtExit=0");
+
+    /** Options in these variables may forbid an AOT cache, and the JVM would then refuse to start. */
+    private static final List<String> OPTION_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
+
     private static final List<String> SHELL_MAIN_FLAGS =
             List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
@@ -37,7 +47,7 @@ record DriverCommand(List<String> command, Map<String, String> environment) {
     /** Ray removes references of this form to variables that are not set, and leaves all others as they are. */
     private static final Pattern UNSET_VARIABLE = Pattern.compile("\\$\\{[A-Z0-9_]+}");
 
-    /** The jars of the control API and of the libraries that only it uses. {@code DriverLibrariesTest} finds missing ones. */
+    /** The jars of the control API and of the libraries that only it uses, as in bin/common.sh. {@code DriverLibrariesTest} finds missing ones. */
     private static final Pattern CONTROL_API_JAR =
             Pattern.compile("(.*/)?(mobula-control-api|(jetty|micrometer|prometheus|opentelemetry)-[a-z-]+|HdrHistogram"
                     + "|json-schema-validator|itu|jackson-dataformat-yaml)-\\d[^/]*\\.jar");
@@ -72,6 +82,7 @@ record DriverCommand(List<String> command, Map<String, String> environment) {
     /** @param files the job's class path, or the zip file with the working directory of a shell command */
     static DriverCommand of(Node node, String id, Submission job, List<Path> files, Path temporary, long heapBytes) {
         var flags = new ArrayList<>(FLAGS);
+        flags.addAll(PROGRAM_FLAGS);
         flags.add("-Xmx" + Math.max(1, heapBytes / MIB) + "m");
         // On two cores, the helper threads of G1 cost more than they gain.
         flags.add(node.processors() <= 2 ? "-XX:+UseSerialGC" : "-XX:+UseG1GC");
@@ -89,9 +100,7 @@ record DriverCommand(List<String> command, Map<String, String> environment) {
         switch (job.program()) {
             case Submission.Program program -> {
                 command.addAll(flags);
-                command.add("-cp");
-                command.add(Stream.concat(files.stream().map(Path::toString), Stream.of(node.classPath()))
-                        .collect(Collectors.joining(File.pathSeparator)));
+                command.addAll(classPathOptions(node, files, program.environment()));
                 command.add(DriverMain.class.getName());
                 command.add(program.mainClass());
                 command.addAll(program.arguments());
@@ -107,6 +116,17 @@ record DriverCommand(List<String> command, Map<String, String> environment) {
             }
         }
         return new DriverCommand(command, environment);
+    }
+
+    /** Adds the AOT cache of programs if the job's jars may come after the node's, as that cache needs. */
+    private static List<String> classPathOptions(Node node, List<Path> files, Map<String, String> environment) {
+        var path = new LaunchPath(LaunchPath.split(node.classPath()), files);
+        Optional<Path> cache = JvmCommand.Cache.PROGRAM.beside(node.classPath());
+        if (cache.isEmpty() || OPTION_VARIABLES.stream().anyMatch(environment::containsKey) || Overlap.exists(path))
+            return List.of("-cp", path.programFirst());
+        var options = new ArrayList<>(List.of("-XX:AOTCache=" + cache.get(), "-Xlog:aot=off"));
+        options.addAll(path.librariesFirst());
+        return options;
     }
 
     /** Makes {@code java} mean the node's Java with Mobula on its class path, and adds the submitter's variables. */

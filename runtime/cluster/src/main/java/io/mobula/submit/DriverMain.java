@@ -1,5 +1,7 @@
 package io.mobula.submit;
 
+import io.mobula.launch.LaunchPath;
+import io.mobula.launch.MainMethod;
 import io.mobula.output.ProcessStreams;
 import io.mobula.system.Threads;
 import java.io.IOException;
@@ -25,6 +27,7 @@ public final class DriverMain {
 
     /** @param arguments the program's main class, then its own arguments */
     public static void main(String[] arguments) throws Throwable {
+        LaunchPath.ofThisJvm().ifPresent(LaunchPath::publish);
         endWithNode();
         Thread.currentThread().setContextClassLoader(DriverMain.class.getClassLoader());
         MainMethod.of(Class.forName(arguments[0])).run(Arrays.copyOfRange(arguments, 1, arguments.length));

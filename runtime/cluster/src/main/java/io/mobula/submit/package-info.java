@@ -2,7 +2,7 @@
  * Submitted jobs on the node that runs them. Each job's driver is a separate JVM, started by the node.
  *
  * <p>{@link io.mobula.submit.JobLife} decides; {@link io.mobula.submit.SubmittedJobs} performs and answers; {@link io.mobula.submit.DriverMain} is the first class of the child. May depend on {@code
- * output}, {@code code}, {@code api.error}, {@code credential}, slf4j and Jackson. Knows nothing of how questions arrive.
+ * output}, {@code code}, {@code launch}, {@code api.error}, {@code credential}, slf4j and Jackson. Knows nothing of how questions arrive.
  *
  * <p>Concurrency: a job's state is guarded by its own lock; a platform thread for each running driver reads what it prints, a virtual one waits for its end.
  *

@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.code.ClassVersion;
 import io.mobula.code.Manifest;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,6 +53,24 @@ class DriverCommandTest {
         assertEquals(
                 List.of(DriverMain.class.getName(), "com.acme.Main", "--epochs", "1 0"),
                 driver.command().subList(at + 2, driver.command().size()));
+    }
+
+    @Test
+    void aDriverGetsTheCacheUnlessItHasOtherVersionsOfTheNodesClasses(@TempDir Path dist) throws IOException {
+        Path library = Files.createDirectory(dist.resolve("lib")).resolve("node.jar");
+        Jars.compile(library, Optional.empty(), Map.of("Json", "class Json {}"));
+        Path thin = Jars.compile(dist.resolve("thin.jar"), Optional.empty(), Map.of("App", "class App {}"));
+        Path own = Jars.compile(dist.resolve("own.jar"), Optional.empty(), Map.of("Json", "class Json { int a; }"));
+        String cache = "-XX:AOTCache=" + Files.createFile(dist.resolve("mobula-program.aot"));
+        var node = new DriverCommand.Node(NODE.java(), library.toString(), Map.of(), Map.of(), 2);
+
+        List<String> fast = DriverCommand.of(node, "job-1", JOB, List.of(thin), dist, 64L << 20)
+                .command();
+        List<String> plain = DriverCommand.of(node, "job-1", JOB, List.of(own), dist, 64L << 20)
+                .command();
+
+        assertTrue(fast.containsAll(List.of(cache, library + File.pathSeparator + thin)), fast::toString);
+        assertTrue(plain.contains(own + File.pathSeparator + library) && !plain.contains(cache), plain::toString);
     }
 
     @Test

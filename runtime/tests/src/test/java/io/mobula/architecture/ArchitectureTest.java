@@ -201,6 +201,7 @@ class ArchitectureTest {
                 new Wall("link", List.of("session")),
                 new Wall("cli", List.of("core", "call", "wire", "code")),
                 new Wall("apirelay", List.of("core", "control", "attach", "node", "boot")),
+                new Wall("launch", List.of("core", "session", "cli", "submit", "attach", "node", "boot")),
                 new Wall("submit", List.of("attach", "control")),
                 new Wall("attach", List.of("driver", "node", "boot")),
                 new Wall("watch", List.of("session", "attach", "driver", "node", "control", "boot")),
@@ -268,6 +269,7 @@ class ArchitectureTest {
                 .that()
                 .resideInAPackage("io.mobula..")
                 .and(not(resideInAnyPackage("io.mobula.cli..", "io.mobula.examples..", "io.mobula.bench..")))
+                .and(not(simpleName("Launcher"))) // is the command `mobula run`
                 .and(not(simpleName("ProcessStreams"))) // prints the output of tasks in their driver
                 .and(not(simpleName("OutputTap"))) // wraps the streams and prints nothing itself
                 .should()

@@ -175,7 +175,7 @@ public final class ClassPathScan {
     }
 
     /** The class path in a jar's own manifest. */
-    private static List<Path> namedInManifest(Path jar) {
+    public static List<Path> namedInManifest(Path jar) {
         try (var file = new ZipFile(jar.toFile())) {
             Optional<String> classPath = MainAttributes.find(file, Attributes.Name.CLASS_PATH);
             if (classPath.isEmpty()) return List.of();

@@ -1,5 +1,6 @@
 package io.mobula.code;
 
+import io.mobula.system.UserCache;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,16 +46,9 @@ final class FileFacts {
         return new FileFacts(Optional.of(file), isValid);
     }
 
-    /** The facts with this name in the user's cache folder: {@code XDG_CACHE_HOME}, else {@code ~/.cache}. */
+    /** The facts with this name in the {@link UserCache}. */
     static FileFacts ofThisUser(String name, Predicate<String> isValid) {
-        Optional<Path> cache = Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-                .filter(folder -> !folder.isEmpty())
-                .map(Path::of)
-                .or(() -> Optional.ofNullable(System.getProperty("user.home")).map(home -> Path.of(home, ".cache")));
-        return new FileFacts(
-                cache.filter(Path::isAbsolute)
-                        .map(folder -> folder.resolve("mobula").resolve(name)),
-                isValid);
+        return new FileFacts(UserCache.folder().map(folder -> folder.resolve(name)), isValid);
     }
 
     /** The fact about the file. It is read only if the file has changed since the last time. */

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * Detects whether a file has changed since it was last read. Writing to the file, replacing it or resetting its
  * modification time all change its change time.
  */
-final class FileStamp {
+public final class FileStamp {
     /**
      * The age at which a file's stamp is reliable. Systems record times in steps of some milliseconds, so a younger
      * file could change again within the same step.
@@ -22,7 +22,7 @@ final class FileStamp {
     private FileStamp() {}
 
     /** The file's size, change time and inode as one word. Empty if the system has no change time, or if the file has just changed. */
-    static Optional<String> of(Path file) throws IOException {
+    public static Optional<String> of(Path file) throws IOException {
         try {
             Map<String, Object> now = Files.readAttributes(file, "unix:size,ctime,ino");
             FileTime changed = (FileTime) now.get("ctime");

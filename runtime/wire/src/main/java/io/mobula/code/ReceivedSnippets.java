@@ -1,13 +1,6 @@
 package io.mobula.code;
 
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
-import java.net.MalformedURLException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.net.URL;
-import java.net.URLConnection;
-import java.net.URLStreamHandler;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -92,32 +85,6 @@ final class ReceivedSnippets implements Snippets {
     @Nullable
     URL resource(String path) {
         Optional<SnippetClass> type = find(path.replaceFirst("\\.class$", "").replace('/', '.'));
-        if (type.isEmpty()) return null;
-        try {
-            return URL.of(new URI("jshell", null, "/" + path, null), new ClassFileHandler(type.get()));
-        } catch (URISyntaxException | MalformedURLException notAName) {
-            return null;
-        }
-    }
-
-    private static final class ClassFileHandler extends URLStreamHandler {
-        private final SnippetClass type;
-
-        ClassFileHandler(SnippetClass type) {
-            this.type = type;
-        }
-
-        @Override
-        protected URLConnection openConnection(URL address) {
-            return new URLConnection(address) {
-                @Override
-                public void connect() {}
-
-                @Override
-                public InputStream getInputStream() {
-                    return new ByteArrayInputStream(type.bytes());
-                }
-            };
-        }
+        return type.isEmpty() ? null : MemoryUrl.of("jshell", path, type.get().bytes());
     }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * found; compile such a program first.
  */
 final class SourceLaunch {
-    private static final String SOURCE_FILE = "jdk.launcher.sourcefile";
+    static final String SOURCE_FILE = "jdk.launcher.sourcefile";
 
     private final ClassLoader launcher;
     private final ClassLoader beneath;
@@ -42,6 +42,8 @@ final class SourceLaunch {
     /** The program's classes as a jar. Empty unless it was launched from source and this thread runs its code. */
     static Optional<byte[]> jar() throws IOException {
         if (!isRunning()) return Optional.empty();
+        Optional<SortedMap<String, byte[]>> compiled = SourceLoader.classesOfThisJvm();
+        if (compiled.isPresent()) return Optional.of(jar(compiled.get()));
         Set<Class<?>> roots = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
                         .filter(SourceLaunch::isLaunched)
@@ -68,6 +70,10 @@ final class SourceLaunch {
             classes.put(name + ".class", bytes.get());
             for (String next : named(bytes.get())) if (seen.add(next)) waiting.add(next);
         }
+        return jar(classes);
+    }
+
+    private static byte[] jar(SortedMap<String, byte[]> classes) throws IOException {
         var jar = new ByteArrayOutputStream();
         try (var writer = new PlainJarWriter(jar)) {
             for (var entry : classes.entrySet()) writer.add(entry.getKey(), entry.getValue());

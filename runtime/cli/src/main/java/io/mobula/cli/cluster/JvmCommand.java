@@ -22,6 +22,7 @@ public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, L
     /** The AOT cache for a kind of process. Each kind has its own, because the JVM loads every class of the cache at the start. */
     public enum Cache {
         COMMAND("mobula-command.aot"),
+        PROGRAM("mobula-program.aot"),
         NODE("mobula-node.aot");
 
         private final String file;

@@ -1,4 +1,4 @@
-package io.mobula.submit;
+package io.mobula.launch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,4 +1,4 @@
-package io.mobula.submit;
+package io.mobula.launch;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -11,7 +11,7 @@ import java.util.Optional;
  * Finds and runs a program's main method as the Java launcher does: {@code main(String[])} before {@code main()},
  * static or not, but not private.
  */
-final class MainMethod {
+public final class MainMethod {
     private final Class<?> named;
     private final Method method;
 
@@ -21,7 +21,7 @@ final class MainMethod {
         this.method = method;
     }
 
-    static MainMethod of(Class<?> type) throws NoSuchMethodException {
+    public static MainMethod of(Class<?> type) throws NoSuchMethodException {
         return new MainMethod(
                 type,
                 find(type, String[].class)
@@ -48,7 +48,7 @@ final class MainMethod {
     }
 
     /** Runs the method. Its exceptions are thrown without the stack frames of this launcher. */
-    void run(String[] arguments) throws Throwable {
+    public void run(String[] arguments) throws Throwable {
         try {
             method.setAccessible(true);
             Object[] values = method.getParameterCount() == 0 ? new Object[0] : new Object[] {arguments};
