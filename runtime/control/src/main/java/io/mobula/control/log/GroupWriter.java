@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -38,7 +39,10 @@ final class GroupWriter {
         this.description = description;
     }
 
-    /** Completes with the state machine's answer, once the entry is on the disks of a majority and applied here. */
+    /**
+     * Completes with the state machine's answer, once the entry is on the disks of a majority and applied here. The calling
+     * thread must not be interrupted, because Ratis would close the group.
+     */
     CompletableFuture<byte[]> append(byte[] entry) {
         var request = RaftClientRequest.newBuilder()
                 .setClientId(client)
@@ -51,8 +55,9 @@ final class GroupWriter {
         health.submitted(System.nanoTime());
         CompletableFuture<RaftClientReply> reply;
         try {
-            reply = server.submitClientRequestAsync(request);
-        } catch (IOException e) {
+            // The server's own method would pass the request to another thread, and block this one meanwhile.
+            reply = ((RaftClientAsynchronousProtocol) server.getDivision(group)).submitClientRequestAsync(request);
+        } catch (IOException | RuntimeException e) {
             reply = CompletableFuture.failedFuture(e);
         }
         return reply.whenComplete((_, _) -> health.answered(System.nanoTime()))

@@ -65,6 +65,7 @@ final class RatisSettings {
         GrpcConfigKeys.Server.setPort(properties, settings.port());
         GrpcConfigKeys.Server.setBossGroupSize(properties, 1);
         GrpcConfigKeys.Server.setWorkerGroupSize(properties, 1);
+        GrpcConfigKeys.Client.setWorkerGroupSize(properties, 1);
 
         boolean founds = start == LogSettings.Start.FOUND;
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, ELECTION_MIN);
@@ -76,6 +77,14 @@ final class RatisSettings {
         RaftServerConfigKeys.setStagingTimeout(properties, STAGING);
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
         RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
+
+        // Ratis would follow each entry with one that records its commit: a second forced write on every replica.
+        // Without it, followers hear of a commit with the next entry or heartbeat.
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
+        // A follower queues entries on the thread that has received them, instead of passing them through two pools.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
+        // No pause between two messages to a follower. Entries that arrive during a forced write still share the next.
+        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
 
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SEGMENT);
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, PREALLOCATED);
