@@ -34,6 +34,7 @@ class KilledCommandProcessIT {
 
     /** Takes the folder of the trace. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
+        Command.of("true").call(); // its watchdog gets the next command
         Command.of("sh", "-c", SCRIPT, arguments[0]).call();
     }
 
@@ -60,7 +61,7 @@ class KilledCommandProcessIT {
     }
 
     @Test
-    void theWatchdogEndsWithItsCommand() throws Exception {
+    void theWatchdogEndsWhenNoCommandFollows() throws Exception {
         assertEquals("", Command.of("true").call().text());
         Trace.until(() -> ProcessHandle.current()
                 .children()

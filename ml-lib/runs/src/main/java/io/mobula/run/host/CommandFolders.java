@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The temporary folder in which all JVMs of one user run their commands. The folder of each command is named after the
@@ -21,13 +22,15 @@ import java.util.stream.Stream;
 record CommandFolders(Path root) {
     private static final Pattern NAME = Pattern.compile("(\\d{1,18})-\\p{XDigit}+-(\\d{1,18})");
     private static final Duration POLL = Duration.ofMillis(20);
+    private static volatile @Nullable Object knownUser;
 
     /** Creates the folder if it is missing. Refuses one that another user has prepared. */
     static CommandFolders ofUser() throws IOException {
         Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
         if (!temporary.getFileSystem().supportedFileAttributeViews().contains("unix"))
             return new CommandFolders(Files.createDirectories(temporary.resolve("mobula-commands")));
-        Object user = userId();
+        Object user = knownUser == null ? userId() : knownUser;
+        knownUser = user;
         Path root = temporary.resolve("mobula-commands-" + user);
         try {
             Files.createDirectory(
@@ -53,9 +56,9 @@ record CommandFolders(Path root) {
         }
     }
 
-    /** The folder of a command of this JVM, without the process id of its watchdog. */
-    Path prefix(String id) {
-        return root.resolve(ProcessHandle.current().pid() + "-" + id);
+    /** The beginning of the folders of this JVM's commands. An id and the process id of the watchdog follow. */
+    String prefix() {
+        return root.resolve(ProcessHandle.current().pid() + "-").toString();
     }
 
     /** Waits for the watchdogs that have lost their JVM, so that a new attempt does not run beside the programs they kill. */

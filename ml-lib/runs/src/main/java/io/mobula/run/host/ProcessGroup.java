@@ -38,6 +38,8 @@ public final class ProcessGroup implements AutoCloseable {
     /** Null before the start and after the end. */
     private @Nullable Process program;
 
+    private long startedNanos;
+
     private ProcessGroup(Launcher launcher, String variable, Path folder, Optional<Watchdog> watchdog) {
         this.launcher = launcher;
         this.variable = variable;
@@ -54,16 +56,15 @@ public final class ProcessGroup implements AutoCloseable {
         var folders = CommandFolders.ofUser();
         folders.awaitOrphans(KILL_LIMIT);
         String id = UUID.randomUUID().toString().replace("-", "").substring(0, 12);
-        String variable = "MOBULA_COMMAND_" + id; // a name of its own, so that nested commands keep the outer one
-        Path prefix = folders.prefix(id);
         Optional<Watchdog> watchdog = Files.isExecutable(Launcher.SHELL)
-                ? Optional.of(Watchdog.start(launcher, listing, variable, prefix))
+                ? Optional.of(Watchdog.of(id, launcher, listing, folders.prefix()))
                 : Optional.empty();
         try {
-            Path folder = Path.of(prefix + "-" + watchdog.map(Watchdog::pid).orElse(0L));
-            return new ProcessGroup(launcher, variable, Files.createDirectory(folder), watchdog);
+            Path folder = Path.of(
+                    folders.prefix() + id + "-" + watchdog.map(Watchdog::pid).orElse(0L));
+            return new ProcessGroup(launcher, Watchdog.VARIABLE + id, Files.createDirectory(folder), watchdog);
         } catch (IOException failure) {
-            watchdog.ifPresent(Watchdog::close);
+            watchdog.ifPresent(Watchdog::release);
             throw failure;
         }
     }
@@ -88,6 +89,7 @@ public final class ProcessGroup implements AutoCloseable {
         launcher.prepare(builder, folder.resolve("launch.sh"));
         var pipeline = new ArrayList<>(List.of(builder));
         pipeline.addAll(List.of(readers));
+        startedNanos = System.nanoTime();
         List<Process> started = ProcessBuilder.startPipeline(pipeline);
         program = started.getFirst();
         if (watchdog.isPresent()) watchdog.get().watch(started.getFirst());
@@ -108,6 +110,7 @@ public final class ProcessGroup implements AutoCloseable {
         Process leader = program;
         if (leader == null) return false;
         program = null;
+        if (!leader.isAlive() && NewProcesses.excludeMembers(leader.pid(), variable, startedNanos)) return false;
         ENDING.add(Thread.currentThread());
         boolean interrupted = false;
         try {
@@ -146,7 +149,7 @@ public final class ProcessGroup implements AutoCloseable {
             end();
         } finally {
             CommandFolders.delete(folder);
-            watchdog.ifPresent(Watchdog::close);
+            watchdog.ifPresent(Watchdog::release);
         }
     }
 }

@@ -7,14 +7,19 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
- * A shell process that finds and signals the processes of one command. It reads its orders from a pipe, which the
- * operating system closes after any death of this JVM; it then kills the processes and deletes their folder.
+ * A shell process that finds and signals the processes of one command at a time. It reads its orders from a pipe, which
+ * the operating system closes after any death of this JVM; it then kills the processes and deletes their folder.
  */
-final class Watchdog implements AutoCloseable {
+final class Watchdog {
     /** The way to list processes. */
     enum Listing {
         PROC,
@@ -23,20 +28,30 @@ final class Watchdog implements AutoCloseable {
         static final Listing OF_MACHINE = Files.isReadable(Path.of("/proc/self/stat")) ? PROC : PS;
     }
 
+    /** The name of a command's variable is this and its id, so that nested commands keep the outer variable. */
+    static final String VARIABLE = "MOBULA_COMMAND_";
+
+    /** A watchdog waits this long for another command, because it takes longer to start than many a program. */
+    private static final Duration IDLE_LIMIT = Duration.ofSeconds(1);
+
+    /** The watchdogs without a command. The last one has become idle last. */
+    private static final Deque<Watchdog> IDLE = new ArrayDeque<>();
+
     /**
-     * Reads the program's process id, and then names of signals. It answers each with the processes that were left.
+     * Reads the id of a command, the process id of its program, and names of signals. It answers each signal with the
+     * processes that were left. An empty id means that there is no command.
      *
      * <p>A process belongs to the command if its parent, its group or its session does, or if it has the command's
      * variable. A zombie counts only while it has further threads, which still hold its files and locks.
      */
     private static final String SCRIPT = """
             trap '' HUP INT TERM PIPE
-            listing=$1 variable=$2 folder=$3-$$ members=
+            listing=$1 variable=$2 prefix=$3 id=
             list() {
               if [ "$listing" = PROC ]; then
                 grep -lsE -e "^($1) .*\\) ([^Z] |Z ([-0-9]+ ){16}([2-9]|[0-9]{2,}) )" \\
                   -e "\\) [^Z] ([0-9]+ ){0,2}($1) " /proc/[0-9]*/stat
-                grep -lsF "$variable=" /proc/[0-9]*/environ
+                grep -lsF "$variable$id=" /proc/[0-9]*/environ
               else
                 ps -A -o pid= -o ppid= -o pgid= -o stat= | sed -nE -e '/Z/d' -e "/(^| )($1) /s/^ *([0-9]+).*/\\1/p"
               fi
@@ -54,38 +69,63 @@ final class Watchdog implements AutoCloseable {
               done
               if [ -n "$members" ]; then kill -"$1" $members; else leader=; fi
             }
-            read -r leader
-            while read -r signal; do send "$signal"; echo $members; done
+            while read -r order value; do
+              case $order in
+                command) id=$value leader= members= ;;
+                program) leader=$value ;;
+                signal) send "$value"; echo $members ;;
+              esac
+            done
+            [ -n "$id" ] || exit
             tries=0
             while send KILL; [ -n "$members" ] && [ $((tries += 1)) -lt 600 ]; do sleep 0.1; done
-            rm -rf -- "$folder"
+            rm -rf -- "$prefix$id-$$"
             """;
 
+    private final List<String> words;
     private final Process shell;
 
-    private Watchdog(Process shell) {
-        this.shell = shell;
+    /** The number of commands that this watchdog has ended. Guarded by {@link #IDLE}. */
+    private long commands;
+
+    private Watchdog(List<String> words) throws IOException {
+        this.words = words;
+        var builder = new ProcessBuilder(words).redirectError(Redirect.DISCARD);
+        builder.environment().put("LC_ALL", "C");
+        builder.environment().merge("PATH", "/usr/bin:/bin", (own, usual) -> usual + ":" + own);
+        this.shell = builder.start();
     }
 
     /**
-     * Starts a watchdog in a session of its own, so that it survives a signal to the group of this JVM.
+     * Gives a command to an idle watchdog or to a new one. Each has a session of its own, so that it survives a signal
+     * to the group of this JVM.
      *
-     * @param variable the name of a variable that only the command's processes have
-     * @param folderPrefix the folder to delete, without the hyphen and the watchdog's process id at its end
+     * @param folderPrefix the folder to delete is this, the id, a hyphen and the watchdog's process id
      */
-    static Watchdog start(Launcher launcher, Listing listing, String variable, Path folderPrefix) throws IOException {
-        List<String> words = List.of(
+    static Watchdog of(String id, Launcher launcher, Listing listing, String folderPrefix) throws IOException {
+        List<String> words = launcher.words(List.of(
                 Launcher.SHELL.toString(),
                 "-c",
                 SCRIPT,
                 ProcessTrees.WATCHDOG,
                 listing.name(),
-                variable,
-                folderPrefix.toString());
-        var builder = new ProcessBuilder(launcher.words(words)).redirectError(Redirect.DISCARD);
-        builder.environment().put("LC_ALL", "C");
-        builder.environment().merge("PATH", "/usr/bin:/bin", (own, usual) -> usual + ":" + own);
-        return new Watchdog(builder.start());
+                VARIABLE,
+                folderPrefix));
+        Optional<Watchdog> idle = takeIdle(words);
+        if (idle.isPresent() && idle.get().trySend("command " + id)) return idle.get();
+        var started = new Watchdog(words);
+        started.send("command " + id);
+        return started;
+    }
+
+    private static Optional<Watchdog> takeIdle(List<String> words) {
+        synchronized (IDLE) {
+            Optional<Watchdog> found = IDLE.reversed().stream()
+                    .filter(one -> one.words.equals(words))
+                    .findFirst();
+            found.ifPresent(IDLE::removeLastOccurrence);
+            return found;
+        }
     }
 
     long pid() {
@@ -93,7 +133,7 @@ final class Watchdog implements AutoCloseable {
     }
 
     void watch(Process program) throws IOException {
-        send(Long.toString(program.pid()));
+        send("program " + program.pid());
     }
 
     /**
@@ -102,7 +142,7 @@ final class Watchdog implements AutoCloseable {
      */
     Optional<String> signal(String name) {
         try {
-            send(name);
+            send("signal " + name);
             return Optional.ofNullable(shell.inputReader(US_ASCII).readLine());
         } catch (IOException killed) {
             return Optional.empty();
@@ -114,9 +154,31 @@ final class Watchdog implements AutoCloseable {
         shell.getOutputStream().flush();
     }
 
-    /** Kills the watchdog before its pipe is closed, so it does nothing more. */
-    @Override
-    public void close() {
+    /** Returns false if the watchdog was killed. */
+    private boolean trySend(String line) {
+        try {
+            send(line);
+            return true;
+        } catch (IOException killed) {
+            return false;
+        }
+    }
+
+    /** Makes the watchdog forget its command, and offers it to the next one. */
+    void release() {
+        if (!trySend("command")) return;
+        synchronized (IDLE) {
+            long ended = ++commands;
+            IDLE.addLast(this);
+            CompletableFuture.delayedExecutor(IDLE_LIMIT.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+                    .execute(() -> endIfIdleSince(ended));
+        }
+    }
+
+    private void endIfIdleSince(long command) {
+        synchronized (IDLE) {
+            if (commands != command || !IDLE.remove(this)) return;
+        }
         shell.destroyForcibly();
     }
 }

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledOnOs({OS.LINUX, OS.MAC})
 class ProcessGroupTest {
@@ -46,6 +48,28 @@ class ProcessGroupTest {
         Optional<Launcher> perl = Launcher.withPerl();
         assumeTrue(perl.isPresent() && Launcher.find("ps").isPresent());
         assertAllEnd(ProcessGroup.open(perl.get(), Watchdog.Listing.PS), FAMILY, 3);
+    }
+
+    /** These programs end so soon that only the newest processes of the machine are examined at first. */
+    @ParameterizedTest
+    @ValueSource(strings = {"sleep", "env -i sleep", "setsid sleep"})
+    @EnabledOnOs(OS.LINUX)
+    void endsTheOnlyOrphanOfAShortProgram(String orphan) throws Exception {
+        assertAllEnd(ProcessGroup.open(), "(" + orphan + " 600 & echo $! >>\"$0/trace\")", 1);
+    }
+
+    @Test
+    void aWatchdogThatWasKilledWhileItWasIdleIsReplaced() throws Exception {
+        Path used;
+        try (ProcessGroup first = ProcessGroup.open()) {
+            used = first.folder();
+        }
+        long watchdog = Long.parseLong(used.toString().replaceFirst(".*-", ""));
+        ProcessHandle.of(watchdog).ifPresent(shell -> {
+            shell.destroyForcibly();
+            shell.onExit().join();
+        });
+        assertAllEnd(ProcessGroup.open(), "(sleep 600 & echo $! >>\"$0/trace\")", 1);
     }
 
     private void assertAllEnd(ProcessGroup opened, String script, int count) throws Exception {
