@@ -23,6 +23,12 @@ public interface Journal {
     /** The version of a stream that does not exist. */
     long ABSENT = 0;
 
+    /** A page with fewer streams or records than this, and fewer than {@link #PAGE_BYTES}, is the last one. */
+    int PAGE_ITEMS = 2_000;
+
+    /** The size from which a page may end: that of its records, or of its streams' names and headers. */
+    int PAGE_BYTES = 1 << 20;
+
     /**
      * The state of a stream.
      *
@@ -97,9 +103,16 @@ public interface Journal {
 
     /** Passes each stream whose name begins with the prefix to the action, in the order of their names. */
     default void forEach(String prefix, Consumer<Stream> action) {
-        for (var page = list(prefix, "");
-                !page.isEmpty();
-                page = list(prefix, page.getLast().name())) page.forEach(action);
+        for (String after = ""; ; ) {
+            List<Stream> page = list(prefix, after);
+            long bytes = 0;
+            for (Stream stream : page) {
+                bytes += stream.name.length() + stream.header.length;
+                action.accept(stream);
+            }
+            if (page.size() < PAGE_ITEMS && bytes < PAGE_BYTES) return;
+            after = page.getLast().name();
+        }
     }
 
     /** All streams whose names begin with the prefix, in the order of their names. */

@@ -336,10 +336,10 @@ public final class Run<O extends @Nullable Object> {
 
     private Ending awaitEnding(long limitNanos) {
         long startNanos = System.nanoTime();
+        RunStore later = store.monotonic(); // its reads are at least as new as the first one
 
-        while (true) {
-            Stored run = stored();
-            Optional<Ending> ending = run.summary().state().hasEnded() ? store.ending(id) : Optional.empty();
+        for (Stored run = stored(); ; run = later.find(id).orElseGet(this::stored)) {
+            Optional<Ending> ending = run.summary().state().hasEnded() ? later.ending(id) : Optional.empty();
             if (ending.isPresent()) return ending.get();
             if (code.isPresent() && client.isOrphaned(run.summary())) continued();
             else waits.logNote(run.summary());
@@ -353,6 +353,12 @@ public final class Run<O extends @Nullable Object> {
     }
 
     private void command(RunCommand command, String action) {
+        // The write expects the summary, so an outdated one does no harm. Only a refusal needs the newest.
+        Optional<Stored> live = store.monotonic()
+                .find(id)
+                .filter(run -> !run.summary().state().hasEnded() && !AttachedRuns.isAttached(run.summary()));
+        if (live.isPresent()
+                && client.tryChange(live.get(), new Change(live.get().summary(), List.of(command)))) return;
         change(run -> {
             if (run.summary().state().hasEnded()) throw refusal(run, action, "");
             return new Change(run.summary(), List.of(command));

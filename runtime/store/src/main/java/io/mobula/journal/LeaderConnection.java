@@ -102,7 +102,7 @@ final class LeaderConnection implements AutoCloseable {
         open.put(id, request);
         var _ = request.answer().whenComplete((_, _) -> remove(id));
         if (accepted != null) accepted.send(request.message());
-        if (!running) Threads.virtual("journal-client").start(this::run);
+        if (!running) Threads.startForSocket("journal-client", this::run);
         running = true;
         return request.answer();
     }

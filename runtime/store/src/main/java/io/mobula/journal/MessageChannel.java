@@ -45,8 +45,7 @@ final class MessageChannel implements AutoCloseable {
 
     MessageChannel(ByteChannel channel) {
         this.channel = channel;
-        writer = Threads.virtual("journal-sender").unstarted(this::writeAll);
-        writer.start();
+        writer = Threads.startForSocket("journal-sender", this::writeAll);
     }
 
     void send(Supplier<Message> message) {
@@ -69,7 +68,7 @@ final class MessageChannel implements AutoCloseable {
         } catch (IOException | InterruptedException e) {
             LOG.debug("A connection of the journal has ended: {}", e.toString());
         } finally {
-            close();
+            closeChannel();
         }
     }
 
@@ -97,6 +96,10 @@ final class MessageChannel implements AutoCloseable {
     @Override
     public void close() {
         writer.interrupt();
+        closeChannel();
+    }
+
+    private void closeChannel() {
         try {
             channel.close();
         } catch (IOException e) {

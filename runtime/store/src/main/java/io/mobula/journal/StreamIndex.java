@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The streams of a journal, with the positions of their items. It is the sum of all frames. Not thread-safe. */
 final class StreamIndex {
-    static final int PAGE_BYTES = 1 << 20;
-    static final int PAGE_ITEMS = 2_000;
+    static final int PAGE_BYTES = Journal.PAGE_BYTES;
+    static final int PAGE_ITEMS = Journal.PAGE_ITEMS;
     /** The most streams that one search for changes examines. Commits wait meanwhile. */
     private static final int MOST_EXAMINED = 20_000;
     /** A prefix gets a {@link VersionOrder} when a search has examined this many of its streams. */

@@ -180,7 +180,22 @@ public abstract class JournalContract {
         for (var page = other().list(a, ""); !page.isEmpty(); page = other().list(a, listed.getLast()))
             page.forEach(stream -> listed.add(stream.name()));
         assertEquals(names, listed);
+        assertEquals(
+                names, other().listAll(a).stream().map(Journal.Stream::name).toList());
         assertEquals(b, other().list(b, "").getFirst().name());
+    }
+
+    /** Readers save a request by taking a page that is not full for the last one. */
+    @Test
+    void aPageEndsEarlyOnlyWhenItIsFull() {
+        var large = new Transaction();
+        for (String n : numbers(30)) large.append(b, new byte[50_000]).setHeader(a + n, new byte[50_000]);
+        commit(large);
+
+        int full = Math.ceilDiv(Journal.PAGE_BYTES, 50_000);
+        assertEquals(full, other().read(b, 0).size());
+        assertEquals(full, other().list(a, "").size());
+        assertEquals(30, other().listAll(a).size());
     }
 
     @Test

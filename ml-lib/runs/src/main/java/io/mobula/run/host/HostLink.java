@@ -148,7 +148,7 @@ final class HostLink {
     }
 
     private void warn(RuntimeException failure) {
-        if (detached || failure.getCause() instanceof ActorException) return; // the steps that are lost report a death
+        if (detached || failure instanceof ActorException) return; // the steps that are lost report a death
         LOG.warn("Steps cannot run on node {} at the moment", node, failure);
     }
 
@@ -157,7 +157,7 @@ final class HostLink {
         calls.add(answer);
         try {
             if (detached) answer.cancel();
-            return answer.toCompletableFuture().join();
+            return answer.get();
         } finally {
             calls.remove(answer);
         }

@@ -30,6 +30,11 @@ public record RunStore(Journal journal) {
         }
     }
 
+    /** The same store with the cheaper reads of {@link Journal#monotonic}. */
+    public RunStore monotonic() {
+        return new RunStore(journal.monotonic());
+    }
+
     public Optional<Stored> find(String id) {
         return journal.find(Streams.RUN.of(id)).map(RunStore::stored);
     }
@@ -180,12 +185,16 @@ public record RunStore(Journal journal) {
     /** Reads a stream from this record on, and returns the index of the next record. */
     @CanIgnoreReturnValue
     public long read(String stream, long from, Consumer<byte[]> each) {
-        long next = from;
-        for (var page = journal.read(stream, next); !page.isEmpty(); page = journal.read(stream, next)) {
-            page.forEach(each);
+        for (long next = from; ; ) {
+            List<byte[]> page = journal.read(stream, next);
+            long bytes = 0;
+            for (byte[] record : page) {
+                bytes += record.length;
+                each.accept(record);
+            }
             next += page.size();
+            if (page.size() < Journal.PAGE_ITEMS && bytes < Journal.PAGE_BYTES) return next;
         }
-        return next;
     }
 
     public static Stored stored(Journal.Stream stream) {
