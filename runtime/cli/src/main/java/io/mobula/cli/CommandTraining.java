@@ -33,6 +33,6 @@ public final class CommandTraining {
     private static void run(String[] command) {
         Console console = Console.system(System.getenv());
         int code = Main.run(Services.installed(), console, command);
-        console.line("`%s` has ended with exit code %d".formatted(command[0], code));
+        console.line("%s has ended with exit code %d".formatted(command[0], code));
     }
 }
