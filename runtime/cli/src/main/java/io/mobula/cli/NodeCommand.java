@@ -47,8 +47,7 @@ final class NodeCommand extends Subcommand implements Callable<Integer> {
         var run = new NodeRun(services, console);
         if (commandFile.isEmpty()) return run.run(chosen, overrides, lifetime);
         // This JVM has the flags for short commands. The `mobula` script replaces it by a JVM with the flags for nodes.
-        List<String> command = JvmCommand.node(
-                        NodeRun.settings(chosen, overrides).node())
+        List<String> command = JvmCommand.node(NodeRun.settings(chosen, overrides))
                 .running(NodeMain.class.getName(), NodeMain.arguments(chosen, overrides, lifetime));
         Files.writeString(commandFile.get(), String.join("\0", command) + "\0");
         return Main.OK;

@@ -1,6 +1,7 @@
 package io.mobula.apirelay;
 
 import io.mobula.config.ApiConfig;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.net.Inet6Address;
@@ -15,11 +16,10 @@ import java.util.OptionalInt;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Accepts connections on the port of the control API, and relays each to the {@link ServerProcess}. */
 public final class ApiListener implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ApiListener.class);
+    private static final Logger LOG = LazyLogger.of(ApiListener.class);
 
     /** Further connections wait in the operating system's queue. */
     private static final int MOST_CONNECTIONS = 1_024;

@@ -1,5 +1,6 @@
 package io.mobula.apirelay;
 
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The JVM of the control API's server. It starts when a connection needs it, also after it has died, and ends when its
@@ -27,7 +27,7 @@ public final class ServerProcess implements AutoCloseable {
     public static final int IN_CHARGE = '1';
 
     private static final int NOT_IN_CHARGE = '0';
-    private static final Logger LOG = LoggerFactory.getLogger(ServerProcess.class);
+    private static final Logger LOG = LazyLogger.of(ServerProcess.class);
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(3);

@@ -147,7 +147,7 @@ final class AttachCodec {
         if (start.jobShare().isCapped()) proto.setQuota(start.jobShare().quota());
         proto.addAllCode(code(start.code()));
         ClassVersion newest = start.newest();
-        if (!newest.equals(ClassVersion.NONE)) {
+        if (newest.major() > 0) {
             proto.setNewestClass(ClassVersionProto.newBuilder()
                     .setName(newest.name())
                     .setMajor(newest.major())

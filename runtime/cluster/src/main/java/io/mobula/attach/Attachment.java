@@ -23,6 +23,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +37,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A driver's membership in a cluster: its identity, the events of the control log, and the home node that represents
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Attachment implements AutoCloseable {
     private static final Duration GOODBYE_TIMEOUT = Duration.ofSeconds(2);
-    private static final Logger LOG = LoggerFactory.getLogger(Attachment.class);
+    private static final Logger LOG = LazyLogger.of(Attachment.class);
 
     private final Access access;
     private final JobRequest job;

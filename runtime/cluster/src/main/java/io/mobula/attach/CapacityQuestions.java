@@ -10,6 +10,7 @@ import io.mobula.core.waiting.JobNote;
 import io.mobula.core.waiting.ResourceUsers;
 import io.mobula.core.waiting.RunningTasks;
 import io.mobula.session.capacity.NodeQuestions;
+import io.mobula.system.LazyLogger;
 import io.mobula.watch.WatchAnswer;
 import io.mobula.watch.WatchAsk;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks nodes about the use of their resources. Each question has its own short connection, so that a late answer cannot
@@ -38,7 +38,7 @@ public record CapacityQuestions(
         Function<ClusterView.Node, Address> addresses)
         implements NodeQuestions {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final Logger LOG = LoggerFactory.getLogger(CapacityQuestions.class);
+    private static final Logger LOG = LazyLogger.of(CapacityQuestions.class);
 
     @Override
     public ResourceUsers occupants(Collection<ProcessId> nodes) {

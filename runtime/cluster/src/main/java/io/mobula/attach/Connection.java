@@ -1,5 +1,6 @@
 package io.mobula.attach;
 
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.EOFException;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends and receives messages over a blocking channel; each message is preceded by its length in four bytes. Sends
@@ -27,7 +27,7 @@ final class Connection implements AutoCloseable {
 
     private static final long LOOKS_PER_SILENCE = 8;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+    private static final Logger LOG = LazyLogger.of(Connection.class);
 
     private final ByteChannel channel;
     private final AttachTiming timing;

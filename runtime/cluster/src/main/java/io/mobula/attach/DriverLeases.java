@@ -9,6 +9,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.probe.LocalProcesses;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,7 +23,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The drivers that have this node as their home. The node confirms to the control log that they live, as long as it
@@ -34,7 +34,7 @@ public final class DriverLeases implements AutoCloseable {
     /** The interval of checks whether the process of a disconnected driver still runs. */
     private static final Duration LOOK_INTERVAL = Duration.ofMillis(50);
 
-    private static final Logger LOG = LoggerFactory.getLogger(DriverLeases.class);
+    private static final Logger LOG = LazyLogger.of(DriverLeases.class);
 
     private final ScheduledExecutorService scheduler = Threads.scheduler("mobula-driver-leases");
 

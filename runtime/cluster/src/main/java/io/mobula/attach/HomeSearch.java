@@ -3,6 +3,7 @@ package io.mobula.attach;
 import io.mobula.call.Address;
 import io.mobula.core.control.ClusterView;
 import io.mobula.probe.PortProbe;
+import io.mobula.system.LazyLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -10,7 +11,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A driver's search for a new home node. It tries all known nodes, again and again.
@@ -36,7 +36,7 @@ record HomeSearch(List<Address> given, String hostId, Duration grace) {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
 
-    private static final Logger LOG = LoggerFactory.getLogger(HomeSearch.class);
+    private static final Logger LOG = LazyLogger.of(HomeSearch.class);
 
     HomeSearch {
         given = List.copyOf(given);

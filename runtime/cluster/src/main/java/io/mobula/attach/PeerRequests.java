@@ -7,6 +7,7 @@ import io.mobula.call.PeerAddresses;
 import io.mobula.call.Purpose;
 import io.mobula.call.RejectedException;
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends requests to other processes of the cluster. All requests to one process share a connection, which is closed
@@ -33,7 +33,7 @@ final class PeerRequests implements AutoCloseable {
     private static final Duration DETOUR_AFTER = Duration.ofMillis(2_500);
 
     private static final Duration IDLE_LIMIT = Duration.ofSeconds(10);
-    private static final Logger LOG = LoggerFactory.getLogger(PeerRequests.class);
+    private static final Logger LOG = LazyLogger.of(PeerRequests.class);
 
     /** A connection that is open or being dialed. Its counters are guarded by the {@code PeerRequests}. */
     private static final class Shared {

@@ -18,6 +18,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.release.ThisRelease;
 import io.mobula.submit.SubmitAsk;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import io.mobula.watch.WatchAsk;
 import java.io.IOException;
@@ -32,7 +33,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The node's end of one attached connection: answers requests in order, and sends control events to processes that have
@@ -45,7 +45,7 @@ final class ServedConnection {
     /** The time that a leaving driver waits until the control log has recorded its end. */
     private static final Duration GOODBYE_LIMIT = Duration.ofSeconds(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(ServedConnection.class);
+    private static final Logger LOG = LazyLogger.of(ServedConnection.class);
 
     private final AttachServer.SharedServices services;
     private final Connection connection;

@@ -48,6 +48,7 @@ import io.mobula.store.ServedData;
 import io.mobula.store.StoreStats;
 import io.mobula.store.TransferLimits;
 import io.mobula.store.Transfers;
+import io.mobula.system.LazyLogger;
 import io.mobula.trace.TraceVariables;
 import io.mobula.watch.PendingRows;
 import io.mobula.watch.WatchAnswer;
@@ -61,11 +62,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A driver: this JVM, connected to a cluster. */
 public final class ClusterDriver implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterDriver.class);
+    private static final Logger LOG = LazyLogger.of(ClusterDriver.class);
     private static final Duration RETRY_LIMIT = Duration.ofMinutes(1);
     private static final Duration UPLOAD_LIMIT = Duration.ofMinutes(5);
 
@@ -249,7 +249,6 @@ public final class ClusterDriver implements AutoCloseable {
                 bulk.diedEarlier(earlier.processes());
             }
             case ControlEvent.Died died -> {
-                LOG.debug("{} is dead: {}", died.process(), died.detail());
                 links.died(died.process());
                 bulk.died(died.process());
                 store.freeAllOf(died.process());

@@ -3,6 +3,7 @@ package io.mobula.driver;
 import io.mobula.attach.Attachment;
 import io.mobula.attach.Listening;
 import io.mobula.output.Printed;
+import io.mobula.system.LazyLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Shows the output of a driver's tasks and actors, which its home passes on.
@@ -25,7 +25,7 @@ final class ClusterOutput implements AutoCloseable {
     /** The time that {@code close} waits for the last lines. */
     private static final Duration LAST_LIMIT = Duration.ofSeconds(3);
 
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterOutput.class);
+    private static final Logger LOG = LazyLogger.of(ClusterOutput.class);
 
     private final Attachment attachment;
     private final Optional<TaskLines> lines;

@@ -2,11 +2,11 @@ package io.mobula.driver;
 
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
+import io.mobula.system.LazyLogger;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Repeats attempts to connect that failed slowly, as they do on an overloaded machine. A quick failure is final: nobody
@@ -18,7 +18,7 @@ record ConnectRetry(Duration limit, LongSupplier nanoClock) {
     /** Shorter than every time after which a node or a program gives up a silent connection. */
     private static final Duration SLOW = Duration.ofSeconds(2);
 
-    private static final Logger LOG = LoggerFactory.getLogger(ConnectRetry.class);
+    private static final Logger LOG = LazyLogger.of(ConnectRetry.class);
 
     <T> T run(Supplier<T> attempt) {
         long firstNanos = nanoClock.getAsLong();

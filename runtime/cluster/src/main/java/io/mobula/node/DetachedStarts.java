@@ -8,6 +8,7 @@ import io.mobula.core.directory.DirectoryRequest.BundleReserved;
 import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.directory.OwnProcess;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Follows the processes of detached actors until they are ready. It reads their secrets, repeats a start that failed
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DetachedStarts implements AutoCloseable {
     private static final Duration AGAIN_AFTER = Duration.ofSeconds(1);
-    private static final Logger LOG = LoggerFactory.getLogger(DetachedStarts.class);
+    private static final Logger LOG = LazyLogger.of(DetachedStarts.class);
 
     /** Secrets are read on these threads, because a read waits for the control nodes. */
     private static final Executor THREADS =

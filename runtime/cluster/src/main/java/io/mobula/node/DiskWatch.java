@@ -1,6 +1,7 @@
 package io.mobula.node;
 
 import io.mobula.config.MobulaConfig;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import io.mobula.watch.EventLog;
 import io.mobula.watch.Severity;
@@ -14,7 +15,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reports in a node's events and status when a disk has too little room for its data, and when it has room again. */
 final class DiskWatch implements AutoCloseable {
@@ -27,7 +27,7 @@ final class DiskWatch implements AutoCloseable {
     /** A report ends only with this much more room, so that a disk at a limit does not flood the events. */
     private static final long MARGIN_BYTES = 16 * MIB;
 
-    private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
+    private static final Logger LOG = LazyLogger.of(DiskWatch.class);
 
     /** A folder that needs this much room, and the effect of having less. */
     private record Limit(Path folder, long minFreeBytes, Severity severity, String state, String effect) {}

@@ -2,6 +2,7 @@ package io.mobula.node;
 
 import io.mobula.apirelay.ServerProcess;
 import io.mobula.journal.JournalLog;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Puts the control API's server in charge of triggers, backfills and notifications while this node leads the journal and
@@ -20,7 +20,7 @@ final class DutyWatch {
     private static final String PREFIX = "duty/";
 
     private static final Duration INTERVAL = Duration.ofMillis(500);
-    private static final Logger LOG = LoggerFactory.getLogger(DutyWatch.class);
+    private static final Logger LOG = LazyLogger.of(DutyWatch.class);
 
     private DutyWatch() {}
 

@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import io.mobula.config.CompilerFlags;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.ExecutorConfig;
 import io.mobula.config.JvmFlags;
@@ -44,6 +45,9 @@ record ExecutorCommand(Path java, String classPath, List<String> flags, MobulaCo
 
     /** Keeps the heap from shrinking: the first write to new memory takes ten times as long as later writes. */
     private static final String KEPT_HEAP = "-XX:MaxHeapFreeRatio=100";
+
+    /** Otherwise each HTTP listener starts the flight recorder's metadata, which takes 80 ms. */
+    private static final String NO_NETTY_EVENTS = "-Dio.netty.jfr.enabled=false";
 
     ExecutorCommand {
         flags = List.copyOf(flags);
@@ -112,7 +116,7 @@ record ExecutorCommand(Path java, String classPath, List<String> flags, MobulaCo
         if (settings.niceness() > 0) command.addAll(List.of("nice", "-n", String.valueOf(settings.niceness())));
         command.add(java.toString());
         List<String> own = ownFlags(heapBytes);
-        own.add(KEPT_HEAP);
+        own.addAll(List.of(KEPT_HEAP, NO_NETTY_EVENTS));
         command.addAll(JvmFlags.of(own, settings.flags()));
         command.addAll(List.of("-cp", absolute(classPath), ExecutorMain.class.getName()));
         capacity.ifPresent(amounts -> command.addAll(List.of(ExecutorMain.CAPACITY, amounts)));
@@ -124,6 +128,7 @@ record ExecutorCommand(Path java, String classPath, List<String> flags, MobulaCo
     private List<String> ownFlags(long heapBytes) {
         var own = new ArrayList<String>();
         for (String flag : flags) if (NODE_ONLY_FLAGS.stream().noneMatch(flag::startsWith)) own.add(flag);
+        own.removeAll(CompilerFlags.WITHOUT_USER_CODE);
         own.add("-Xms" + Math.min(FIRST_HEAP_MIB, heapBytes / MIB) + "m");
         own.add("-Xmx" + heapBytes / MIB + "m");
         return own;

@@ -7,6 +7,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.output.ExitCode;
 import io.mobula.output.JobProcesses;
 import io.mobula.probe.LocalProcesses;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import io.mobula.watch.SpanRing;
 import java.io.BufferedReader;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The child JVM of an executor. Its output is copied to the node's log, and the last lines are kept to explain its exit. */
 final class ExecutorProcess {
@@ -32,7 +32,7 @@ final class ExecutorProcess {
     /** The longest wait for output after the exit. A subprocess of a body may keep the pipe open. */
     private static final Duration LAST_OUTPUT_LIMIT = Duration.ofSeconds(2);
 
-    private static final Logger LOG = LoggerFactory.getLogger(ExecutorProcess.class);
+    private static final Logger LOG = LazyLogger.of(ExecutorProcess.class);
 
     private final Process process;
     private final ExecutorFolder folder;

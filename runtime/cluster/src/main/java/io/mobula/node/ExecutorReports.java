@@ -1,12 +1,12 @@
 package io.mobula.node;
 
 import io.mobula.output.TaskOutputs;
+import io.mobula.system.LazyLogger;
 import io.mobula.watch.EventLog;
 import io.mobula.watch.Severity;
 import java.io.IOException;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Says why an executor could not start, was replaced or has ended: in the node's log, in its events, and to the job.
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * @param node the name of this node
  */
 record ExecutorReports(String node, EventLog events, TaskOutputs outputs) {
-    private static final Logger LOG = LoggerFactory.getLogger(JobExecutors.class);
+    private static final Logger LOG = LazyLogger.of(JobExecutors.class);
 
     /** The end of an executor, as the control log records it. */
     record End(ExitBlame blame, String why) {}

@@ -19,6 +19,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.executor.BodyInvoker;
 import io.mobula.process.LocalProcess;
 import io.mobula.session.host.OverdueBody;
+import io.mobula.system.LazyLogger;
 import io.mobula.watch.EventLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +31,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The role of an executor: it waits for a job, registers with the node that started it, and receives control events from that node. */
 final class ExecutorRole implements ProcessRole {
@@ -38,7 +38,7 @@ final class ExecutorRole implements ProcessRole {
     static final int OVERDUE = 75;
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Logger LOG = LoggerFactory.getLogger(ExecutorRole.class);
+    private static final Logger LOG = LazyLogger.of(ExecutorRole.class);
 
     private final Path folder;
     private final Dialer dialer;

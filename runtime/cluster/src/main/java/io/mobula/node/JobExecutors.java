@@ -24,12 +24,14 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.output.EndedJobs;
 import io.mobula.output.TaskOutputs;
+import io.mobula.system.LazyLogger;
 import io.mobula.watch.EventLog;
 import io.mobula.watch.SpanRing;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +44,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts, restarts and stops the executors of a node. In per-job mode, each job with work here has an executor, and spare executors wait for the next jobs.
@@ -67,7 +68,7 @@ final class JobExecutors implements AutoCloseable {
      */
     private static final Duration NEXT_SPARE_AFTER = Duration.ofSeconds(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger(JobExecutors.class);
+    private static final Logger LOG = LazyLogger.of(JobExecutors.class);
 
     /**
      * The parts of the node that executors need.
@@ -412,7 +413,9 @@ final class JobExecutors implements AutoCloseable {
         }
         detached.close();
         stallGuard.close();
-        all.forEach(process -> process.end(END_GRACE));
+        Duration grace =
+                Collections.max(List.of(END_GRACE, node.config().executor().interruptGrace()));
+        all.forEach(process -> process.end(grace));
         all.forEach(ExecutorProcess::awaitExit);
         loans.close();
     }

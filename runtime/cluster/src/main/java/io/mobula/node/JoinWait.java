@@ -7,6 +7,7 @@ import io.mobula.call.PeerNames;
 import io.mobula.call.Purpose;
 import io.mobula.call.RejectCode;
 import io.mobula.call.TlsAnswering;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -14,11 +15,10 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Explains a long wait of a starting node for its control nodes: in the node's log, and to commands that ask it. */
 final class JoinWait implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(JoinWait.class);
+    private static final Logger LOG = LazyLogger.of(JoinWait.class);
 
     /** Most nodes have joined after this time, and need no explanation. */
     private static final Duration ANSWER_AFTER = Duration.ofSeconds(3);

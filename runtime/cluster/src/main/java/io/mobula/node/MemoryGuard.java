@@ -3,6 +3,7 @@ package io.mobula.node;
 import io.mobula.submit.DriverMain;
 import io.mobula.submit.ShellMain;
 import io.mobula.submit.SubmittedJobs;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Kills the largest executor or submitted job, with its child processes, when the machine is low on memory. Otherwise the kernel would choose a process, and might kill the node.
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class MemoryGuard implements AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
     private static final long MIB = 1L << 20;
-    private static final Logger LOG = LoggerFactory.getLogger(MemoryGuard.class);
+    private static final Logger LOG = LazyLogger.of(MemoryGuard.class);
 
     /** The number of checks to wait for another node on this machine to kill its larger executor. */
     private static final int PATIENCE = 5;

@@ -7,6 +7,7 @@ import io.mobula.config.ApiConfig;
 import io.mobula.config.MonitoringConfig;
 import io.mobula.config.TlsConfig;
 import io.mobula.journal.JournalLog;
+import io.mobula.system.LazyLogger;
 import io.mobula.watch.EventLog;
 import io.mobula.watch.Severity;
 import java.io.IOException;
@@ -18,11 +19,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Offers the control API on a control node. No failure here stops the node. Thread safety: any thread. */
 final class NodeApi implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeApi.class);
+    private static final Logger LOG = LazyLogger.of(NodeApi.class);
 
     /** Named as text, because its module depends on this one, and may be missing. */
     private static final String SERVER_MAIN = "io.mobula.controlapi.ServerMain";

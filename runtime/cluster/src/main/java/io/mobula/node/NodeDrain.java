@@ -4,6 +4,7 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.Draining;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.store.CollectionPacer;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.Optional;
@@ -11,7 +12,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stops a draining node or executor when no work or data would be lost, or when the time limit has passed.
@@ -28,7 +28,7 @@ final class NodeDrain implements AutoCloseable {
     /** The pause before a request to cancel the drain is repeated; longer than the timeout of such a request. */
     private static final Duration UNDRAIN_AGAIN_AFTER = Duration.ofSeconds(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeDrain.class);
+    private static final Logger LOG = LazyLogger.of(NodeDrain.class);
 
     /** The operations that a drain needs from its node. */
     interface Node {

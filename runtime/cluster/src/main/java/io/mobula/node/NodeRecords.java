@@ -15,6 +15,7 @@ import io.mobula.session.setup.NodeSessions;
 import io.mobula.session.stored.StoreWatch;
 import io.mobula.session.stored.StoredValues;
 import io.mobula.submit.SubmitAnswer;
+import io.mobula.system.LazyLogger;
 import io.mobula.tls.Credentials;
 import io.mobula.watch.ClusterNews;
 import io.mobula.watch.EventLog;
@@ -24,7 +25,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The records of a node or an executor: the output of tasks, its events, and the tasks that ended with their times. */
 final class NodeRecords implements AutoCloseable {
@@ -36,7 +36,7 @@ final class NodeRecords implements AutoCloseable {
 
     private static final String STORE = "store";
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeRecords.class);
+    private static final Logger LOG = LazyLogger.of(NodeRecords.class);
 
     private final TaskOutputs outputs;
     private final EventLog events;

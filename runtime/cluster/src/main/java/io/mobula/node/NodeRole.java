@@ -11,17 +11,17 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.executor.BodyInvoker;
 import io.mobula.process.LocalProcess;
 import io.mobula.session.host.OverdueBody;
+import io.mobula.system.LazyLogger;
 import io.mobula.watch.EventLog;
 import io.mobula.watch.Severity;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The role of a node: it is a member of the cluster and may keep a replica of the control log. Tasks that its bodies submit go to nodes in shared mode. */
 record NodeRole(NodeSetup setup) implements ProcessRole {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeRole.class);
+    private static final Logger LOG = LazyLogger.of(NodeRole.class);
 
     @Override
     public boolean isNode() {

@@ -11,14 +11,14 @@ import io.mobula.store.memory.Memory;
 import io.mobula.store.memory.NativeMemory;
 import io.mobula.store.spill.SpillFiles;
 import io.mobula.store.spill.SpillSettings;
+import io.mobula.system.LazyLogger;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Opens a node's object store with the settings from its configuration. */
 final class NodeStore {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeStore.class);
+    private static final Logger LOG = LazyLogger.of(NodeStore.class);
 
     private NodeStore() {}
 

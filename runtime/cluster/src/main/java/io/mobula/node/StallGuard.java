@@ -1,6 +1,7 @@
 package io.mobula.node;
 
 import io.mobula.config.ExecutorConfig;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.HashMap;
@@ -11,11 +12,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Kills stalled executors, whose tasks would otherwise never end. */
 final class StallGuard implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(StallGuard.class);
+    private static final Logger LOG = LazyLogger.of(StallGuard.class);
 
     private final Supplier<List<ExecutorProcess>> processes;
     private final ScheduledExecutorService thread = Threads.scheduler("mobula-stall-guard");

@@ -21,6 +21,7 @@ import io.mobula.store.ObjectStore;
 import io.mobula.store.StoreStats;
 import io.mobula.store.TransferLimits;
 import io.mobula.store.Transfers;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import io.mobula.trace.SpanExporter;
 import java.io.IOException;
@@ -28,7 +29,6 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs tasks and actors in this process: decides about them, loads the code of their jobs, and fetches their stored arguments. */
 final class TaskHosting implements AutoCloseable {
@@ -81,7 +81,7 @@ final class TaskHosting implements AutoCloseable {
         }
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(TaskHosting.class);
+    private static final Logger LOG = LazyLogger.of(TaskHosting.class);
 
     private final JobLoaders loaders;
     private final NodeSessions sessions;

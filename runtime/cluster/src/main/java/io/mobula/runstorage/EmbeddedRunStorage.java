@@ -12,6 +12,7 @@ import io.mobula.secret.JournalSecrets;
 import io.mobula.secret.KeyFile;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.value.SavedValueCodec;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,14 +23,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The {@link RunStorage} of an embedded session, in a folder that several programs share. Its subfolders
  * {@code journal}, {@code values} and {@code programs} are each created at their first use.
  */
 public final class EmbeddedRunStorage extends JobRunStorage {
-    private static final Logger LOG = LoggerFactory.getLogger(EmbeddedRunStorage.class);
+    private static final Logger LOG = LazyLogger.of(EmbeddedRunStorage.class);
     private static final Duration UNCLAIMED = Duration.ofHours(1);
     private static final Duration CLEAN_EVERY = Duration.ofMinutes(10);
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
+import io.mobula.system.LazyLogger;
 import io.mobula.wire.value.FieldList;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the names of the fields of saved classes in the journal, so that a process without those classes can show their
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class FieldLists {
     private static final String PREFIX = "fields/";
     private static final int MOST_CACHED = 10_000;
-    private static final Logger LOG = LoggerFactory.getLogger(FieldLists.class);
+    private static final Logger LOG = LazyLogger.of(FieldLists.class);
 
     private final Supplier<Journal> journal;
     private final Set<String> written = ConcurrentHashMap.newKeySet();

@@ -5,6 +5,7 @@ import io.mobula.api.spi.ProcessTrees;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.output.OutputLog;
 import io.mobula.submit.JobState.Driver;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +18,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts and ends a driver's process, and saves its output. The node holds the process's standard input open and never
@@ -32,7 +32,7 @@ final class DriverProcess {
      */
     private static final Duration LAST_OUTPUT_LIMIT = Duration.ofSeconds(2);
 
-    private static final Logger LOG = LoggerFactory.getLogger(DriverProcess.class);
+    private static final Logger LOG = LazyLogger.of(DriverProcess.class);
 
     private DriverProcess() {}
 

@@ -2,6 +2,7 @@ package io.mobula.submit;
 
 import io.mobula.api.spi.Step;
 import io.mobula.output.OutputLog;
+import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,14 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One submitted job on its node, with its state, folder and output. Thread safety: any thread; events are handled one
  * at a time.
  */
 final class JobEntry {
-    private static final Logger LOG = LoggerFactory.getLogger(JobEntry.class);
+    private static final Logger LOG = LazyLogger.of(JobEntry.class);
 
     private final JobFolder folder;
     private final OutputLog output;

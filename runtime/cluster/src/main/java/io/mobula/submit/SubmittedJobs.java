@@ -10,6 +10,7 @@ import io.mobula.output.Chunk;
 import io.mobula.output.JobOutputId;
 import io.mobula.output.NodeLogs;
 import io.mobula.output.OutputLog;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Accepts submitted jobs on one node, runs their drivers and keeps their output. Thread safety: any thread. */
 public final class SubmittedJobs implements AutoCloseable {
@@ -55,7 +55,7 @@ public final class SubmittedJobs implements AutoCloseable {
 
     private static final Duration CLOSE_LOOK = Duration.ofMillis(20);
 
-    private static final Logger LOG = LoggerFactory.getLogger(SubmittedJobs.class);
+    private static final Logger LOG = LazyLogger.of(SubmittedJobs.class);
 
     private final Settings settings;
     private final CodeStore code;

@@ -3,6 +3,7 @@ package io.mobula.watch;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.output.Chunk;
 import io.mobula.output.OutputLog;
+import io.mobula.system.LazyLogger;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The latest events of a node, in memory and in bounded folders that survive restarts. Each {@link EventKind} has its own limits.
@@ -35,7 +35,7 @@ public final class EventLog implements AutoCloseable {
     /** The shortest time between two reports of a frequent event. */
     static final Duration SELDOM = Duration.ofSeconds(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
+    private static final Logger LOG = LazyLogger.of(EventLog.class);
 
     private final String source;
     private final Path folder;

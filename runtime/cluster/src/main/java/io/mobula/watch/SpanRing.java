@@ -43,8 +43,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>Thread safety: any thread; no thread waits. A reader skips entries that are being overwritten. If a writer pauses
  * for a whole round of the ring, two spans need the same entry, and one of them is dropped.
  *
- * <p>Cost: adding a span needs no lock and no system call, only two atomic operations and the writes of its fields. It
- * allocates only if a name is longer than {@value #SHORT_NAME} characters.
+ * <p>Cost: adding a span needs no lock and no system call, only two atomic operations and the writes of its fields.
  */
 public final class SpanRing implements BodyWatch {
     private static final String FILE = "spans";
@@ -97,6 +96,9 @@ public final class SpanRing implements BodyWatch {
     private static final int WHAT_BITS = ENDING_BITS + KIND_BITS;
 
     private final MemorySegment memory;
+    /** The same memory for frequent access, because a segment is slow until the JVM has optimised its code. */
+    private final ByteBuffer fields;
+
     private final int size;
     private final AtomicLong next;
     private final AtomicLong endedThreads = new AtomicLong(FIRST_ENDED_THREAD);
@@ -105,9 +107,10 @@ public final class SpanRing implements BodyWatch {
 
     private SpanRing(MemorySegment memory) {
         this.memory = memory;
+        this.fields = memory.asByteBuffer().order(ByteOrder.nativeOrder());
         this.size = (int) (memory.byteSize() / BYTES);
         long last = 0;
-        for (int place = 0; place < size; place++) last = Math.max(last, memory.get(LONG, at(place) + STAMP));
+        for (int place = 0; place < size; place++) last = Math.max(last, fields.getLong(at(place) + STAMP));
         next = new AtomicLong(last);
     }
 
@@ -138,8 +141,8 @@ public final class SpanRing implements BodyWatch {
         return (long) size * BYTES + COUNTER_BYTES;
     }
 
-    private long at(long number) {
-        return (number & size - 1) * BYTES;
+    private int at(long number) {
+        return (int) (number & size - 1) * BYTES;
     }
 
     @Override
@@ -207,43 +210,38 @@ public final class SpanRing implements BodyWatch {
         Thread thread = Thread.currentThread();
         long number = next.getAndIncrement();
         if (!beginWrite(number)) return;
-        long at = at(number);
-        memory.set(LONG, at + START, start);
-        memory.set(LONG, at + NANOS, took);
-        memory.set(LONG, at + THREAD, thread.threadId());
-        memory.set(LONG, at + ID_HIGH, idHigh);
-        memory.set(LONG, at + ID_LOW, idLow);
-        memory.set(INT, at + JOB, job);
-        memory.set(INT, at + WHAT, what);
+        int at = at(number);
+        fields.putLong(at + START, start);
+        fields.putLong(at + NANOS, took);
+        fields.putLong(at + THREAD, thread.threadId());
+        fields.putLong(at + ID_HIGH, idHigh);
+        fields.putLong(at + ID_LOW, idLow);
+        fields.putInt(at + JOB, job);
+        fields.putInt(at + WHAT, what);
         write(thread.getName(), at + THREAD_NAME, NAME - THREAD_NAME);
         write(name, at + NAME, NAME_BYTES);
         if (ending(what) == Ending.FAILED) writeError(error, at);
-        STAMPS.setRelease(memory, at + STAMP, number + 1);
+        STAMPS.setRelease(memory, (long) at + STAMP, number + 1);
     }
 
     /** Reserves the entry of a span. Returns false if another thread writes there, or has written a newer span. */
     private boolean beginWrite(long number) {
-        long at = at(number) + STAMP;
+        long at = (long) at(number) + STAMP;
         long stamp = (long) STAMPS.getOpaque(memory, at);
         return stamp != WRITING && stamp <= number && STAMPS.compareAndSet(memory, at, stamp, WRITING);
     }
 
     /** Writes a text that ends with a zero. If it is too long, its end is cut off. */
-    private void write(String text, long at, int room) {
-        if (text.length() <= (room - 1) / 3) { // a character needs at most three bytes
-            memory.setString(at, text);
-            return;
-        }
+    private void write(String text, int at, int room) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
         int length = Math.min(utf8.length, room - 1);
         while (length < utf8.length && (utf8[length] & 0xC0) == 0x80) length--; // not within a character
-        MemorySegment.copy(utf8, 0, memory, ValueLayout.JAVA_BYTE, at, length);
-        memory.set(ValueLayout.JAVA_BYTE, at + length, (byte) 0);
+        fields.put(at, utf8, 0, length).put(at + length, (byte) 0);
     }
 
-    private void writeError(String error, long entry) {
-        long at = errorAt(entry);
-        int room = (int) (entry + BYTES - at);
+    private void writeError(String error, int entry) {
+        int at = (int) errorAt(entry);
+        int room = entry + BYTES - at;
         if (error.getBytes(StandardCharsets.UTF_8).length < room) {
             write(error, at, room);
             return;
@@ -350,21 +348,20 @@ public final class SpanRing implements BodyWatch {
         record Accepted(long number, TaskPosition position) {}
         var latest =
                 new PriorityQueue<>(Comparator.comparing(Accepted::position).reversed());
-        ByteBuffer entries = memory.asByteBuffer().order(ByteOrder.nativeOrder());
         byte[] name = new byte[NAME_BYTES];
         byte[] texts = new byte[BYTES - NAME];
         long end = next.get();
         for (long number = end - 1; number >= Math.max(0, end - size); number--) {
-            int at = (int) at(number);
-            if (entries.getLong(at + STAMP) != number + 1) continue;
+            int at = at(number);
+            if (fields.getLong(at + STAMP) != number + 1) continue;
             VarHandle.acquireFence();
-            int what = entries.getInt(at + WHAT);
-            int job = entries.getInt(at + JOB);
-            long endNanos = entries.getLong(at + START) + entries.getLong(at + NANOS);
-            long idLow = entries.getLong(at + ID_LOW);
-            entries.get(at + NAME, name);
+            int what = fields.getInt(at + WHAT);
+            int job = fields.getInt(at + JOB);
+            long endNanos = fields.getLong(at + START) + fields.getLong(at + NANOS);
+            long idLow = fields.getLong(at + ID_LOW);
+            fields.get(at + NAME, name);
             VarHandle.acquireFence();
-            if (entries.getLong(at + STAMP) != number + 1 || kind(what) == Kind.FETCH) continue;
+            if (fields.getLong(at + STAMP) != number + 1 || kind(what) == Kind.FETCH) continue;
             if (!filter.accepts(job, text(name), ending(what)) || most == 0) continue;
             TaskPosition position = TaskOrder.ended(endNanos, idLow);
             if (!position.isAfter(after) || (latest.size() == most && position.isAfter(latest.element().position)))
@@ -375,7 +372,7 @@ public final class SpanRing implements BodyWatch {
         var tasks = new ArrayList<Ended>();
         while (!latest.isEmpty()) {
             Accepted next = latest.remove();
-            entries.get((int) at(next.number) + NAME, texts); // before the span, whose reading checks the stamp
+            fields.get(at(next.number) + NAME, texts); // before the span, whose reading checks the stamp
             read(next.number, new HashMap<>())
                     .ifPresent(span -> tasks.add(new Ended(span, error(span, texts), next.position)));
         }

@@ -19,6 +19,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.journal.JournalLog;
+import io.mobula.system.LazyLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The {@link ControlClient} of a node in a cluster. It sends all requests through the node's {@link NodeAgent}. */
 final class ClusterControl extends BaseControlClient {
@@ -48,7 +48,7 @@ final class ClusterControl extends BaseControlClient {
     /** Limit for a change of the replicas. Longer, because a new replica first receives the whole log. */
     private static final Duration CHANGE_LIMIT = Duration.ofSeconds(20);
 
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterControl.class);
+    private static final Logger LOG = LazyLogger.of(ClusterControl.class);
 
     private final ProcessId self;
     private final MembershipSystem membership;

@@ -13,6 +13,7 @@ import io.mobula.core.control.ProtocolRules;
 import io.mobula.core.control.Replica;
 import io.mobula.core.control.SilenceLimits;
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.LazyLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,14 +29,13 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The actor that acts for the leader of the control log. Each control node has one; it is idle unless the node's replica leads. It logs the requests of the agents and the decisions of
  * {@link LeaderDecisions}, and sends the results to the agents.
  */
 final class ControlLeader extends AbstractBehavior<LeaderCommand> {
-    private static final Logger LOG = LoggerFactory.getLogger(ControlLeader.class);
+    private static final Logger LOG = LazyLogger.of(ControlLeader.class);
 
     /** Ticks between two checks for followers that lag behind: 1.5 s at four ticks a second. */
     private static final long TICKS_PER_LAGGARD_CHECK = 6;

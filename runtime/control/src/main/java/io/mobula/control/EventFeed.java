@@ -4,6 +4,7 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Distributes the events of the control log to the listeners in this process.
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class EventFeed implements AutoCloseable {
     private volatile Runnable cutOffListener = () -> {};
-    private static final Logger LOG = LoggerFactory.getLogger(EventFeed.class);
+    private static final Logger LOG = LazyLogger.of(EventFeed.class);
 
     private final ExecutorService thread = Threads.executor("mobula-control-events");
 

@@ -1,6 +1,7 @@
 package io.mobula.control;
 
 import io.mobula.core.control.RelayChoice;
+import io.mobula.system.LazyLogger;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +12,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends the messages of a {@link NodeAgent} through other nodes while the leader does not answer directly (CTL-19).
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread safety: confined to the agent.
  */
 final class LeaderRelays {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderRelays.class);
+    private static final Logger LOG = LazyLogger.of(LeaderRelays.class);
 
     private final ActorContext<AgentCommand> agent;
     private final MembershipSystem membership;

@@ -7,6 +7,7 @@ import io.mobula.control.log.ProtocolMark;
 import io.mobula.control.log.RatisLog;
 import io.mobula.control.log.StorageFolder;
 import io.mobula.core.control.Replica;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -14,7 +15,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * This process's replica of the control log, if it has one. It can be added and removed while the node runs.
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread safety: any thread. Opening and closing run one after the other on a separate thread.
  */
 final class LocalReplica implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(LocalReplica.class);
+    private static final Logger LOG = LazyLogger.of(LocalReplica.class);
 
     private final LogSettings settings;
     private final LeaderInbox inbox;

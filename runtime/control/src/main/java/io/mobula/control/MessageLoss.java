@@ -1,5 +1,6 @@
 package io.mobula.control;
 
+import io.mobula.system.LazyLogger;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
@@ -8,7 +9,6 @@ import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Drops a random part of the messages between nodes and the leader, as a bad network does. Used by tests that check that all messages are repeated. With {@link #NONE} it adds nothing to the actors.
@@ -21,7 +21,7 @@ public record MessageLoss(double share) {
 
     public static final MessageLoss NONE = new MessageLoss(0);
 
-    private static final Logger LOG = LoggerFactory.getLogger(MessageLoss.class);
+    private static final Logger LOG = LazyLogger.of(MessageLoss.class);
 
     public static MessageLoss of(Map<String, String> environment) {
         String share = environment.get(VARIABLE);

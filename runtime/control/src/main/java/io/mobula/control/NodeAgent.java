@@ -14,6 +14,7 @@ import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
 import io.mobula.core.control.PublishedState;
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.LazyLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,6 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.remote.artery.ThisActorSystemQuarantinedEvent;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The actor that connects a node to the leader of the control log. It registers the node, sends heartbeats, confirmations and requests, and receives the log's events. */
 final class NodeAgent extends AbstractBehavior<AgentCommand> {
@@ -41,7 +41,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
     /** Heartbeats without an answer after which the node asks all control nodes for the leader. */
     private static final int UNANSWERED_BEATS_MAX = 2;
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
+    private static final Logger LOG = LazyLogger.of(NodeAgent.class);
 
     private final Setup setup;
     private final TimerScheduler<AgentCommand> timers;

@@ -7,6 +7,7 @@ import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.control.Replica;
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.LazyLogger;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -14,11 +15,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Performs operations of the command line at the leader: drains, changes of the replicas, a transfer of the lead. Confined to the leader's actor; callbacks return to it. */
 final class OperationHandler {
-    private static final Logger LOG = LoggerFactory.getLogger(OperationHandler.class);
+    private static final Logger LOG = LazyLogger.of(OperationHandler.class);
 
     private final ActorRef<LeaderCommand> leader;
     private final Predicate<Leadership> lasts;

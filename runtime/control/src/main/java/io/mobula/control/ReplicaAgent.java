@@ -7,6 +7,7 @@ import io.mobula.control.log.LogSettings.Start;
 import io.mobula.control.log.LogStatus;
 import io.mobula.core.control.Replica;
 import io.mobula.core.control.ReplicaRules;
+import io.mobula.system.LazyLogger;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +25,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The actor that makes this node's replica of the control log a member of the cluster's replicas.
@@ -42,7 +42,7 @@ final class ReplicaAgent extends AbstractBehavior<AgentCommand> {
     /** Checks in which a replica at a new address hears no leader before it is replaced: 5 s, longer than an election. */
     private static final int CHECKS_UNTIL_REPLACED = 25;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicaAgent.class);
+    private static final Logger LOG = LazyLogger.of(ReplicaAgent.class);
 
     private final Setup setup;
 

@@ -4,6 +4,7 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.SubmitLimit;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.message.Outcome;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,7 +15,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds threads for bodies that have their resources. A body runs on the thread that read its message, on a thread that
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * otherwise nested tasks would start hundreds of threads.
  */
 public final class Runner {
-    private static final Logger LOG = LoggerFactory.getLogger(Runner.class);
+    private static final Logger LOG = LazyLogger.of(Runner.class);
     private static final long SPIN_NANOS = 50_000;
     private static final long IDLE_NANOS = 10_000_000_000L;
     private static final long NO_THREAD_PAUSE_NANOS = 1_000_000_000;

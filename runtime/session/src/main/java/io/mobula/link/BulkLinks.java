@@ -12,6 +12,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.ProcessSet;
 import io.mobula.store.BulkPeer;
 import io.mobula.store.ServedData;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -22,14 +23,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Connections for large data, one per peer. The process that needs the connection dials, but no node dials a driver:
  * it asks the driver to dial.
  */
 public final class BulkLinks implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(BulkLinks.class);
+    private static final Logger LOG = LazyLogger.of(BulkLinks.class);
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration DETOUR_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration PAUSE_BEFORE_REDIAL = Duration.ofMillis(100);

@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.mobula.call.Session;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Message;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import io.mobula.wire.FrameReader;
 import io.mobula.wire.FrameWriter;
@@ -13,11 +14,9 @@ import io.mobula.wire.proto.FrameProto;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends and receives messages over one session. Only one thread at a time writes; the session itself allows only one
@@ -27,13 +26,19 @@ final class MessageChannel {
     private static final FrameProto GREETING =
             FrameProto.newBuilder().setAcks(AcksProto.getDefaultInstance()).build();
 
-    private static final Logger LOG = LoggerFactory.getLogger(MessageChannel.class);
+    private static final Logger LOG = LazyLogger.of(MessageChannel.class);
 
     /**
      * The largest number of postponed messages. Normal traffic to one peer is bounded by its open tasks and stays far
      * below.
      */
     private static final int MOST_LATE = 1_000_000;
+
+    private enum Unsent {
+        NONE,
+        SOME,
+        MUCH
+    }
 
     final Session session;
     private final FrameWriter writer;
@@ -43,13 +48,8 @@ final class MessageChannel {
 
     private final Consumer<? super Message> heard;
 
-    /**
-     * Set since a thread locked the writer: whether it appended frames, and whether many bytes are unsent. Guarded by
-     * the writer.
-     */
-    private boolean appended;
-
-    private boolean much;
+    /** The frames that were appended since a thread locked the writer. Guarded by the writer. */
+    private Unsent appended = Unsent.NONE;
 
     /**
      * Messages written while the session's window was full. A separate thread sends them. Null if there are none.
@@ -66,22 +66,24 @@ final class MessageChannel {
     }
 
     private void append(MessageLite frame) {
-        much = session.append(frame);
-        appended = true;
+        appended = session.append(frame) ? Unsent.MUCH : Unsent.SOME;
     }
 
     /**
      * Sends a message without waiting for the peer: the calling thread may hold locks that work with other peers needs.
      */
     void send(Message message) {
-        leave(() -> {
+        Unsent unsent;
+        synchronized (writer) {
             if (late != null || session.isCrowded()) {
                 postpone(message);
                 return;
             }
             writer.write(message);
             if (!inBatch) writer.flush();
-        });
+            unsent = takeUnsent();
+        }
+        settle(unsent);
     }
 
     private void postpone(Message message) {
@@ -106,33 +108,32 @@ final class MessageChannel {
 
     /** Sends as much as the window allows. Returns true if no message is postponed any longer. */
     private boolean sendSome() {
-        var over = new AtomicBoolean();
-        leave(() -> {
+        boolean over;
+        Unsent unsent;
+        synchronized (writer) {
             ArrayDeque<Message> waiting = Objects.requireNonNull(late);
             while (!waiting.isEmpty() && !session.isCrowded()) writer.write(waiting.remove());
             writer.flush();
-            if (!waiting.isEmpty()) return;
-            late = null;
-            over.set(true);
-        });
-        return over.get();
+            over = waiting.isEmpty();
+            if (over) late = null;
+            unsent = takeUnsent();
+        }
+        settle(unsent);
+        return over;
+    }
+
+    private Unsent takeUnsent() {
+        Unsent unsent = appended;
+        appended = Unsent.NONE;
+        return unsent;
     }
 
     /**
-     * Writes frames and then sends them. The sending may wait for the peer and must not hold the writer: the thread
-     * that reads from the peer needs it, and the peer may wait for that thread.
+     * Sends the appended frames. This may wait for the peer and must not hold the writer: the thread that reads from the
+     * peer needs it, and the peer may wait for that thread.
      */
-    private void leave(Runnable frames) {
-        boolean any;
-        boolean full;
-        synchronized (writer) {
-            frames.run();
-            any = appended;
-            full = much;
-            appended = false;
-            much = false;
-        }
-        if (any) session.settle(full);
+    private void settle(Unsent unsent) {
+        if (unsent != Unsent.NONE) session.settle(unsent == Unsent.MUCH);
     }
 
     void read(ByteBuffer frame) throws UnknownFrame {
@@ -149,6 +150,11 @@ final class MessageChannel {
 
     void batchEnded() {
         inBatch = false;
-        leave(writer::flush);
+        Unsent unsent;
+        synchronized (writer) {
+            writer.flush();
+            unsent = takeUnsent();
+        }
+        settle(unsent);
     }
 }

@@ -7,6 +7,7 @@ import io.mobula.core.owner.FailedFetch;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.core.place.Routes;
 import io.mobula.core.place.Routes.Way;
+import io.mobula.system.LazyLogger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Collects what the connections of one process find out about its peers. It offers them detours, warns of nodes that
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread safety: any thread.
  */
 public final class Reachability implements PeerAddresses {
-    private static final Logger LOG = LoggerFactory.getLogger(Reachability.class);
+    private static final Logger LOG = LazyLogger.of(Reachability.class);
 
     private final ViewAddresses addresses;
     private final Routes routes; // guarded by this

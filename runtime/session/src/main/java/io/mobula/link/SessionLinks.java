@@ -13,6 +13,7 @@ import io.mobula.core.message.Message;
 import io.mobula.core.owner.FailedFetch;
 import io.mobula.process.Links;
 import io.mobula.process.LocalProcess;
+import io.mobula.system.LazyLogger;
 import io.mobula.wire.UnknownFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -24,7 +25,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends the core's messages over sessions. An owner dials the host of its tasks, and the host answers on the same
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * that the driver has dialed.
  */
 public final class SessionLinks implements Links, SessionHandler, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(SessionLinks.class);
+    private static final Logger LOG = LazyLogger.of(SessionLinks.class);
 
     /** The largest number of messages kept for a driver that was asked to dial and has not done so yet. */
     private static final int MAX_WAITING = 100_000;
@@ -46,6 +46,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
     private final DeadProcesses dead = new DeadProcesses();
     private final Reachability reachability;
     private volatile @Nullable LocalProcess process;
+    private volatile boolean closed;
     private volatile DriverCaller caller = DriverCaller.NONE;
     private volatile Consumer<ProcessId> onNewHost = _ -> {};
 
@@ -200,7 +201,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
         if (channel == null) return;
         dialed.remove(session.peer(), channel);
         accepted.remove(session.peer(), channel);
-        LOG.debug("The session with {} has ended: {}", session.peer(), reason);
+        if (!closed) LOG.debug("The session with {} has ended: {}", session.peer(), reason);
     }
 
     @Override
@@ -246,6 +247,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
 
     @Override
     public void close() {
+        closed = true;
         sessions.close();
     }
 }

@@ -4,6 +4,7 @@ import io.mobula.call.Address;
 import io.mobula.call.PeerAddresses;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.LazyLogger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -12,11 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The addresses of nodes in the latest view: the Unix socket for a node on the same host, else host and port. A driver reaches other drivers at the address of its home (ATT-8). */
 public final class ViewAddresses implements PeerAddresses {
-    private static final Logger LOG = LoggerFactory.getLogger(ViewAddresses.class);
+    private static final Logger LOG = LazyLogger.of(ViewAddresses.class);
 
     private final String host;
     private final Consumer<ProcessId> follower;

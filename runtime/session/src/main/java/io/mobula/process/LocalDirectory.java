@@ -11,6 +11,7 @@ import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.InfeasibleTimeouts;
 import io.mobula.core.directory.SingleNodeCluster;
 import io.mobula.core.message.JobShare;
+import io.mobula.system.LazyLogger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The directory of actors and groups of an embedded node. It uses the same state and decisions as a cluster's, but in
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread safety: any thread. Listeners are called one at a time, without a lock.
  */
 public final class LocalDirectory implements DirectoryClient {
-    private static final Logger LOG = LoggerFactory.getLogger(LocalDirectory.class);
+    private static final Logger LOG = LazyLogger.of(LocalDirectory.class);
 
     private final ClusterInfo cluster;
     private final InfeasibleTimeouts grace = new InfeasibleTimeouts(0);

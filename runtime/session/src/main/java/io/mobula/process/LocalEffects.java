@@ -19,6 +19,7 @@ import io.mobula.core.owner.OwnedTask;
 import io.mobula.core.owner.TaskEvent;
 import io.mobula.core.place.PlaceEvent;
 import io.mobula.core.process.ProcessEffects;
+import io.mobula.system.LazyLogger;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,12 +28,11 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Carries out the effects that the core of a {@link LocalProcess} orders: sends messages, starts bodies, completes cells and sets timers. */
 final class LocalEffects implements ProcessEffects {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LocalEffects.class);
+    private static final Logger LOG = LazyLogger.of(LocalEffects.class);
 
     private final LocalProcess process;
     private final Arguments arguments;

@@ -3,6 +3,7 @@ package io.mobula.session;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.StaticState;
+import io.mobula.system.LazyLogger;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.Random;
@@ -15,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns of bodies that behave differently on a cluster: they use statics or settings of this JVM, or share a random generator. Once for each place in the code.
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread safety: any thread. Class files are read on threads of the common pool.
  */
 final class BodyWarnings {
-    private static final Logger LOG = LoggerFactory.getLogger(BodyWarnings.class);
+    private static final Logger LOG = LazyLogger.of(BodyWarnings.class);
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
     /** The deepest nesting of captured functions that is checked. */

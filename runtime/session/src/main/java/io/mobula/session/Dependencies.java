@@ -5,10 +5,11 @@ import io.mobula.api.Ref;
 import io.mobula.api.spi.Body;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The refs that a body waits for, each once: captured refs, and refs named with {@code after}. */
-final class Dependencies {
+final class Dependencies implements Consumer<Ref<?>> {
     /** The refs found so far; null if there are none, as for most bodies. */
     private @Nullable LinkedHashSet<CellRef<?>> found;
 
@@ -21,12 +22,13 @@ final class Dependencies {
     /** @param runtime the job runtime of the session that submits the body */
     static List<CellRef<?>> of(Body body, List<ObjectRef<?>> after, JobRuntime runtime) {
         var dependencies = new Dependencies(runtime);
-        body.dependencies(dependencies::add);
-        after.forEach(dependencies::add);
+        body.dependencies(dependencies);
+        if (!after.isEmpty()) after.forEach(dependencies);
         return dependencies.found == null ? List.of() : List.copyOf(dependencies.found);
     }
 
-    private void add(Ref<?> ref) {
+    @Override
+    public void accept(Ref<?> ref) {
         if (!(ref instanceof CellRef<?> known)) {
             throw new IllegalArgumentException(
                     ref + " is not a ref of this runtime; it may belong to a workflow that is still being defined");

@@ -1,10 +1,10 @@
 package io.mobula.session;
 
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.slf4j.LoggerFactory;
 
 /** Actions that run once when a job ends in this process. Thread safety: any thread. */
 public final class JobEndActions {
@@ -26,7 +26,7 @@ public final class JobEndActions {
             try {
                 action.run();
             } catch (RuntimeException | LinkageError failure) {
-                LoggerFactory.getLogger(JobEndActions.class).warn("An action at the end of the job failed", failure);
+                LazyLogger.of(JobEndActions.class).warn("An action at the end of the job failed", failure);
             }
         }
     }

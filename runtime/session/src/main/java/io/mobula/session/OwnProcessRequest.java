@@ -13,6 +13,7 @@ import io.mobula.core.id.GroupId;
 import io.mobula.core.id.TaskId;
 import io.mobula.core.message.Demand;
 import io.mobula.process.DirectoryAccess;
+import io.mobula.system.LazyLogger;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,14 +22,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Requests a separate process for one task or actor. The process is a placement group with one bundle, and ends with
  * the task or actor.
  */
 final class OwnProcessRequest {
-    private static final Logger LOG = LoggerFactory.getLogger(OwnProcessRequest.class);
+    private static final Logger LOG = LazyLogger.of(OwnProcessRequest.class);
 
     /** Whether the program was already warned that an embedded node has no other process. */
     private static final AtomicBoolean TOLD = new AtomicBoolean();

@@ -3,13 +3,13 @@ package io.mobula.session;
 import io.mobula.api.error.MobulaException;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
+import io.mobula.system.LazyLogger;
 import java.util.concurrent.ForkJoinPool;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs the failures of actor calls that were made with {@code send}, whose refs the user does not have. */
 final class SendFailureLog {
-    private static final Logger LOG = LoggerFactory.getLogger(SendFailureLog.class);
+    private static final Logger LOG = LazyLogger.of(SendFailureLog.class);
 
     private SendFailureLog() {}
 

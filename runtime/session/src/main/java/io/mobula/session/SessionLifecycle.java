@@ -3,9 +3,9 @@ package io.mobula.session;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.SessionException;
 import io.mobula.process.LocalProcess;
+import io.mobula.system.LazyLogger;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * The end of a program's session. Closing it refuses new work and logs how many tasks were still running. The session
@@ -68,7 +68,7 @@ public final class SessionLifecycle {
         }
         long unended =
                 process.get().openTasks() == 0 ? 0 : process.get().reports().unended();
-        if (unended > 0) LoggerFactory.getLogger(SessionLifecycle.class).warn(warning(unended, name));
+        if (unended > 0) LazyLogger.of(SessionLifecycle.class).warn(warning(unended, name));
         end.run();
     }
 }

@@ -1,7 +1,6 @@
 package io.mobula.session;
 
 import io.mobula.api.spi.Body;
-import io.mobula.api.spi.RetryRule;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ProcessId;
@@ -45,7 +44,7 @@ final class TaskSubmitter {
             return;
         }
         List<CellRef<?>> dependencies = Dependencies.of(body, launch.after(), runtime);
-        boolean again = !launch.options().retry().equals(RetryRule.NONE);
+        boolean again = launch.options().retry().times() > 0;
         Payloads.Prepared prepared = runtime.payloads().prepare(body, dependencies, cell, again);
         @Nullable Outcome[] known = known(dependencies, prepared.more());
         for (Outcome outcome : known) {

@@ -1,13 +1,13 @@
 package io.mobula.trace;
 
 import io.mobula.api.spi.TraceContext;
+import io.mobula.system.LazyLogger;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads and sets the current span in a program's own copy of the OpenTelemetry API. It calls the API's W3C propagator by
@@ -48,7 +48,7 @@ public final class ProgramSpans {
         } catch (ClassNotFoundException noApi) {
             return Optional.empty();
         } catch (ReflectiveOperationException | LinkageError unusable) {
-            LoggerFactory.getLogger(ProgramSpans.class)
+            LazyLogger.of(ProgramSpans.class)
                     .warn(
                             "The program's spans are not connected with Mobula's: its OpenTelemetry API failed",
                             unusable);

@@ -3,6 +3,7 @@ package io.mobula.trace;
 import io.mobula.api.spi.RetryAfter;
 import io.mobula.api.spi.ShutdownTask;
 import io.mobula.api.spi.TraceSpan;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends the spans of one process to a collector, in batches and on a thread of its own. Drops spans while its queue is
@@ -36,7 +36,7 @@ public final class SpanExporter implements AutoCloseable {
     /** Trouble is reported again only after this time without any. */
     private static final Duration QUIET = Duration.ofMinutes(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger(SpanExporter.class);
+    private static final Logger LOG = LazyLogger.of(SpanExporter.class);
 
     /** The receiver of encoded spans. */
     interface Collector {

@@ -9,6 +9,7 @@ import io.mobula.core.durable.CopyRules;
 import io.mobula.core.durable.StayingNodes;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,11 +28,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps durable values on this node's disk. It answers requests of other processes, and regularly copies the values that the node should have and deletes those that nobody needs. */
 public final class NodeValues implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeValues.class);
+    private static final Logger LOG = LazyLogger.of(NodeValues.class);
     private static final Duration CHECK_EVERY = Duration.ofSeconds(5);
 
     /** A node that is away for less than this is expected back with its copies. */

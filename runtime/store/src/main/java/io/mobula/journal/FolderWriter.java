@@ -2,6 +2,7 @@ package io.mobula.journal;
 
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.Transaction;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.channels.FileLock;
@@ -17,14 +18,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The thread that writes a journal's folder for all sessions of this JVM. It commits all waiting transactions with one
  * forced write. Between commits it reclaims space and looks for the commits of other processes.
  */
 final class FolderWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(FolderWriter.class);
+    private static final Logger LOG = LazyLogger.of(FolderWriter.class);
     private static final long POLL_NANOS = 50_000_000;
     private static final long PAUSE_AFTER_FAILURE_NANOS = 60_000_000_000L;
     private static final int BATCH_BYTES = 1 << 20;

@@ -5,6 +5,7 @@ import io.mobula.api.error.SessionException;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.journal.MessageChannel.Message;
+import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -20,11 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Answers the requests of {@link ClusterJournal}s on a node. Thread safety: any thread. */
 public final class JournalServer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(JournalServer.class);
+    private static final Logger LOG = LazyLogger.of(JournalServer.class);
     private static final String NOT_LEADING = "it does not lead the journal";
 
     /** Writes the result of a request. The store is empty if the cluster has no journal. */

@@ -1,6 +1,7 @@
 package io.mobula.journal;
 
 import io.mobula.journal.MessageChannel.Message;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,7 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends requests to the journal's leader. If a node stops leading, its connection breaks or it is silent, the next
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread safety: any thread. Futures complete on the thread that receives.
  */
 final class LeaderConnection implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderConnection.class);
+    private static final Logger LOG = LazyLogger.of(LeaderConnection.class);
     private static final long PROBE_ID = 0;
     private static final int SILENT_SECONDS = 8;
     private static final int IDLE_SECONDS = 30;

@@ -1,5 +1,6 @@
 package io.mobula.journal;
 
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.EOFException;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends and receives messages on a blocking connection. A thread of its own encodes the queued messages and writes many
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread safety: one thread receives; any thread sends and closes.
  */
 final class MessageChannel implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(MessageChannel.class);
+    private static final Logger LOG = LazyLogger.of(MessageChannel.class);
     private static final int BUFFER_BYTES = 32 << 10;
     private static final int PREFIX_BYTES = Long.BYTES + 1 + Integer.BYTES;
     private static final int MOST_BODY_BYTES = 8 << 20;

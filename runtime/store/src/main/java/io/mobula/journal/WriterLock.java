@@ -1,5 +1,6 @@
 package io.mobula.journal;
 
+import io.mobula.system.LazyLogger;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -9,7 +10,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The file lock that makes a process the writer of a folder. A process locks a second byte while it waits, so that a
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * <p>A JVM must have one instance for a folder, because closing any channel of a file releases all its locks.
  */
 final class WriterLock implements Closeable {
-    private static final Logger LOG = LoggerFactory.getLogger(WriterLock.class);
+    private static final Logger LOG = LazyLogger.of(WriterLock.class);
     private static final long WARN_AFTER_SECONDS = 10;
     private static final int WRITER_BYTE = 0;
     private static final int WAITER_BYTE = 1;

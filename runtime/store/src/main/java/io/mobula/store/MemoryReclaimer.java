@@ -4,6 +4,7 @@ import io.mobula.core.store.CollectionPacer;
 import io.mobula.store.spill.SpillFiles;
 import io.mobula.store.spill.SpillRecord;
 import io.mobula.store.spill.SpillRefusedException;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.util.List;
 import java.util.Objects;
@@ -12,14 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Frees memory of the object store when it is short. First it asks for a garbage collection, because unreachable refs may hold objects; then it writes objects to disk, one file at a time. It also
  * fails requests that have waited too long. Runs on one thread, which starts when it is first needed.
  */
 final class MemoryReclaimer {
-    private static final Logger LOG = LoggerFactory.getLogger(MemoryReclaimer.class);
+    private static final Logger LOG = LazyLogger.of(MemoryReclaimer.class);
 
     /** Wait for the effect of a collection. Another thread frees the objects of unreachable refs after it. */
     private static final long EFFECT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);

@@ -1,10 +1,10 @@
 package io.mobula.call;
 
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The thread of a dialed session. It ends when the connection is parked, and a new one takes its place afterwards.
@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread safety: any thread.
  */
 final class BackgroundThread {
-    private static final Logger LOG = LoggerFactory.getLogger(BackgroundThread.class);
+    private static final Logger LOG = LazyLogger.of(BackgroundThread.class);
 
     private final String name;
     private final Runnable work;

@@ -4,6 +4,7 @@ import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
 import io.mobula.api.spi.NodeSockets;
+import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -13,14 +14,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The TCP port and the Unix socket of a {@link Listener}. No other process can take them. Until a listener accepts,
  * connections wait in the system's backlog and are not refused.
  */
 public final class BoundSockets implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(BoundSockets.class);
+    private static final Logger LOG = LazyLogger.of(BoundSockets.class);
 
     /** The number of connections that the system holds until they are accepted. */
     private static final int BACKLOG = 512;

@@ -1,11 +1,11 @@
 package io.mobula.call;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Accepts the connections of other drivers in a driver, which has no {@link Listener}. It dials the node that forwards
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread safety: any thread.
  */
 public final class CallBackListener {
-    private static final Logger LOG = LoggerFactory.getLogger(CallBackListener.class);
+    private static final Logger LOG = LazyLogger.of(CallBackListener.class);
 
     private final Dialer dialer;
     private final PeerAddresses addresses;

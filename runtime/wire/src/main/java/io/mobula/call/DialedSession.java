@@ -1,6 +1,7 @@
 package io.mobula.call;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import io.mobula.tls.TlsRefusedException;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The dialing end of a session, which also reconnects.
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * it writes and reads at every tick. When nothing moves, it waits for input, or sleeps if a leader already does. After a while it parks the connection and ends.
  */
 final class DialedSession extends SocketSession {
-    private static final Logger LOG = LoggerFactory.getLogger(DialedSession.class);
+    private static final Logger LOG = LazyLogger.of(DialedSession.class);
     private static final long TICK_NANOS = 200_000;
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(5);
 

@@ -1,13 +1,13 @@
 package io.mobula.call;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Connects processes that cannot reach each other: this node dials the one in the name of the other and passes the bytes on.
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * @param drivers the way to drivers, which have no address
  */
 public record Forwarder(VersionRange versions, Optional<TlsDialing> tls, PeerAddresses addresses, CallBacks drivers) {
-    private static final Logger LOG = LoggerFactory.getLogger(Forwarder.class);
+    private static final Logger LOG = LazyLogger.of(Forwarder.class);
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(2);
     private static final int BUFFER_BYTES = 64 << 10;
 

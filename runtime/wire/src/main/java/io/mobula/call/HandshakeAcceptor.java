@@ -2,6 +2,7 @@ package io.mobula.call;
 
 import io.mobula.core.id.ProcessId;
 import io.mobula.release.ThisRelease;
+import io.mobula.system.LazyLogger;
 import io.mobula.tls.TlsRefusedException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -9,7 +10,6 @@ import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -18,7 +18,7 @@ import org.slf4j.event.Level;
  * <p>Thread safety: one thread per connection, any number of connections.
  */
 final class HandshakeAcceptor {
-    private static final Logger LOG = LoggerFactory.getLogger(HandshakeAcceptor.class);
+    private static final Logger LOG = LazyLogger.of(HandshakeAcceptor.class);
 
     /** Starts to serve an accepted connection. */
     @FunctionalInterface

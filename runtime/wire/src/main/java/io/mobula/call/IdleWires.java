@@ -1,5 +1,6 @@
 package io.mobula.call;
 
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.channels.CancelledKeyException;
@@ -10,7 +11,6 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Waits for input on all parked connections of a process, on one thread (SES-7). It is a platform thread, because tasks
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread safety: any thread.
  */
 final class IdleWires implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(IdleWires.class);
+    private static final Logger LOG = LazyLogger.of(IdleWires.class);
 
     // Guarded by this. The selector and its thread are made for the first idle connection.
     private @Nullable Selector selector;

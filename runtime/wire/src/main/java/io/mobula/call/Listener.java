@@ -1,6 +1,7 @@
 package io.mobula.call;
 
 import io.mobula.api.error.ConnectionException;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,7 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Accepts connections from other processes: on a TCP port, and on a Unix socket for processes of the same host.
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * most {@link #MAX_HANDSHAKES} connections are in their handshake; others wait in the system's backlog.
  */
 public final class Listener implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+    private static final Logger LOG = LazyLogger.of(Listener.class);
 
     /** The largest number of connections in their handshake. */
     static final int MAX_HANDSHAKES = 64;

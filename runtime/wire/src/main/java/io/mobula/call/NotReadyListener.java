@@ -1,5 +1,6 @@
 package io.mobula.call;
 
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -8,11 +9,10 @@ import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Holds the port of a node that has not joined its cluster yet, and tells each dialer why it is refused. */
 public final class NotReadyListener implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(NotReadyListener.class);
+    private static final Logger LOG = LazyLogger.of(NotReadyListener.class);
     private static final int MAX_HANDSHAKES = 16;
 
     private final BoundSockets sockets;

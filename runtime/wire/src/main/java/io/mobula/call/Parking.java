@@ -1,8 +1,8 @@
 package io.mobula.call;
 
+import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lets the idle connection of a session give up its thread (SES-7).
@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * parks does so and then looks for work.
  */
 record Parking(SocketSession session, IdleWires idle) {
-    private static final Logger LOG = LoggerFactory.getLogger(Parking.class);
+    private static final Logger LOG = LazyLogger.of(Parking.class);
 
     /** The longest time that the connection's thread should sleep before it calls {@link #tryPark}. */
     long patienceNanos() {

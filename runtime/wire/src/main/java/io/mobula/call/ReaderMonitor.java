@@ -1,18 +1,18 @@
 package io.mobula.call;
 
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks the accepted sessions that are not parked at every tick, on one thread per process. Sleeps while all are quiet, and never blocks
  * on a socket.
  */
 final class ReaderMonitor implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ReaderMonitor.class);
+    private static final Logger LOG = LazyLogger.of(ReaderMonitor.class);
     private static final long TICK_NANOS = 200_000;
 
     /** The number of quiet ticks before it sleeps. */

@@ -1,10 +1,10 @@
 package io.mobula.call;
 
+import io.mobula.system.LazyLogger;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One connection of an accepted session with the thread that owns it. The thread reads frames and runs the tasks that
@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * task, and short tasks need no change of threads.
  */
 final class ServingConnection {
-    private static final Logger LOG = LoggerFactory.getLogger(ServingConnection.class);
+    private static final Logger LOG = LazyLogger.of(ServingConnection.class);
 
     /** The number of tasks per tick up to which they count as long enough to wake a second thread. */
     private static final long WORTH_HELP = 8;

@@ -1,13 +1,13 @@
 package io.mobula.call;
 
+import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads a session's frames, passes each to the handler once and in order, and acknowledges them (SES-1, SES-3). */
 final class SessionReceiver {
-    private static final Logger LOG = LoggerFactory.getLogger(SessionReceiver.class);
+    private static final Logger LOG = LazyLogger.of(SessionReceiver.class);
 
     private final SocketSession session;
     private final Inbound inbound;

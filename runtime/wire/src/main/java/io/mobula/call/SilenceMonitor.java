@@ -1,19 +1,19 @@
 package io.mobula.call;
 
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks every session about once a second, on one thread per process. Closes connections with silent peers and reports
  * unreachable peers.
  */
 final class SilenceMonitor implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(SilenceMonitor.class);
+    private static final Logger LOG = LazyLogger.of(SilenceMonitor.class);
 
     private final SilenceRule rule;
     private final Supplier<List<Session>> sessions;

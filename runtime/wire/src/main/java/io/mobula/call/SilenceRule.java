@@ -13,7 +13,7 @@ public record SilenceRule(Duration pingAfter, Duration lostAfter) {
     public static final SilenceRule DEFAULT = new SilenceRule(Duration.ofSeconds(2), Duration.ofSeconds(6));
 
     public SilenceRule {
-        if (!pingAfter.isPositive() || lostAfter.compareTo(pingAfter.multipliedBy(2)) < 0)
+        if (!pingAfter.isPositive() || lostAfter.compareTo(times(2, pingAfter)) < 0)
             throw new IllegalArgumentException("Losing a connection after " + lostAfter
                     + " leaves no room for a late sign of life after " + pingAfter);
     }
@@ -25,7 +25,7 @@ public record SilenceRule(Duration pingAfter, Duration lostAfter) {
 
     /** The time between two checks of a connection. */
     public Duration checkInterval() {
-        return pingAfter.dividedBy(2);
+        return times(0.5, pingAfter);
     }
 
     /**
@@ -33,11 +33,16 @@ public record SilenceRule(Duration pingAfter, Duration lostAfter) {
      * other nodes can reach is connected through them.
      */
     Duration reportAfter() {
-        return lostAfter.multipliedBy(3).dividedBy(2);
+        return times(1.5, lostAfter);
     }
 
     /** The time that a new executor may need before it listens. Only later does it count as unreachable. */
     Duration startWithin() {
-        return lostAfter.multipliedBy(5);
+        return times(5, lostAfter);
+    }
+
+    /** Duration's own arithmetic would load BigDecimal, which adds 13 ms to each program's start. */
+    private static Duration times(double factor, Duration time) {
+        return Duration.ofNanos(Math.round(factor * time.toNanos()));
     }
 }

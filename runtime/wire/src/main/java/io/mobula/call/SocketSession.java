@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -12,14 +13,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The common part of both ends of a session: its state, its present connection, and the roles of reading and writing.
  * The two subclasses decide which thread takes a role.
  */
 abstract sealed class SocketSession implements Session permits DialedSession, AcceptedSession {
-    private static final Logger LOG = LoggerFactory.getLogger(SocketSession.class);
+    private static final Logger LOG = LazyLogger.of(SocketSession.class);
 
     /** The number of unwritten bytes at which the sending thread also writes. */
     static final int FLUSH_AT = 16 * 1024;

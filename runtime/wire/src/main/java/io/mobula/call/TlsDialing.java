@@ -1,6 +1,7 @@
 package io.mobula.call;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.LazyLogger;
 import io.mobula.tls.BadCertificateException;
 import io.mobula.tls.Credentials;
 import io.mobula.tls.NodeCertificate;
@@ -10,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The TLS settings for dialing over TCP.
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * program cannot know their setting; a node knows its own
  */
 public record TlsDialing(Source source, PeerNames names, Loopback loopback) {
-    private static final Logger LOG = LoggerFactory.getLogger(TlsDialing.class);
+    private static final Logger LOG = LazyLogger.of(TlsDialing.class);
 
     /** Reads the certificates at the first use, because programs that only use Unix sockets do not need them. */
     @FunctionalInterface

@@ -66,7 +66,7 @@ public final class ClusterRun {
                 new ClusterPlanner(folder, base).plan(request.nodes(), request.keepers(), request.cpusPerNode());
         PerNodeSettings.warnings(base, plans.getFirst()).forEach(console::line);
         if (base.tls().on()) MissingCertificates.make(folder, base, plans);
-        JvmCommand jvm = JvmCommand.node(base.node());
+        JvmCommand jvm = JvmCommand.node(base);
         Supervisor supervisor = new Supervisor(RestartBudget.NONE, System::nanoTime, line -> console.line("  " + line));
         for (NodePlan plan : plans) {
             var _ = Installation.takeRequest(folder, plan.name()); // left by an upgrade of an earlier run

@@ -1,6 +1,9 @@
 package io.mobula.cli.cluster;
 
+import io.mobula.config.CompilerFlags;
+import io.mobula.config.ExecutorConfig;
 import io.mobula.config.JvmFlags;
+import io.mobula.config.MobulaConfig;
 import io.mobula.config.NodeConfig;
 import java.io.File;
 import java.nio.file.Files;
@@ -39,26 +42,17 @@ public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, L
         }
     }
 
-    /**
-     * Flags that make the JIT compilers wait longer, because with the defaults they take a third of the CPU time of a node's start. Code that tasks run often still gets compiled, a moment later.
-     *
-     * <p>The thresholds are 20 times the defaults. The last five flags are for methods whose profile is in the AOT cache: the JVM decides about those only when a method's call counter reaches a power of
-     * two, and the flags raise that power.
-     */
-    private static final List<String> COMPILED_LATER = List.of(
-            "-XX:Tier4InvocationThreshold=100000",
-            "-XX:Tier4MinInvocationThreshold=12000",
-            "-XX:Tier4CompileThreshold=300000",
-            "-XX:Tier4BackEdgeThreshold=800000",
-            "-XX:Tier0InvokeNotifyFreqLog=10",
-            "-XX:Tier2InvokeNotifyFreqLog=17",
-            "-XX:Tier2BackedgeNotifyFreqLog=20",
-            "-XX:Tier3InvokeNotifyFreqLog=13",
-            "-XX:Tier3BackedgeNotifyFreqLog=16");
+    /** Flags for processes that run for long. */
+    private static final List<String> FOR_DAEMONS = List.of(
+            "-XX:+UnlockDiagnosticVMOptions",
+            // At any other address than that for which the AOT cache was made, each JVM needs its own corrected copy.
+            "-XX:ArchiveRelocationMode=0",
+            // Otherwise the JVM waits 0.3 s at its exit for threads that read sockets.
+            "-XX:UserThreadWaitAttemptsAtExit=0");
 
-    /** Maps the AOT cache at the address for which it was made. At any other address, each JVM needs its own corrected copy, 40 MB for a node. */
-    private static final List<String> CACHE_IN_PLACE =
-            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
+    /** Returns the memory that the JIT compilers have used to the system. Other systems than Linux would print a warning. */
+    private static final List<String> TRIMMED_MEMORY =
+            List.of("-XX:TrimNativeHeapInterval=20000", "-Xlog:trimnative=off");
 
     private static final long MIB = 1L << 20;
     /** Heap of a node at its start, enough for an idle node. Without it, the serial collector would start with 1/64 of the machine's memory. */
@@ -69,9 +63,13 @@ public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, L
     }
 
     /** The command for a node: its heap starts small and can grow to the configured size. */
-    public static JvmCommand node(NodeConfig node) {
-        List<String> flags = new ArrayList<>(COMPILED_LATER);
-        flags.addAll(CACHE_IN_PLACE);
+    public static JvmCommand node(MobulaConfig config) {
+        NodeConfig node = config.node();
+        List<String> flags = new ArrayList<>(CompilerFlags.FOR_CACHED_CODE);
+        if (Runtime.version().feature() == 25) flags.add(CompilerFlags.FOR_JAVA_25);
+        if (config.executor().mode() == ExecutorConfig.Mode.PER_JOB) flags.addAll(CompilerFlags.WITHOUT_USER_CODE);
+        flags.addAll(FOR_DAEMONS);
+        if (System.getProperty("os.name").equals("Linux")) flags.addAll(TRIMMED_MEMORY);
         flags.addAll(List.of(
                 "-Xms" + FIRST_HEAP_MIB + "m",
                 "-Xmx" + Math.max(1, node.heapBytes() / MIB) + "m",
@@ -87,12 +85,16 @@ public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, L
 
     /** As {@link #small()}, but with another class path, which the processes that it starts inherit. */
     public static JvmCommand small(String classPath) {
-        return ofThisJava(classPath, Cache.COMMAND, List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        List<String> flags = new ArrayList<>(FOR_DAEMONS);
+        flags.addAll(List.of("-Xms16m", "-Xmn3m", "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        return ofThisJava(classPath, Cache.COMMAND, flags);
     }
 
     /** The command for a node with the same flags, from this installation. */
     JvmCommand nodeOf(Installation other) {
-        return new JvmCommand(other.java(), other.classPath(), Cache.NODE.beside(other.classPath()), flags);
+        List<String> kept = new ArrayList<>(flags);
+        if (!other.java().equals(java)) kept.remove(CompilerFlags.FOR_JAVA_25);
+        return new JvmCommand(other.java(), other.classPath(), Cache.NODE.beside(other.classPath()), kept);
     }
 
     /** The complete command line for a main class and its arguments. */

@@ -120,7 +120,7 @@ public final class LocalNodePool implements NodeProvider.Pool {
         var arguments = new ArrayList<>(List.of("--config", settingsFile.toString(), "--until-stdin-ends"));
         for (String override : overridesOf(name)) arguments.addAll(List.of("--set", override));
         var command = new ArrayList<>(IGNORING_CTRL_C);
-        command.addAll(JvmCommand.node(config.node()).running(nodeMain, arguments));
+        command.addAll(JvmCommand.node(config).running(nodeMain, arguments));
         var log = new RollingLog(folder.nodeLog(name), RollingLog.MAX_FILE_BYTES);
         children.put(name, launch(new Supervisor.Launch(name, command, log)));
         return name;

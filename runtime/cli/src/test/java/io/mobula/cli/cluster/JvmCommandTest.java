@@ -4,12 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.cli.cluster.JvmCommand.Cache;
+import io.mobula.config.CompilerFlags;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
-import io.mobula.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -45,9 +46,15 @@ class JvmCommandTest {
         assertEquals(1, flags.stream().filter(flag -> flag.endsWith("GC")).count(), "two collectors are an error");
     }
 
-    private static NodeConfig node(String... settings) {
-        return MobulaConfig.load(ConfigSources.none().withOverrides(List.of(settings)))
-                .node();
+    @Test
+    void onlyANodeWithoutUserCodeDelaysTheOptimisingCompiler() {
+        assertTrue(JvmCommand.node(node()).flags().containsAll(CompilerFlags.WITHOUT_USER_CODE));
+        List<String> shared = JvmCommand.node(node("executor.mode=shared")).flags();
+        assertTrue(Collections.disjoint(shared, CompilerFlags.WITHOUT_USER_CODE), shared.toString());
+    }
+
+    private static MobulaConfig node(String... settings) {
+        return MobulaConfig.load(ConfigSources.none().withOverrides(List.of(settings)));
     }
 
     @Test

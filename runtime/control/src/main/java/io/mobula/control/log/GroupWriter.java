@@ -1,5 +1,6 @@
 package io.mobula.control.log;
 
+import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,11 +17,10 @@ import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Submits entries and requests for snapshots to one Raft group of this process. Thread safety: any thread. */
 final class GroupWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupWriter.class);
+    private static final Logger LOG = LazyLogger.of(GroupWriter.class);
     private static final long SNAPSHOT_LIMIT_MILLIS = 60_000;
 
     private final RaftServer server;

@@ -2,6 +2,7 @@ package io.mobula.control.log;
 
 import io.mobula.control.log.JournalMembers.Report;
 import io.mobula.core.control.Replica;
+import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -32,14 +33,13 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.TimeDuration;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Inspects and changes the journal's Raft group on any replica of the control log, through Ratis' own administration
  * requests. Thread safety: any thread; the methods block.
  */
 final class JournalAdmin implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(JournalAdmin.class);
+    private static final Logger LOG = LazyLogger.of(JournalAdmin.class);
     private static final TimeDuration ANSWER_LIMIT = TimeDuration.valueOf(2, TimeUnit.SECONDS);
 
     private final RaftServer server;

@@ -3,6 +3,7 @@ package io.mobula.control.log;
 import io.mobula.control.log.JournalMembers.Goal;
 import io.mobula.control.log.JournalMembers.Step;
 import io.mobula.core.control.Replica;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates the journal's Raft group and gives it the members of the control log. It acts only on the leader of the
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * control log's members.
  */
 final class JournalCoordinator {
-    private static final Logger LOG = LoggerFactory.getLogger(JournalCoordinator.class);
+    private static final Logger LOG = LazyLogger.of(JournalCoordinator.class);
     private static final Duration CHANGE_LIMIT = Duration.ofMinutes(1);
     private static final long PAUSE_NANOS = 100_000_000;
 

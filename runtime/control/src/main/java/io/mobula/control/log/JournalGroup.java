@@ -7,6 +7,7 @@ import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.Replica;
 import io.mobula.journal.JournalLog;
 import io.mobula.journal.JournalReplica;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The journal's Raft group in the Ratis server of a control node. It has its own log, folder and leader, and exists only
@@ -36,7 +36,7 @@ final class JournalGroup implements JournalLog {
     /** A snapshot copies at most one segment, whatever the size of the journal. */
     static final SnapshotRule SNAPSHOTS = new SnapshotRule(64L << 20, 20_000);
 
-    private static final Logger LOG = LoggerFactory.getLogger(JournalGroup.class);
+    private static final Logger LOG = LazyLogger.of(JournalGroup.class);
     private static final long CHECK_EVERY_MILLIS = 1_500;
     private static final long LAGGARD_SILENCE_MAX_MILLIS = 1_000;
     private static final Duration RECLAIM_LIMIT = Duration.ofMillis(500);

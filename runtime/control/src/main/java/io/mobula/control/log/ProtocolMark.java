@@ -5,11 +5,11 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.core.control.ControlState;
 import io.mobula.core.control.Release;
+import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Copies the cluster's protocol version to a file beside the log, so that a release that is too old refuses the folder before it votes or writes there.
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread safety: the log calls its listener from one thread at a time.
  */
 public final class ProtocolMark implements ControlLog.Listener {
-    private static final Logger LOG = LoggerFactory.getLogger(ProtocolMark.class);
+    private static final Logger LOG = LazyLogger.of(ProtocolMark.class);
     private static final String FILE = "protocol";
 
     private final Path folder;

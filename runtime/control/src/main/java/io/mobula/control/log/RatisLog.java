@@ -8,6 +8,7 @@ import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.EntryAnswer;
 import io.mobula.core.control.Replica;
 import io.mobula.journal.JournalLog;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,7 +33,6 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * {@link ControlLog} on Apache Ratis. Only the leading replica accepts entries, and only from its own process.
@@ -47,7 +47,7 @@ public final class RatisLog implements ControlLog {
 
     private static final long FAILED_CLOSE_SECONDS = 10;
 
-    private static final Logger LOG = LoggerFactory.getLogger(RatisLog.class);
+    private static final Logger LOG = LazyLogger.of(RatisLog.class);
 
     private final StorageFolder folder;
     private final AppliedMark mark;

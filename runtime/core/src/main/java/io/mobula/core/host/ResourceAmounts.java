@@ -198,10 +198,12 @@ final class ResourceAmounts {
 
     /** The free amounts of the given resources. */
     Demand free(Demand of) {
-        return new Demand(of.amounts().stream()
-                .map(amount -> new Demand.Amount(amount.resource(), freeUnits(amount.resource())))
-                .filter(amount -> amount.units() > 0)
-                .toList());
+        var amounts = new ArrayList<Demand.Amount>(0);
+        for (Demand.Amount amount : of.amounts()) {
+            long units = freeUnits(amount.resource());
+            if (units > 0) amounts.add(new Demand.Amount(amount.resource(), units));
+        }
+        return amounts.isEmpty() ? Demand.NONE : new Demand(amounts);
     }
 
     long freeUnits(String resource) {

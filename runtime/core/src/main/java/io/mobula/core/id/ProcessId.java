@@ -54,6 +54,17 @@ public record ProcessId(Kind kind, int number, int executor, int incarnation) im
         return kind == other.kind && number == other.number && executor == other.executor;
     }
 
+    /** Written out, because each task needs it several times and a record's generated method is slow in a new JVM. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ProcessId id && equalsIgnoringIncarnation(id) && incarnation == id.incarnation;
+    }
+
+    @Override
+    public int hashCode() {
+        return ((number * 31 + executor) * 31 + incarnation) * 2 + (isNode() ? 0 : 1);
+    }
+
     @Override
     public int compareTo(ProcessId other) {
         int order = kind.compareTo(other.kind);

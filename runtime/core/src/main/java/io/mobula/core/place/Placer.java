@@ -285,7 +285,8 @@ public final class Placer {
 
     private void placeWaiting(@Nullable ShapeQueue queue) {
         if (queue == null) return;
-        groupGone(queue.shape).ifPresent(failure -> failAll(queue, failure));
+        Optional<Failure> gone = groupGone(queue.shape);
+        if (gone.isPresent()) failAll(queue, gone.get());
         boolean mayGrow = !unstarted.isEmpty() && !(queue.shape.target() instanceof Shape.InBundle);
         for (OwnedTask next; (next = queue.tasks.peek()) != null; ) {
             Window window = choose(queue, next);
@@ -306,9 +307,8 @@ public final class Placer {
 
     /** The failure for tasks in a bundle of a removed group; empty for other tasks. */
     private Optional<Failure> groupGone(Shape shape) {
-        return shape.bundle()
-                .map(BundleId::group)
-                .flatMap(group -> bundles.removed(group).map(why -> new Failure.GroupGone(group, why)));
+        if (!(shape.target() instanceof Shape.InBundle(BundleId bundle))) return Optional.empty();
+        return bundles.removed(bundle.group()).map(why -> new Failure.GroupGone(bundle.group(), why));
     }
 
     private void failAll(ShapeQueue queue, Failure failure) {

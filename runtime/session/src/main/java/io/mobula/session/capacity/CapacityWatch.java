@@ -12,6 +12,7 @@ import io.mobula.core.waiting.WaitClock;
 import io.mobula.core.waiting.WaitExplainer;
 import io.mobula.core.waiting.Waiters;
 import io.mobula.process.LocalProcess;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,6 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns when tasks, actors or groups wait for capacity for more than a few seconds.
@@ -37,7 +37,7 @@ public final class CapacityWatch {
     /** The largest number of nodes that are asked at a time. */
     private static final int MOST_NODES = 32;
 
-    private static final Logger LOG = LoggerFactory.getLogger(CapacityWatch.class);
+    private static final Logger LOG = LazyLogger.of(CapacityWatch.class);
 
     private final CapacityView view;
 

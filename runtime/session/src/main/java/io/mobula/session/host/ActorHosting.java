@@ -14,16 +14,16 @@ import io.mobula.core.message.Opaque;
 import io.mobula.core.process.Port;
 import io.mobula.process.ActorHost;
 import io.mobula.process.LocalProcess;
+import io.mobula.system.LazyLogger;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The actors that live in this process. */
 public final class ActorHosting implements ActorHost {
     private static final long DROP_LIMIT_NANOS = 2_000_000_000;
     private static final long LOOK_NANOS = 500_000;
-    private static final Logger LOG = LoggerFactory.getLogger(ActorHosting.class);
+    private static final Logger LOG = LazyLogger.of(ActorHosting.class);
 
     private final LocalProcess process;
     private final JobRuntimes runtimes;

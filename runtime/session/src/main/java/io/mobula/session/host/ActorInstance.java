@@ -21,15 +21,15 @@ import io.mobula.session.error.ActorNames;
 import io.mobula.session.error.OutOfMemory;
 import io.mobula.session.error.Thrown;
 import io.mobula.session.value.ExceptionCodec;
+import io.mobula.system.LazyLogger;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One life of an actor in this process: holds its object and runs its calls. Stored in {@link HostedActor#shell}. */
 final class ActorInstance implements RunningTask.Actor {
-    private static final Logger LOG = LoggerFactory.getLogger(ActorInstance.class);
+    private static final Logger LOG = LazyLogger.of(ActorInstance.class);
 
     private final HostedActor hosted;
     private final ActorHosting host;

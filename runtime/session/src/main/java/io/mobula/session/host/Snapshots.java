@@ -21,6 +21,7 @@ import io.mobula.core.message.Outcome;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.RunningTask;
 import io.mobula.session.error.ActorNames;
+import io.mobula.system.LazyLogger;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
@@ -30,7 +31,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes snapshots of a restorable actor and has them saved. {@link SnapshotTracker} decides when, and which answers must wait
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread safety: any thread. {@link #perform} carries out the decisions without holding the lock.
  */
 final class Snapshots {
-    private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
+    private static final Logger LOG = LazyLogger.of(Snapshots.class);
 
     /**
      * A call whose answer may have to wait for a snapshot.

@@ -36,19 +36,17 @@ import io.mobula.session.value.EncodedPayloads;
 import io.mobula.session.value.SharedPayloads;
 import io.mobula.session.value.StrictPayloads;
 import io.mobula.store.ObjectStore;
-import io.mobula.store.TransferLimits;
-import io.mobula.store.Transfers;
+import io.mobula.system.LazyLogger;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A node in this JVM, for one session. The same process submits and runs the tasks, and no port is opened. */
 public final class EmbeddedNode {
     private static final ProcessId SELF = ProcessId.node(1, 1);
     private static final String NAME = Thrown.EMBEDDED_NODE;
-    private static final Logger LOG = LoggerFactory.getLogger(EmbeddedNode.class);
+    private static final Logger LOG = LazyLogger.of(EmbeddedNode.class);
 
     private EmbeddedNode() {}
 
@@ -84,13 +82,7 @@ public final class EmbeddedNode {
     public static Mobula openStrict(
             Settings settings, ClassLoader programLoader, ClassLoader taskLoader, Runnable afterClose) {
         var store = ObjectStore.ofProgram(settings.storeCapacity());
-        var transfers = new Transfers(
-                store,
-                peer -> {
-                    throw new IllegalStateException("an embedded node has no connection to " + peer);
-                },
-                TransferLimits.DEFAULT);
-        var stored = new StoredValues(store, () -> SELF, transfers);
+        var stored = StoredValues.withoutPeers(store, SELF);
         Payloads inside = new EncodedPayloads(EncodedPayloads.Code.of(taskLoader), stored, settings.inlineLimitBytes());
         Payloads outside =
                 new EncodedPayloads(EncodedPayloads.Code.of(programLoader), stored, settings.inlineLimitBytes());

@@ -24,6 +24,7 @@ import io.mobula.store.ObjectStore;
 import io.mobula.store.Pin;
 import io.mobula.store.Reservation;
 import io.mobula.store.TransferException;
+import io.mobula.store.TransferLimits;
 import io.mobula.store.Transfers;
 import io.mobula.wire.value.Layout;
 import io.mobula.wire.value.ValueMemory;
@@ -57,6 +58,17 @@ public final class StoredValues implements Arguments {
         this.store = store;
         this.self = self;
         this.transfers = transfers;
+    }
+
+    /** The values of a process that fetches none from others. */
+    public static StoredValues withoutPeers(ObjectStore store, ProcessId self) {
+        var transfers = new Transfers(
+                store,
+                peer -> {
+                    throw new IllegalStateException(self + " has no connection to " + peer);
+                },
+                TransferLimits.DEFAULT);
+        return new StoredValues(store, () -> self, transfers);
     }
 
     /**

@@ -28,6 +28,7 @@ import io.mobula.session.RunningTask;
 import io.mobula.session.error.Thrown;
 import io.mobula.session.stored.MissedCopy;
 import io.mobula.session.stored.StoredValues;
+import io.mobula.system.LazyLogger;
 import io.mobula.wire.EncodedWork;
 import io.mobula.wire.value.Encoded;
 import io.mobula.wire.value.Layout;
@@ -44,14 +45,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Values and bodies as bytes, for clusters and for the strict mode of an embedded node. Small values travel in
  * messages; large ones stay in the store of the process that made them.
  */
 public final class EncodedPayloads implements Payloads {
-    private static final Logger LOG = LoggerFactory.getLogger(EncodedPayloads.class);
+    private static final Logger LOG = LazyLogger.of(EncodedPayloads.class);
 
     /** A job's class loader in this process, and the codec that uses it. */
     public record Code(ClassLoader loader, ValueCodec codec) {

@@ -1,6 +1,6 @@
 package io.mobula.session.value;
 
-import org.slf4j.LoggerFactory;
+import io.mobula.system.LazyLogger;
 
 /** Logs how far a large copy of a value's refs has come. It uses warnings, because programs show nothing less. */
 final class SaveProgress {
@@ -36,6 +36,6 @@ final class SaveProgress {
     private void print(String state) {
         if (totalBytes <= MOST_SILENT_BYTES) return;
         printedNanos = System.nanoTime();
-        LoggerFactory.getLogger(SaveProgress.class).warn("Saving {}: {}", name, state);
+        LazyLogger.of(SaveProgress.class).warn("Saving {}: {}", name, state);
     }
 }

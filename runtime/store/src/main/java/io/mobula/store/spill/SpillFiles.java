@@ -1,6 +1,7 @@
 package io.mobula.store.spill;
 
 import io.mobula.core.store.FolderRotation;
+import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -15,7 +16,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes objects to files on disk, in one or several folders, and reads them back.
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * <p>Files are not forced to disk, because they are useless after the process has ended.
  */
 public final class SpillFiles {
-    private static final Logger LOG = LoggerFactory.getLogger(SpillFiles.class);
+    private static final Logger LOG = LazyLogger.of(SpillFiles.class);
 
     private final SpillSettings settings;
     private final List<SpillFolder> folders;

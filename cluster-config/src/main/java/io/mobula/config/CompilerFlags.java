@@ -1,0 +1,36 @@
+package io.mobula.config;
+
+import java.util.List;
+
+/** Flags for the JIT compilers of Mobula's JVMs. With the defaults, the compilers take more CPU time than the work in a new process (ADR 70). */
+public final class CompilerFlags {
+    /**
+     * For methods that the AOT cache knows, which are those of Mobula and the JDK. They run as quickly compiled code until
+     * they have been called 131,072 times, and only then go to the optimising compiler. A program's own methods are compiled as in any JVM.
+     */
+    public static final List<String> FOR_CACHED_CODE = List.of(
+            "-XX:+UnlockDiagnosticVMOptions", "-XX:Tier2InvokeNotifyFreqLog=17", "-XX:Tier2BackedgeNotifyFreqLog=20");
+
+    /** Without this, Java 25 interprets a method a hundred times as long if the cache's training run called it rarely. Later versions may refuse the flag. */
+    public static final String FOR_JAVA_25 = "-XX:Tier0ProfileDelayFactor=1";
+
+    /**
+     * For a node that runs no tasks itself. Most of its methods are called a few times for each request, and so never leave
+     * the stage in which they count their branches and calls. That counting would double their time.
+     */
+    public static final List<String> WITHOUT_USER_CODE = List.of(
+            "-XX:Tier4InvocationThreshold=100000",
+            "-XX:Tier4MinInvocationThreshold=12000",
+            "-XX:Tier4CompileThreshold=300000",
+            "-XX:Tier4BackEdgeThreshold=800000",
+            "-XX:Tier3InvokeNotifyFreqLog=13",
+            "-XX:Tier3BackedgeNotifyFreqLog=16",
+            "-XX:-C1ProfileBranches",
+            "-XX:-C1ProfileCalls",
+            "-XX:-C1ProfileVirtualCalls",
+            "-XX:-C1ProfileInlinedCalls",
+            "-XX:-C1ProfileCheckcasts",
+            "-XX:TypeProfileLevel=0");
+
+    private CompilerFlags() {}
+}
