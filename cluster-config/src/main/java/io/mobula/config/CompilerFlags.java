@@ -29,8 +29,7 @@ public final class CompilerFlags {
             "-XX:-C1ProfileCalls",
             "-XX:-C1ProfileVirtualCalls",
             "-XX:-C1ProfileInlinedCalls",
-            "-XX:-C1ProfileCheckcasts",
-            "-XX:TypeProfileLevel=0");
+            "-XX:-C1ProfileCheckcasts");
 
     private CompilerFlags() {}
 }
