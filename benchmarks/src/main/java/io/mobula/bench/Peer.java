@@ -1,6 +1,7 @@
 package io.mobula.bench;
 
 import static io.mobula.bench.WholeProgram.ACTOR_CALLS;
+import static io.mobula.bench.WholeProgram.BACK_TO_BACK;
 import static io.mobula.bench.WholeProgram.CHAIN;
 import static io.mobula.bench.WholeProgram.COMPUTING_TASKS;
 import static io.mobula.bench.WholeProgram.MANY_TASKS;
@@ -54,7 +55,8 @@ enum Peer {
     /** The whole programs that the peer runs. Ray leaves out those that would take it more than a minute. */
     List<WholeProgram> programs() {
         return switch (this) {
-            case HAZELCAST, IGNITE -> List.of(ONE_TASK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS);
+            case HAZELCAST, IGNITE ->
+                List.of(ONE_TASK, BACK_TO_BACK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS);
             case RAY -> List.of(ONE_TASK, TASKS, TASKS_IN_TURN, ACTOR_CALLS);
             case TEMPORAL_JAVA, DBOS_JAVA -> List.of(MAP, CHAIN);
             case DBOS, TEMPORAL, PREFECT, LUIGI -> List.of();

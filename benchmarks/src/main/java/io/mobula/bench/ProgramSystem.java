@@ -1,6 +1,7 @@
 package io.mobula.bench;
 
 import static io.mobula.bench.WholeProgram.ACTOR_CALLS;
+import static io.mobula.bench.WholeProgram.BACK_TO_BACK;
 import static io.mobula.bench.WholeProgram.CHAIN;
 import static io.mobula.bench.WholeProgram.COMMANDS;
 import static io.mobula.bench.WholeProgram.COMPUTING_TASKS;
@@ -85,7 +86,7 @@ record ProgramSystem(
     private static List<String> mobulaArguments(WholeProgram program, int size, Folders folders) {
         String count = Integer.toString(size);
         return switch (program) {
-            case ONE_TASK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS, ACTOR_CALLS ->
+            case ONE_TASK, BACK_TO_BACK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS, ACTOR_CALLS ->
                 List.of("MobulaTasks", program.word(), count);
             case MAP, CHAIN -> List.of("MobulaSteps", program.word(), count);
             case SWEEP -> List.of("Sweep", count, Integer.toString(REPORTS_PER_TRIAL), "1");

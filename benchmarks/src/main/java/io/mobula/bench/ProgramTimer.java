@@ -1,18 +1,13 @@
 package io.mobula.bench;
 
-import io.mobula.bench.Results.Role;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Starts the server of one system, and times whole programs on it. */
 final class ProgramTimer {
-    /** The pause before each program, in which a server can finish with the previous one. */
-    private static final Duration PAUSE = Duration.ofMillis(Long.getLong("mobula.bench.pause-millis", 2_000));
-
     /** A program that takes longer than this is not repeated. */
     private static final double MAX_REPEATED_SECONDS = 10;
 
@@ -52,10 +47,12 @@ final class ProgramTimer {
 
     /** Adds one repeat to the results. Returns whether the program should run again. */
     private boolean measure(WholeProgram program, Server server, Path folder) throws InterruptedException {
-        boolean pauses = system.role() != Role.LIMIT && !timing.equals(Timing.QUICK);
-        if (pauses) Thread.sleep(PAUSE);
+        if (!timing.equals(Timing.QUICK)) IdleWait.await();
         guard.check();
         try {
+            if (program == WholeProgram.BACK_TO_BACK) {
+                var _ = run(program, server, folder);
+            }
             double seconds = run(program, server, folder);
             results.add(program.benchmark().name(), seconds);
             return seconds <= MAX_REPEATED_SECONDS;

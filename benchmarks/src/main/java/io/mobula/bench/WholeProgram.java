@@ -5,6 +5,8 @@ import java.util.List;
 /** A program that is timed from the start of its process to its end. The sources are in {@code benchmarks/programs}. */
 enum WholeProgram {
     ONE_TASK("one task", "tasks", 1),
+    /** The second of two programs without a pause between them. */
+    BACK_TO_BACK("one task, back to back", "tasks", 1),
     TASKS("10,000 empty tasks", "tasks", 10_000),
     MANY_TASKS("100,000 empty tasks", "tasks", 100_000),
     TASKS_IN_TURN("5,000 tasks in a row", "in-turn", 5_000),
