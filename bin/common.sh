@@ -6,8 +6,8 @@ dist=$root/dist
 modules=(api cluster-config runtime/{bytecode,core,sim,wire,store,control,session,cli,cluster,kryo}
   ml-lib/{json,yaml,runs,workflow,triggers,workflow-files,tune,train,serve,all} console/control-api examples)
 jvm_flags=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
-# Flags for the JVM of a program. DriverCommand has the same for submitted jobs.
-program_flags=(-XX:UserThreadWaitAttemptsAtExit=0)
+# Flags for the short lives of commands and programs. The JVM maps its cache without correcting addresses, and does not wait 0.3 s at its end for threads that read sockets.
+short_flags=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:UserThreadWaitAttemptsAtExit=0)
 # bin/dashboard begins a line with these words if it cannot bundle the dashboard.
 no_dashboard='Mobula is built without its dashboard:'
 
@@ -44,21 +44,27 @@ use_jdk() {
 # Builds Mobula in a clone. An archive made by bin/package has all jars and no build script.
 build_if_checkout() { [[ ! -x $root/bin/build-dist ]] || "$root/bin/build-dist" "$@"; }
 
-# Sets `jars`. Their order is fixed, because an AOT cache works only with the same order. Mobula's jars come first, because Java searches the jars in order.
-# The first `driver_jar_count` are those that a submitted job gets: all but those of the control API, which DriverCommand names too.
+# Sets `jars` to all jars, and `client_jars` to the first of them: those that programs and most commands need. A JVM opens each of its jars at the start.
+# An AOT cache fits every class path that begins with its own, so the order is fixed. The jars of the control API come last, because DriverCommand leaves them out.
 list_jars() {
-  local LC_ALL=C jar others=() control_api=()
-  jars=()
+  local LC_ALL=C jar libraries=() of_nodes=() of_control_api=()
+  client_jars=()
   for jar in "$dist"/lib/*.jar; do
     case ${jar##*/} in
-      mobula-control-api-* | jetty-* | micrometer-* | prometheus-* | opentelemetry-* | HdrHistogram-* | json-schema-validator-* | itu-* | jackson-dataformat-yaml-*) control_api+=("$jar") ;;
-      mobula-*) jars+=("$jar") ;;
-      *) others+=("$jar") ;;
+      mobula-control-api-* | jetty-* | micrometer-* | prometheus-* | opentelemetry-* | HdrHistogram-* | json-schema-validator-* | itu-* | jackson-dataformat-yaml-*) of_control_api+=("$jar") ;;
+      pekko-* | scala-library-* | ssl-config-* | reactive-streams-* | asn-one-* | ratis-* | bcprov-* | bcpkix-* | bcutil-*) of_nodes+=("$jar") ;;
+      mobula-*) client_jars+=("$jar") ;; # first, because Java searches the jars in order
+      *) libraries+=("$jar") ;;
     esac
   done
-  jars+=(${others[@]+"${others[@]}"})
-  driver_jar_count=${#jars[@]}
-  jars+=(${control_api[@]+"${control_api[@]}"})
+  client_jars+=(${libraries[@]+"${libraries[@]}"})
+  jars=("${client_jars[@]}" ${of_nodes[@]+"${of_nodes[@]}"} ${of_control_api[@]+"${of_control_api[@]}"})
+}
+
+# Sets `jars` for a program or a command. Only one that serves the dashboard itself needs all.
+list_client_jars() {
+  list_jars
+  [[ -n ${MOBULA_DASHBOARD_PORT:-} || "$* ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" == *-Dmobula.dashboard.port=* ]] || jars=("${client_jars[@]}")
 }
 
 class_path() { list_jars && joined_by : "${jars[@]}"; }
@@ -89,9 +95,20 @@ exec_cli() {
   [[ ${1:-} != sim ]] || flags=(-XX:+UseParallelGC -Xmx1g)
   [[ ${1:-} != ui ]] || flags=(-XX:+UseSerialGC -Xmx512m) # without a cluster, it is the server
   aot_flags command
-  local cli=("$java" "${jvm_flags[@]}" ${aot[@]+"${aot[@]}"} "${flags[@]}" -cp "$(class_path)" io.mobula.cli.Main "$@")
+  case ${1:--} in
+    cluster | node | autoscale | sim | ui | token | audit | -*) list_jars ;;
+    *) list_client_jars ;;
+  esac
+  local IFS=:
+  local cli=("$java" "${jvm_flags[@]}" "${short_flags[@]}" ${aot[@]+"${aot[@]}"} "${flags[@]}" -cp "${jars[*]}" io.mobula.cli.Main "$@")
   [[ ${1:-} != node ]] || exec_node "${cli[@]}"
   exec "${cli[@]}"
+}
+
+# Sets `program_flags`, which DriverCommand has for submitted jobs. The class CompilerFlags explains them.
+set_program_flags() {
+  program_flags=("${short_flags[@]}" -XX:Tier2InvokeNotifyFreqLog=17 -XX:Tier2BackedgeNotifyFreqLog=20)
+  [[ ! -r $JAVA_HOME/release || $(<"$JAVA_HOME/release") != *JAVA_VERSION=\"25* ]] || program_flags+=(-XX:Tier0ProfileDelayFactor=1)
 }
 
 # exec_program [-cp PATH] [JVM OPTION...] APP [ARGUMENT...]: replaces this process by a program (`mobula run`, ADR 67).
@@ -120,13 +137,14 @@ exec_program() {
     path=.
   fi
 
+  set_program_flags
   local own=("${jvm_flags[@]}" "${program_flags[@]}") chosen="${options[*]:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
   # On two CPUs, the helper threads of G1 cost more than they gain. A JVM refuses two collectors, and an @file may name one.
   [[ $chosen =~ -XX:\+Use[A-Za-z0-9]+GC|(^|\ )@ ]] || (($(getconf _NPROCESSORS_ONLN) > 2)) || own+=(-XX:+UseSerialGC)
   aot_flags program
   [[ ! "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" =~ -Xshare|-XX:AOT|SharedArchive ]] || aot=()
   options=("${own[@]}" ${options[@]+"${options[@]}"})
-  list_jars
+  list_client_jars "${options[@]}"
   local IFS=:
   exec "$java" "${own[@]}" ${aot[@]+"${aot[@]}"} ${early[@]+"${early[@]}"} -Dio.mobula.libraries.count=${#jars[@]} -cp "${jars[*]}${path:+:$path}" \
     io.mobula.launch.Launcher "$in_place" ${#options[@]} "${options[@]}" "$@"

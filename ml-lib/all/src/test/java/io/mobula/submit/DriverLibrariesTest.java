@@ -2,6 +2,7 @@ package io.mobula.submit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.cluster.TestCluster;
 import java.io.File;
@@ -33,13 +34,12 @@ class DriverLibrariesTest {
         Path lib = Files.createDirectories(root.resolve("dist/lib"));
         for (String entry : TestCluster.CLASS_PATH.split(File.pathSeparator, -1))
             if (entry.endsWith(".jar")) Files.createFile(lib.resolve(new File(entry).getName()));
-        String script =
-                "root=$0; source ../../bin/common.sh; class_path; joined_by : \"${jars[@]:0:driver_jar_count}\"";
+        String script = "root=$0; source ../../bin/common.sh; class_path; joined_by : \"${client_jars[@]}\"";
 
         Process bash = new ProcessBuilder("bash", "-c", script, root.toString()).start();
         List<String> lines = bash.inputReader(UTF_8).lines().toList();
 
-        assertEquals(DriverCommand.withoutControlApi(lines.getFirst()), lines.getLast());
+        assertTrue(DriverCommand.withoutControlApi(lines.getFirst()).startsWith(lines.getLast()), lines::toString);
     }
 
     /** The names of the jars of other projects, without their versions. */

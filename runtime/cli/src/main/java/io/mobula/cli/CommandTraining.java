@@ -7,19 +7,23 @@ import java.io.InputStreamReader;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
- * Runs several commands in one JVM, while {@code bin/make-aot} records the AOT cache of commands. The arguments are a
- * command that runs until its standard input ends, which happens at the first line of this JVM's input. Each further
- * line is a command.
+ * Runs several commands in one JVM, while {@code bin/make-aot} records the AOT cache of commands. The arguments are the
+ * class path for nodes, and a command that runs until its standard input ends. That happens at the first line of this
+ * JVM's input. Each further line is a command.
  */
 public final class CommandTraining {
     private CommandTraining() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Main.logAsDaemon();
+        System.setProperty("java.class.path", arguments[0]);
         var lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        Thread first = Thread.ofPlatform().name("first-command").unstarted(() -> run(arguments));
+        Thread first = Thread.ofPlatform()
+                .name("first-command")
+                .unstarted(() -> run(Arrays.copyOfRange(arguments, 1, arguments.length)));
         try (var input = new PipedOutputStream()) {
             System.setIn(new PipedInputStream(input));
             first.start();

@@ -34,6 +34,7 @@ public final class Main {
 
     /** Runs one command line; returns its exit code. */
     public static int run(Services services, Console console, String... arguments) {
+        System.setProperty("picocli.disable.closures", "true"); // saves a search for Groovy in all jars
         RootCommand root = new RootCommand();
         CommandLine line = new CommandLine(root, new CommandFactory(services, console));
         addCommands(line, arguments.length == 0 ? "" : arguments[0], services, console);
