@@ -1,5 +1,7 @@
 package io.mobula.runstorage;
 
+import io.mobula.session.error.InterruptedWaits;
+import io.mobula.system.Concurrently;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ObjectLostException;
@@ -133,11 +135,13 @@ public final class ClusterRunStorage extends JobRunStorage {
         if (savedCode != null && System.nanoTime() - claimedNanos < CLAIM_CODE_EVERY.toNanos()) return savedCode;
         long startNanos = System.nanoTime();
         Manifest code = present.get();
-        var files = new ArrayList<SavedValue.File>();
-        for (Manifest.Entry jar : code.entries()) {
-            saveJar(jar);
-            files.add(new SavedValue.File(jar.sha256(), jar.sizeBytes()));
+        try {
+            Concurrently.forEach("mobula-save-code", code.entries(), this::saveJar);
+        } catch (InterruptedException e) {
+            throw InterruptedWaits.exception("Saving the class path");
         }
+        var files = new ArrayList<SavedValue.File>();
+        for (Manifest.Entry jar : code.entries()) files.add(new SavedValue.File(jar.sha256(), jar.sizeBytes()));
         SavedValue names = save(code.names().toArray(String[]::new), "the class path");
         files.addAll(names.files());
         savedCode = new SavedValue(names.bytes(), files);
