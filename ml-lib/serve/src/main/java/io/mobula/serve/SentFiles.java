@@ -1,5 +1,8 @@
 package io.mobula.serve;
 
+import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.Arrays;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.serve.replica.LocalFiles;
@@ -31,6 +34,12 @@ record SentFiles(String id, List<Entry> entries) implements LocalFiles.Source {
     /** Files are sent in pieces of this size, so that no process needs a whole file in its heap. */
     static final int PIECE_BYTES = 16 << 20;
 
+    /** A quarter of a program's store, which has half the size of its heap. */
+    static final long LOCAL_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+    /** Larger reads and writes would need as much native memory. */
+    private static final int IO_BYTES = 256 << 10;
+
     private static final Duration FOREVER = Duration.ofDays(10_000);
 
     /** Each file with contents is at least one value in the entries of the control log. */
@@ -45,9 +54,16 @@ record SentFiles(String id, List<Entry> entries) implements LocalFiles.Source {
         EXECUTABLE
     }
 
-    /** Reads files and folders with all their contents. Links are followed. */
-    static SentFiles read(Mobula mobula, String deployment, List<Path> paths) {
+    /**
+     * Reads files and folders with all their contents. Links are followed.
+     *
+     * @param localBytes this many bytes stay in the store of this process until they are saved, which spares them a copy
+     */
+    static SentFiles read(Mobula mobula, String deployment, List<Path> paths, long localBytes) {
         if (paths.isEmpty()) return NONE;
+        var left = new AtomicLong(localBytes);
+        Function<byte[], ObjectRef<byte[]>> store =
+                piece -> left.addAndGet(-piece.length) >= 0 ? mobula.put(piece) : onNode(mobula, piece);
         var entries = new ArrayList<Entry>();
         for (Path root : paths) {
             try (Stream<Path> below = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
@@ -55,7 +71,7 @@ record SentFiles(String id, List<Entry> entries) implements LocalFiles.Source {
                 if (entries.size() + found.size() > MOST_ENTRIES)
                     throw new IllegalArgumentException("Deployment " + deployment + " has more than " + MOST_ENTRIES
                             + " files and folders with " + root + ". Send only those that it needs, or an archive");
-                for (Path path : found) entries.add(entry(mobula, root, path));
+                for (Path path : found) entries.add(entry(store, root, path));
             } catch (IOException e) {
                 throw new UncheckedIOException(
                         "Deployment " + deployment + " cannot read its file " + root + ": " + e, e);
@@ -64,17 +80,29 @@ record SentFiles(String id, List<Entry> entries) implements LocalFiles.Source {
         return new SentFiles(UUID.randomUUID().toString(), entries);
     }
 
-    private static Entry entry(Mobula mobula, Path root, Path path) throws IOException {
+    private static Entry entry(Function<byte[], ObjectRef<byte[]>> store, Path root, Path path) throws IOException {
         var parts = new ArrayList<String>();
         path.subpath(root.getNameCount() - 1, path.getNameCount()).forEach(part -> parts.add(part.toString()));
         if (Files.isDirectory(path)) return new Entry(parts, Kind.FOLDER, List.of());
         if (!Files.isRegularFile(path)) throw new IOException(path + " is neither a regular file nor a folder");
         var pieces = new ArrayList<ObjectRef<byte[]>>();
         try (InputStream in = Files.newInputStream(path)) {
-            for (byte[] piece = in.readNBytes(PIECE_BYTES); piece.length > 0; piece = in.readNBytes(PIECE_BYTES))
-                pieces.add(onNode(mobula, piece));
+            for (byte[] piece = nextPiece(in); piece.length > 0; piece = nextPiece(in)) pieces.add(store.apply(piece));
         }
         return new Entry(parts, Files.isExecutable(path) ? Kind.EXECUTABLE : Kind.FILE, pieces);
+    }
+
+    /** Empty at the end of the file. */
+    private static byte[] nextPiece(InputStream in) throws IOException {
+        int known = Math.min(in.available(), PIECE_BYTES);
+        if (known == 0) return in.readNBytes(PIECE_BYTES); // some files do not know their size
+        byte[] piece = new byte[known];
+        for (int filled = 0; filled < known; ) {
+            int read = in.read(piece, filled, Math.min(IO_BYTES, known - filled));
+            if (read < 0) return Arrays.copyOf(piece, filled);
+            filled += read;
+        }
+        return piece;
     }
 
     /** Moves a piece to the store of a node, because that of a program is small and does not spill to disk. */
@@ -92,6 +120,11 @@ record SentFiles(String id, List<Entry> entries) implements LocalFiles.Source {
         }
     }
 
+    /** Frees the pieces. Call it only when they are saved, or no longer needed. */
+    void release() {
+        for (Entry entry : entries) entry.pieces.forEach(ObjectRef::release);
+    }
+
     /** Writes all files into an empty folder, and returns the given files and folders by their names. */
     @Override
     public Map<String, Path> writeTo(Path folder) throws IOException {
@@ -104,7 +137,11 @@ record SentFiles(String id, List<Entry> entries) implements LocalFiles.Source {
                 continue;
             }
             try (OutputStream out = Files.newOutputStream(path)) {
-                for (ObjectRef<byte[]> piece : entry.pieces) out.write(piece.get());
+                for (ObjectRef<byte[]> piece : entry.pieces) {
+                    byte[] bytes = piece.get();
+                    for (int at = 0; at < bytes.length; at += IO_BYTES)
+                        out.write(bytes, at, Math.min(IO_BYTES, bytes.length - at));
+                }
             }
             if (entry.kind == Kind.EXECUTABLE && !path.toFile().setExecutable(true))
                 throw new IOException(path + " cannot be made executable");

@@ -175,7 +175,7 @@ final class Serving implements Serve {
     }
 
     SentFiles read(String deployment, List<Path> files) {
-        return SentFiles.read(mobula, deployment, files);
+        return SentFiles.read(mobula, deployment, files, SentFiles.LOCAL_BYTES);
     }
 
     <A> Handle<A> deploy(Facts facts, Blueprints blueprints, DeployLog progress) {
@@ -227,12 +227,20 @@ final class Serving implements Serve {
                 blueprints.maxOngoing(),
                 ReplicaVariables.ofProcesses(mobula, deployment, blueprints.environment()));
         ObjectRef<Blueprints> made = blueprints.put(mobula);
-        return namespace
-                .actor()
-                .name("starter " + deployment + " " + UUID.randomUUID())
-                .maxRestarts(-1)
-                .detached()
-                .start(() -> new Starter(session, room, made));
+        boolean readsSavedCopies = !FunctionCheck.isEmbedded(mobula);
+        try {
+            return namespace
+                    .actor()
+                    .name("starter " + deployment + " " + UUID.randomUUID())
+                    .maxRestarts(-1)
+                    .detached()
+                    .start(() -> new Starter(session, room, made));
+        } finally {
+            if (readsSavedCopies) {
+                made.release();
+                blueprints.files().release();
+            }
+        }
     }
 
     /** Creates the starters that an earlier release stored in the folder of a cluster. The stored data contains exactly this method name, so it must not change. */

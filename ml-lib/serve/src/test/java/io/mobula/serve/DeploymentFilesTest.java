@@ -81,6 +81,19 @@ class DeploymentFilesTest {
     }
 
     @Test
+    void aFileIsWholeIfOnlyItsFirstPieceStaysInTheProgram() throws Exception {
+        byte[] weights = new byte[SentFiles.PIECE_BYTES + 3];
+        new Random(2).nextBytes(weights);
+        Path model = Files.write(folder.resolve("model.bin"), weights);
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
+            SentFiles files = SentFiles.read(mobula, "reader", List.of(model), SentFiles.PIECE_BYTES);
+
+            Path copy = files.writeTo(Files.createDirectory(folder.resolve("copy"))).get("model.bin");
+            assertArrayEquals(weights, Files.readAllBytes(copy));
+        }
+    }
+
+    @Test
     void theFolderOfADeadProcessIsDeletedByTheNextCopy() throws Exception {
         Path left = Files.createTempDirectory("mobula-deployment-0-");
         Files.createFile(left.resolve("lock"));
