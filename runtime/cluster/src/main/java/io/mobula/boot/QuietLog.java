@@ -1,5 +1,7 @@
 package io.mobula.boot;
 
+import java.net.URL;
+import io.mobula.code.JobLoader;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
@@ -42,7 +44,8 @@ public final class QuietLog extends ContextAwareBase implements Configurator {
         if (System.getProperty("logback.configurationFile") != null) return true;
         if (kind == Kind.DAEMON) return false;
         ClassLoader loader = QuietLog.class.getClassLoader();
-        return loader.getResource("logback.xml") != null || loader.getResource("logback-test.xml") != null;
+        URL file = loader.getResource("logback.xml"); // the loader of a job always has one
+        return (file != null && !file.getPath().endsWith("/" + JobLoader.QUIET_LOG)) || loader.getResource("logback-test.xml") != null;
     }
 
     @Override

@@ -36,15 +36,9 @@ final class ExitCalls {
     private static final MethodTypeDesc RUNTIME_AND_STATUS =
             MethodTypeDesc.of(ConstantDescs.CD_void, RUNTIME, ConstantDescs.CD_int);
     private static final String REFUSE = "refuse";
-    private static final byte[] EXIT = constant("exit");
-    private static final byte[] HALT = constant("halt");
+    private static final int NAME_LENGTH = "exit".length();
 
     private ExitCalls() {}
-
-    /** A name in the form used in class files: tag, length in two bytes, text. */
-    private static byte[] constant(String name) {
-        return ("\1\0" + (char) name.length() + name).getBytes(StandardCharsets.US_ASCII);
-    }
 
     /**
      * Returns the class file with each call of {@code exit} or {@code halt} replaced by one that throws. Returns the
@@ -53,12 +47,12 @@ final class ExitCalls {
      * <p>Loads no other classes, because optional libraries may be missing.
      */
     static byte[] refused(byte[] file) {
-        if (!contains(file, EXIT) && !contains(file, HALT)) return file;
         try {
+            if (!namesExitOrHalt(file)) return file;
             // StackMaps keeps the compiler's stack maps
             ClassFile context = ClassFile.of(StackMapsOption.DROP_STACK_MAPS);
             return context.transformClass(context.parse(file), ExitCalls::member);
-        } catch (IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException | IndexOutOfBoundsException unreadable) {
             return file; // the JVM reports the error with a better message
         }
     }
@@ -128,12 +122,11 @@ final class ExitCalls {
         return owner.equals(SYSTEM) ? STATUS : RUNTIME_AND_STATUS;
     }
 
-    private static boolean contains(byte[] file, byte[] word) {
-        for (int at = 0; at <= file.length - word.length; at++) {
-            int matched = 0;
-            while (matched < word.length && file[at + matched] == word[matched]) matched++;
-            if (matched == word.length) return true;
-        }
+    private static boolean namesExitOrHalt(byte[] file) {
+        for (var texts = new PoolTexts(file); texts.next(); )
+            if (texts.length() == NAME_LENGTH
+                    && isExitOrHalt(new String(file, texts.start(), NAME_LENGTH, StandardCharsets.ISO_8859_1)))
+                return true;
         return false;
     }
 }

@@ -32,11 +32,12 @@ public final class JobLoader extends ClassLoader implements Closeable {
 
     /**
      * The log configuration for jobs that bring Logback without one: warnings to standard error. Logback's own default
-     * would log everything.
+     * would log everything. A job with the runtime's jars configures the same in code, which is faster.
      */
     private static final String LOG_CONFIGURATION = "logback.xml";
 
-    private static final String QUIET_LOG = "job-logback.xml";
+    /** The file name of that configuration. */
+    public static final String QUIET_LOG = "job-logback.xml";
 
     private record Part(CodeEntry entry, ProtectionDomain domain) {}
 

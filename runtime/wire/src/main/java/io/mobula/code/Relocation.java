@@ -3,8 +3,6 @@ package io.mobula.code;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.ByteArrayOutputStream;
-import java.lang.classfile.constantpool.PoolEntry;
-import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -18,30 +16,19 @@ record Relocation(List<String> folders) {
     static final String FOLDER = "io/mobula/supplied/";
 
     private static final String PACKAGE = FOLDER.replace('/', '.');
-    /** The magic number and the two versions come before the constant pool. */
-    private static final int POOL_OFFSET = 8;
 
-    /** All names of a class file are texts in its constant pool, so the rest is copied (JVMS 4.4). */
+    /** All names of a class file are texts in its constant pool, so the rest is copied. */
     byte[] apply(byte[] classFile) {
-        ByteBuffer in = ByteBuffer.wrap(classFile).position(POOL_OFFSET);
-        int count = Short.toUnsignedInt(in.getShort());
         var out = new ByteArrayOutputStream(classFile.length);
         int copied = 0;
-        for (int index = 1; index < count; index++) {
-            int tag = in.get();
-            if (tag == PoolEntry.TAG_LONG || tag == PoolEntry.TAG_DOUBLE) index++;
-            if (tag != PoolEntry.TAG_UTF8) {
-                in.position(in.position() + size(tag));
-                continue;
-            }
-            out.write(classFile, copied, in.position() - copied);
-            int length = Short.toUnsignedInt(in.getShort());
+        for (var texts = new PoolTexts(classFile); texts.next(); ) {
+            out.write(classFile, copied, texts.start() - Short.BYTES - copied);
             // This charset keeps all bytes, and the names are ASCII.
-            String text = rename(new String(classFile, in.position(), length, ISO_8859_1));
+            String text = rename(new String(classFile, texts.start(), texts.length(), ISO_8859_1));
             out.write(text.length() >> Byte.SIZE);
             out.write(text.length());
             out.writeBytes(text.getBytes(ISO_8859_1));
-            copied = in.position(in.position() + length).position();
+            copied = texts.start() + texts.length();
         }
         out.write(classFile, copied, classFile.length - copied);
         return out.toByteArray();
@@ -56,18 +43,5 @@ record Relocation(List<String> folders) {
             renamed = renamed.replace("L" + folder, "L" + FOLDER + folder);
         }
         return renamed;
-    }
-
-    private static int size(int tag) {
-        return switch (tag) {
-            case PoolEntry.TAG_LONG, PoolEntry.TAG_DOUBLE -> 8;
-            case PoolEntry.TAG_METHOD_HANDLE -> 3;
-            case PoolEntry.TAG_CLASS,
-                    PoolEntry.TAG_STRING,
-                    PoolEntry.TAG_METHOD_TYPE,
-                    PoolEntry.TAG_MODULE,
-                    PoolEntry.TAG_PACKAGE -> 2;
-            default -> 4;
-        };
     }
 }

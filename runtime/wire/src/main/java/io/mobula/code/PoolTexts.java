@@ -1,0 +1,63 @@
+package io.mobula.code;
+
+import java.lang.classfile.constantpool.PoolEntry;
+
+/**
+ * Steps through the texts in the constant pool of a class file, which hold all its names (JVMS 4.4). It reads only tags
+ * and lengths, so it is fast even before it is compiled.
+ *
+ * <p>Failure: {@link IndexOutOfBoundsException} if the file is damaged.
+ */
+final class PoolTexts {
+    /** The magic number and the two versions come before the constant pool. */
+    private static final int POOL_OFFSET = 8;
+
+    private final byte[] file;
+    private int entriesLeft;
+    private int start;
+    private int end = POOL_OFFSET + Short.BYTES;
+
+    PoolTexts(byte[] file) {
+        this.file = file;
+        entriesLeft = unsignedShort(POOL_OFFSET) - 1;
+    }
+
+    /** Moves to the next text. Returns false if there is none. */
+    boolean next() {
+        while (entriesLeft-- > 0) {
+            int tag = file[end++];
+            switch (tag) {
+                case PoolEntry.TAG_UTF8 -> {
+                    start = end + Short.BYTES;
+                    end = start + unsignedShort(end);
+                    return true;
+                }
+                case PoolEntry.TAG_LONG, PoolEntry.TAG_DOUBLE -> {
+                    end += 8;
+                    entriesLeft--; // these count as two entries
+                }
+                case PoolEntry.TAG_METHOD_HANDLE -> end += 3;
+                case PoolEntry.TAG_CLASS,
+                        PoolEntry.TAG_STRING,
+                        PoolEntry.TAG_METHOD_TYPE,
+                        PoolEntry.TAG_MODULE,
+                        PoolEntry.TAG_PACKAGE -> end += 2;
+                default -> end += 4;
+            }
+        }
+        return false;
+    }
+
+    /** The position of the text's first byte. The two bytes before it hold its length. */
+    int start() {
+        return start;
+    }
+
+    int length() {
+        return end - start;
+    }
+
+    private int unsignedShort(int at) {
+        return (file[at] & 0xff) << Byte.SIZE | (file[at + 1] & 0xff);
+    }
+}
