@@ -39,6 +39,10 @@ public final class HttpListener implements AutoCloseable {
     /** The state that all connections of a listener share. */
     record Shared(
             HttpLimits limits, HttpHandler handler, BodyMemory memory, AtomicInteger inFlight, AtomicBoolean draining) {
+        Shared(HttpLimits limits, HttpHandler handler) {
+            this(limits, handler, BodyMemory.of(limits), new AtomicInteger(), new AtomicBoolean());
+        }
+
         /** Counts a request as open, and returns whether the limit allows it. Either way {@link #requestEnded} must follow. */
         boolean admit() {
             return inFlight.incrementAndGet() <= limits.maxInFlight();
@@ -59,7 +63,7 @@ public final class HttpListener implements AutoCloseable {
     private final Channel channel;
 
     private HttpListener(InetSocketAddress address, HttpLimits limits, HttpHandler handler) throws IOException {
-        shared = new Shared(limits, handler, BodyMemory.of(limits), new AtomicInteger(), new AtomicBoolean());
+        shared = new Shared(limits, handler);
         int threads = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, MOST_LOOPS);
         // This does not use Netty's native transport. It is no faster here, and it breaks if another job in this JVM
         // has
@@ -84,13 +88,7 @@ public final class HttpListener implements AutoCloseable {
                     "Cannot listen on " + address.getHostString() + ":" + address.getPort(), bound.cause());
         }
         channel = bound.channel();
-        channel.eventLoop().execute(this::warmUp);
-    }
-
-    /** Loads the classes of buffers and of HTTP, for which the first request would otherwise wait. */
-    private void warmUp() {
-        var _ = channel.alloc().ioBuffer().release();
-        var _ = new HttpServerCodec();
+        HttpWarmUp.start();
     }
 
     /**

@@ -3,8 +3,11 @@ package io.mobula.serve.replica;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Loads Jackson's classes while the first replica of a process loads its model. They take about half a second, which would otherwise delay the first answer. */
+/** Has the JVM load and compile Jackson's code while the first replica of a process loads its model. That would otherwise delay the first answers. */
 public final class JsonWarmUp {
+    /** The JVM compiles a method after 256 calls. */
+    private static final int ROUNDS = 300;
+
     private static final AtomicBoolean STARTED = new AtomicBoolean();
 
     private record Sample(String text, int number, List<Double> numbers) {}
@@ -22,6 +25,9 @@ public final class JsonWarmUp {
     }
 
     private static void writeAndRead() {
-        var _ = new JsonInput(Sample.class).read(Json.write(new Sample("a", 1, List.of(0.5))));
+        var input = new JsonInput(Sample.class);
+        for (int i = 0; i < ROUNDS; i++) {
+            var _ = input.read(Json.write(new Sample("a", 1, List.of(0.5))));
+        }
     }
 }
