@@ -53,7 +53,7 @@ final class ActorFactories {
         Layout captures = payloads.lay(factory, port);
         if (!store.hasDurableStorage()) return creation(factory, name);
         var saver = new DurableCaptures(payloads.runtime(), store, inlineLimitBytes);
-        port.refs.forEach(saver::save);
+        saver.saveAll(port.refs);
         Object carried = captures.sizeBytes() <= inlineLimitBytes
                 ? captures.encoded().bytes()
                 : DurableRefCodec.write(saver.save(captures, name));

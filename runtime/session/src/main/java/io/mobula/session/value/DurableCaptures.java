@@ -1,5 +1,10 @@
 package io.mobula.session.value;
 
+import io.mobula.session.stored.MissedCopy;
+import io.mobula.session.error.InterruptedWaits;
+import io.mobula.system.Concurrently;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.ArrayList;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.id.TaskId.ObjectKind;
@@ -23,9 +28,13 @@ import java.util.Set;
  * <p>Blocks until all refs have ended and their values are safe. Throws what a {@code get()} of a failed ref throws.
  */
 final class DurableCaptures {
+    /** Larger values are saved one after the other, because a store may have no room for several. */
+    private static final long MAX_TOGETHER_BYTES = 32L << 20;
+
     private final JobRuntime runtime;
     private final StoredValues store;
     private final Map<RefKey, DurableRef> saved = new LinkedHashMap<>();
+    private final Map<Outcome.Stored, DurableValue> savedAhead = new ConcurrentHashMap<>();
     private final Set<DurableValue> durable = new LinkedHashSet<>();
 
     /** Bytes that small values may still use. */
@@ -59,8 +68,18 @@ final class DurableCaptures {
         return new DurableRef.Large(value);
     }
 
-    /** @param key the name of the ref in the encoded factory */
-    void save(RefKey key, CellRef<?> ref) {
+    /** @param refs by their names in the encoded factory or value */
+    void saveAll(Map<RefKey, CellRef<?>> refs) {
+        var stored = new ArrayList<Outcome.Stored>();
+        refs.forEach((key, ref) -> {
+            if (saved.containsKey(key) || DurableRefSource.of(ref.cell) != null) return;
+            if (ref.reading(outcome -> outcome) instanceof Outcome.Stored value && value.sizeBytes() <= MAX_TOGETHER_BYTES) stored.add(value);
+        });
+        if (stored.size() > 1) saveTogether(stored);
+        refs.forEach(this::save);
+    }
+
+    private void save(RefKey key, CellRef<?> ref) {
         if (saved.containsKey(key)) return;
         DurableRefSource known = DurableRefSource.of(ref.cell);
         if (known != null) {
@@ -70,7 +89,24 @@ final class DurableCaptures {
         DurableRef copy = ref.reading(outcome -> new DurableRef(key, outcome.refsInside(), content(outcome)));
         saved.put(key, copy);
         var port = new RefPorts.UserValue(runtime.root());
-        for (RefKey inside : copy.inside()) save(inside, (CellRef<?>) port.resolve(inside));
+        var inside = new LinkedHashMap<RefKey, CellRef<?>>();
+        for (RefKey each : copy.inside()) inside.put(each, (CellRef<?>) port.resolve(each));
+        saveAll(inside);
+    }
+
+    /** Saves these stored values at the same time. A copy that is missing is left to {@link #save(RefKey, CellRef)}, which recovers it. */
+    private void saveTogether(List<Outcome.Stored> values) {
+        try {
+            Concurrently.forEach("mobula-save-value", values, value -> {
+                try {
+                    savedAhead.put(value, store.save(value));
+                } catch (MissedCopy recoveredLater) {
+                    // The value is saved in its turn.
+                }
+            });
+        } catch (InterruptedException e) {
+            throw InterruptedWaits.exception("Saving the values that a detached actor captures");
+        }
     }
 
     /** Claims an already saved value for the new actor. */
@@ -94,7 +130,10 @@ final class DurableCaptures {
                 smallBytesLeft -= value.sizeBytes();
                 yield new DurableRef.Small(value);
             }
-            case Outcome.Stored stored -> large(store.save(stored));
+            case Outcome.Stored stored -> {
+                DurableValue known = savedAhead.get(stored);
+                yield large(known == null ? store.save(stored) : known);
+            }
             case Outcome.Failed failed -> throw new IllegalStateException("no value: " + failed);
         };
     }
