@@ -26,7 +26,7 @@ public final class Overlap implements AutoCloseable {
     private static final Pattern ABOUT_THE_JAR =
             Pattern.compile("(.*/)?module-info\\.class|(LICENSE|NOTICE|THIRD-PARTY)[^/]*|META-INF/(MANIFEST\\.MF"
                     + "|INDEX\\.LIST|DEPENDENCIES|[^/]*(LICENSE|NOTICE)[^/]*|io\\.netty\\.versions\\.properties"
-                    + "|versions/\\d+/OSGI-INF/.*)");
+                    + "|versions/\\d+/OSGI-INF/.*|maven/.*/pom\\.(xml|properties))");
 
     private interface Content {
         InputStream open() throws IOException;
