@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,10 +47,13 @@ final class ChildProcess implements AutoCloseable {
         return java(List.of(), main, environment, arguments);
     }
 
-    /** Starts a program with its own class path as a user would. */
-    static ChildProcess withClassPath(
-            String classPath, String main, Map<String, String> environment, String... arguments) throws IOException {
-        return start(classPath, Optional.empty(), List.of(), main, environment, arguments);
+    /** Starts a program with {@code mobula run}, from the clone in this folder. */
+    static ChildProcess run(
+            Path root, String classPath, String main, Map<String, String> environment, String... arguments)
+            throws IOException {
+        var command = new ArrayList<>(List.of(root.resolve("mobula").toString(), "run", "-cp", classPath, main));
+        command.addAll(List.of(arguments));
+        return start(command, environment);
     }
 
     private static ChildProcess java(
@@ -100,7 +104,10 @@ final class ChildProcess implements AutoCloseable {
             String... arguments)
             throws IOException {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        List<String> command = new JvmCommand(java, classPath, cache, flags).running(main, List.of(arguments));
+        return start(new JvmCommand(java, classPath, cache, flags).running(main, List.of(arguments)), environment);
+    }
+
+    private static ChildProcess start(List<String> command, Map<String, String> environment) throws IOException {
         var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().keySet().removeIf(name -> name.startsWith("MOBULA_"));
         builder.environment().putAll(environment);

@@ -1,5 +1,6 @@
 package io.mobula.bench;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.file.Files;
@@ -9,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Measures the route {@code /embed} of the example {@code embeddings}, and the same model in Ray Serve. */
 final class EmbeddingService {
@@ -63,13 +66,17 @@ final class EmbeddingService {
         return PREFIX + " x " + clients + ": " + figure;
     }
 
-    /** @param programs the folder {@code benchmarks/programs} of a clone */
-    void measureMobula(Path programs) throws IOException, InterruptedException {
-        Path launcher = programs.toAbsolutePath().resolve("../../bin/example").normalize();
-        String classPath = ChildProcess.lastLineOf(List.of(launcher.toString(), "--class-path", PREFIX));
+    /** @param root the folder of a clone */
+    void measureMobula(Path root) throws IOException, InterruptedException {
+        String withLibraries =
+                ChildProcess.lastLineOf(List.of(root.resolve("bin/example").toString(), "--class-path", PREFIX));
+        String classPath = Stream.of(withLibraries.split(File.pathSeparator))
+                .filter(entry -> !Files.exists(
+                        root.resolve("dist/lib").resolve(Path.of(entry).getFileName())))
+                .collect(Collectors.joining(File.pathSeparator));
         Path noDocuments = Files.createTempDirectory("mobula-bench");
         try {
-            var example = new Example(classPath, noDocuments);
+            var example = new Example(root, classPath, noDocuments);
             var _ = example.run(Map.of(), false); // downloads the model
             for (int left = timing.starts(); left > 0; left--) {
                 results.add(EMBEDDED, example.run(Map.of(), false));
@@ -88,10 +95,12 @@ final class EmbeddingService {
     }
 
     private final class Example {
+        private final Path root;
         private final String classPath;
         private final String[] arguments;
 
-        Example(String classPath, Path documents) {
+        Example(Path root, String classPath, Path documents) {
+            this.root = root;
             this.classPath = classPath;
             this.arguments = new String[] {"--documents", documents.toString(), "--port", Integer.toString(port)};
         }
@@ -99,7 +108,7 @@ final class EmbeddingService {
         /** Returns the seconds until the first answer. */
         double run(Map<String, String> environment, boolean thenLoad) throws IOException, InterruptedException {
             long start = System.nanoTime();
-            try (ChildProcess program = ChildProcess.withClassPath(classPath, MAIN, environment, arguments)) {
+            try (ChildProcess program = ChildProcess.run(root, classPath, MAIN, environment, arguments)) {
                 try {
                     double seconds = firstAnswer(program, start);
                     program.lineWith("passages");

@@ -14,26 +14,43 @@ final class ProcessMemory {
 
     private static final double KIB_PER_MIB = 1024;
 
+    /** The pages that count, with their line in {@code smaps_rollup}. */
+    enum Pages {
+        ALL("Pss:"),
+        WITHOUT_FILES("Pss_Anon:");
+
+        private final String line;
+
+        Pages(String line) {
+            this.line = line;
+        }
+    }
+
     private ProcessMemory() {}
 
-    /** Waits, then returns the total memory in MiB. A page that several of the processes share counts once. */
+    /** Waits, then returns the total memory in MiB. */
     static double idle(List<ProcessHandle> roots) throws IOException, InterruptedException {
         Thread.sleep(IDLE);
+        return mebibytes(roots, Pages.ALL);
+    }
+
+    /** A page that several of the processes share counts once. */
+    static double mebibytes(List<ProcessHandle> roots, Pages pages) throws IOException {
         long kib = 0;
         for (ProcessHandle process : roots.stream()
                 .flatMap(root -> Stream.concat(Stream.of(root), root.descendants()))
                 .distinct()
                 .toList()) {
-            kib += proportionalKib(process.pid());
+            kib += proportionalKib(process.pid(), pages);
         }
         return kib / KIB_PER_MIB;
     }
 
-    private static long proportionalKib(long pid) throws IOException {
+    private static long proportionalKib(long pid, Pages pages) throws IOException {
         Path rollup = Path.of("/proc", Long.toString(pid), "smaps_rollup");
         if (!Files.exists(rollup)) return 0; // the process has ended
         for (String line : Files.readAllLines(rollup))
-            if (line.startsWith("Pss:")) return Long.parseLong(line.replaceAll("\\D", ""));
+            if (line.startsWith(pages.line)) return Long.parseLong(line.replaceAll("\\D", ""));
         throw new IOException("The memory of process " + pid + " is not in " + rollup);
     }
 }

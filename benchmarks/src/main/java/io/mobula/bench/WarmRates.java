@@ -89,12 +89,13 @@ final class WarmRates {
             for (int i = 0; i < options.timing().starts(); i++) mobula.startEmbedded(ours);
         });
         if (hasAny(EmbeddingService.ALL))
-            attempt(EmbeddingService.PREFIX, ours, () -> embeddings(ours).measureMobula(folders.programs()));
+            attempt(EmbeddingService.PREFIX, ours, () -> embeddings(ours).measureMobula(folders.root()));
         if (hasAny(BatchedRequests.ALL))
             attempt("batching", ours, () -> mobula.batching(benchmarks, options.timing(), ours));
         if (hasAny(TrainingRuns.ALL))
             attempt("training", ours, () -> TrainingRuns.measure(benchmarks, options.timing(), ours));
         if (hasAny(TriggerCosts.ALL)) attempt("triggers", ours, () -> TriggerCosts.measure(benchmarks, ours));
+        if (hasAny(IdleCluster.ALL)) attempt("idle cluster", ours, () -> IdleCluster.measure(ours));
         if (hasAny(Benchmark.durable(Benchmark.EMBEDDED)))
             attempt(
                     "embedded workflows",

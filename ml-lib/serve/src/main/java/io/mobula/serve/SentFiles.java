@@ -1,8 +1,5 @@
 package io.mobula.serve;
 
-import java.util.function.Function;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.Arrays;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.serve.replica.LocalFiles;
@@ -15,11 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**

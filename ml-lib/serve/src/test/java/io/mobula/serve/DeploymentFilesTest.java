@@ -88,7 +88,8 @@ class DeploymentFilesTest {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
             SentFiles files = SentFiles.read(mobula, "reader", List.of(model), SentFiles.PIECE_BYTES);
 
-            Path copy = files.writeTo(Files.createDirectory(folder.resolve("copy"))).get("model.bin");
+            Path copy =
+                    files.writeTo(Files.createDirectory(folder.resolve("copy"))).get("model.bin");
             assertArrayEquals(weights, Files.readAllBytes(copy));
         }
     }

@@ -1,7 +1,5 @@
 package io.mobula.boot;
 
-import java.net.URL;
-import io.mobula.code.JobLoader;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
@@ -9,7 +7,9 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import io.mobula.code.JobLoader;
 import io.mobula.output.ProcessStreams;
+import java.net.URL;
 import org.slf4j.Logger;
 
 /**
@@ -45,7 +45,8 @@ public final class QuietLog extends ContextAwareBase implements Configurator {
         if (kind == Kind.DAEMON) return false;
         ClassLoader loader = QuietLog.class.getClassLoader();
         URL file = loader.getResource("logback.xml"); // the loader of a job always has one
-        return (file != null && !file.getPath().endsWith("/" + JobLoader.QUIET_LOG)) || loader.getResource("logback-test.xml") != null;
+        return (file != null && !file.getPath().endsWith("/" + JobLoader.QUIET_LOG))
+                || loader.getResource("logback-test.xml") != null;
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.mobula.runstorage;
 
-import io.mobula.session.error.InterruptedWaits;
-import io.mobula.system.Concurrently;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ObjectLostException;
@@ -21,8 +19,10 @@ import io.mobula.process.LocalProcess;
 import io.mobula.secret.JournalSecrets;
 import io.mobula.secret.KeySource;
 import io.mobula.session.JobRuntime;
+import io.mobula.session.error.InterruptedWaits;
 import io.mobula.session.stored.StoredValues;
 import io.mobula.session.value.SavedValueCodec;
+import io.mobula.system.Concurrently;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -38,13 +38,16 @@ class QuietLogTest {
 
     private String appenderOfJob() throws Exception {
         var code = new ArrayList<>(List.of(program));
-        for (Class<?> type : List.of(QuietLog.class, JobLoader.class, Logger.class, LoggerContext.class, Appender.class))
-            code.add(Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()));
+        for (Class<?> type :
+                List.of(QuietLog.class, JobLoader.class, Logger.class, LoggerContext.class, Appender.class))
+            code.add(Path.of(
+                    type.getProtectionDomain().getCodeSource().getLocation().toURI()));
         try (JobLoader job = JobLoader.ofPaths("test", code)) {
             Object root = job.loadClass(LoggerFactory.class.getName())
                     .getMethod("getLogger", String.class)
                     .invoke(null, Logger.ROOT_LOGGER_NAME);
-            var appenders = (Iterator<?>) root.getClass().getMethod("iteratorForAppenders").invoke(root);
+            var appenders = (Iterator<?>)
+                    root.getClass().getMethod("iteratorForAppenders").invoke(root);
             return appenders.next().getClass().getName();
         }
     }

@@ -21,7 +21,8 @@ public final class Concurrently {
      * @param name the name of the threads
      */
     public static <T> void forEach(String name, List<T> items, Consumer<T> action) throws InterruptedException {
-        ExecutorService threads = Executors.newFixedThreadPool(THREADS, Threads.daemon(name).factory());
+        ExecutorService threads =
+                Executors.newFixedThreadPool(THREADS, Threads.daemon(name).factory());
         try {
             var ends = new ArrayList<Future<?>>();
             for (T item : items) ends.add(threads.submit(() -> action.accept(item)));

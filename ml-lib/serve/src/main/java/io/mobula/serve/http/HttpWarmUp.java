@@ -42,7 +42,8 @@ final class HttpWarmUp {
             exchange.answer(Answer.json(200, request.body()));
             answered.incrementAndGet();
         };
-        var channel = new EmbeddedChannel(new HttpServerCodec(), new Connection(new Shared(HttpLimits.defaults(), echo)));
+        var channel =
+                new EmbeddedChannel(new HttpServerCodec(), new Connection(new Shared(HttpLimits.defaults(), echo)));
         for (int i = 0; i < REQUESTS; i++) {
             var _ = channel.writeInbound(ByteBufAllocator.DEFAULT.ioBuffer().writeBytes(REQUEST));
             var _ = channel.releaseOutbound();

@@ -1,10 +1,5 @@
 package io.mobula.session.value;
 
-import io.mobula.session.stored.MissedCopy;
-import io.mobula.session.error.InterruptedWaits;
-import io.mobula.system.Concurrently;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.ArrayList;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.id.TaskId.ObjectKind;
@@ -12,15 +7,20 @@ import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Outcome;
 import io.mobula.session.CellRef;
 import io.mobula.session.JobRuntime;
+import io.mobula.session.error.InterruptedWaits;
+import io.mobula.session.stored.MissedCopy;
 import io.mobula.session.stored.StoredValues;
+import io.mobula.system.Concurrently;
 import io.mobula.wire.value.Encoded;
 import io.mobula.wire.value.Layout;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Saves the values behind the refs that a detached actor's factory captures, and those behind the refs within them. Small values travel with the factory, large ones become durable values.
@@ -73,7 +73,8 @@ final class DurableCaptures {
         var stored = new ArrayList<Outcome.Stored>();
         refs.forEach((key, ref) -> {
             if (saved.containsKey(key) || DurableRefSource.of(ref.cell) != null) return;
-            if (ref.reading(outcome -> outcome) instanceof Outcome.Stored value && value.sizeBytes() <= MAX_TOGETHER_BYTES) stored.add(value);
+            if (ref.reading(outcome -> outcome) instanceof Outcome.Stored value
+                    && value.sizeBytes() <= MAX_TOGETHER_BYTES) stored.add(value);
         });
         if (stored.size() > 1) saveTogether(stored);
         refs.forEach(this::save);
