@@ -127,7 +127,7 @@ public final class RunSizes {
         return Mobula.connect(ConnectOptions.embedded().withDirectory(folder.path()));
     }
 
-    private static void inThreads(int count, IntConsumer action) {
+    static void inThreads(int count, IntConsumer action) {
         try (var threads = Executors.newFixedThreadPool(THREADS)) {
             List<CompletableFuture<Void>> calls = IntStream.range(0, count)
                     .mapToObj(i -> CompletableFuture.runAsync(() -> action.accept(i), threads))
