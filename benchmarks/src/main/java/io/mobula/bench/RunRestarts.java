@@ -1,18 +1,18 @@
 package io.mobula.bench;
 
-import java.util.stream.Stream;
-import java.util.Map;
-import java.util.List;
-import java.nio.file.Path;
 import io.mobula.api.Mobula;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** Kills all processes of a cluster with many live runs, and measures the time until the runs answer a signal. */
 public final class RunRestarts {
@@ -20,8 +20,8 @@ public final class RunRestarts {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Signal<Integer> GO = Signal.of("go", Integer.class);
 
-    private static final Workflow<Integer, Integer> WAITING = Workflow.durable(
-            "waiting", Integer.class, (w, number) -> w.task("echo", () -> number) + w.signal(GO));
+    private static final Workflow<Integer, Integer> WAITING =
+            Workflow.durable("waiting", Integer.class, (w, number) -> w.task("echo", () -> number) + w.signal(GO));
 
     private RunRestarts() {}
 

@@ -175,7 +175,7 @@ final class LiveRuns {
     /** Replays a run without effects. The real run waits for room on the disk, so a lack of it is no reason to stop. */
     private Replay.Findings rehearse(String id, Class<?> owner, RunProgram code) {
         var copy = new AtomicReference<RunCopy>();
-        readWithRetries(id, () -> RunCopy.of(store, id).ifPresent(copy::set));
+        readWithRetries(id, () -> RunCopy.ofResting(store, id).ifPresent(copy::set));
         return Optional.ofNullable(copy.get())
                 .map(run -> DryRun.of(setup, run, owner, code).findings())
                 .filter(found -> found.stop().stream()

@@ -1,5 +1,6 @@
 package io.mobula.journal;
 
+import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.SavedValue;
 import java.util.function.Consumer;
 
@@ -21,9 +22,8 @@ final class FilePositions {
 
     /** Returns whether the file is new. */
     boolean put(SavedValue.File file, long position) {
-        boolean isNew = get(file) == StreamIndex.NOWHERE;
+        boolean isNew = set(file, position);
         if (isNew && ++size * 4L > files.length * 3L) grow();
-        set(file, position);
         return isNew;
     }
 
@@ -31,10 +31,13 @@ final class FilePositions {
         for (int i = 0; i < files.length; i++) if (positions[i] != StreamIndex.NOWHERE) each.accept(files[i]);
     }
 
-    private void set(SavedValue.File file, long position) {
+    @CanIgnoreReturnValue
+    private boolean set(SavedValue.File file, long position) {
         int slot = slot(file);
+        boolean isNew = positions[slot] == StreamIndex.NOWHERE;
         files[slot] = file;
         positions[slot] = position;
+        return isNew;
     }
 
     private int slot(SavedValue.File file) {

@@ -5,7 +5,6 @@ import io.mobula.api.spi.SavedValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -61,11 +60,22 @@ final class StreamIndex {
         }
     }
 
+    /** A kept file. All streams that keep it share its object. */
+    private static final class Kept {
+        final SavedValue.File file;
+        int streams;
+
+        Kept(SavedValue.File file) {
+            this.file = file;
+        }
+    }
+
     private final NavigableMap<String, Entry> streams = new TreeMap<>();
     private final Map<String, VersionOrder> orders = new HashMap<>();
-    /** The number of streams that keep each file. */
-    private final NavigableMap<SavedValue.File, Integer> streamsOfFile =
-            new TreeMap<>(Comparator.comparing(SavedValue.File::sha256).thenComparingLong(SavedValue.File::sizeBytes));
+    private final NavigableMap<SavedValue.File, Kept> keptFiles = new TreeMap<>((one, other) -> {
+        int byHash = one.sha256().compareTo(other.sha256());
+        return byHash != 0 ? byHash : Long.compare(one.sizeBytes(), other.sizeBytes());
+    });
 
     private long keptFingerprint;
 
@@ -100,8 +110,9 @@ final class StreamIndex {
             }
             case Item.KeptFile(SavedValue.File file) -> {
                 if (entry.filePositions == null) entry.filePositions = new FilePositions();
-                if (entry.filePositions.put(shared(file), position)) {
-                    if (streamsOfFile.merge(file, 1, Integer::sum) == 1) keptChanged(file, true);
+                Kept kept = keptFiles.computeIfAbsent(file, Kept::new);
+                if (entry.filePositions.put(kept.file, position)) {
+                    if (++kept.streams == 1) keptChanged(file, true);
                     entry.sizeBytes += file.sizeBytes();
                     grow(entry, overhead(name) + file.sha256().length());
                 }
@@ -120,14 +131,8 @@ final class StreamIndex {
         });
     }
 
-    /** An equal file that is in the index already, so that all streams share one object for it. */
-    private SavedValue.File shared(SavedValue.File file) {
-        SavedValue.File known = streamsOfFile.ceilingKey(file);
-        return file.equals(known) ? known : file;
-    }
-
     private void release(SavedValue.File file) {
-        if (streamsOfFile.computeIfPresent(file, (_, count) -> count == 1 ? null : count - 1) == null)
+        if (keptFiles.computeIfPresent(file, (_, kept) -> --kept.streams == 0 ? null : kept) == null)
             keptChanged(file, false);
     }
 
@@ -275,16 +280,16 @@ final class StreamIndex {
 
     List<SavedValue.File> keptFilesAfter(SavedValue.File after) {
         var page = new ArrayList<SavedValue.File>();
-        for (var file = streamsOfFile.higherKey(after);
+        for (var file = keptFiles.higherKey(after);
                 file != null && page.size() < PAGE_ITEMS;
-                file = streamsOfFile.higherKey(file)) page.add(file);
+                file = keptFiles.higherKey(file)) page.add(file);
         return page;
     }
 
     List<SavedValue.File> keptFilesAmong(List<String> hashes) {
         var kept = new ArrayList<SavedValue.File>();
         for (String sha256 : hashes) {
-            SavedValue.File file = streamsOfFile.ceilingKey(new SavedValue.File(sha256, Long.MIN_VALUE));
+            SavedValue.File file = keptFiles.ceilingKey(new SavedValue.File(sha256, Long.MIN_VALUE));
             if (file != null && file.sha256().equals(sha256)) kept.add(file);
         }
         return kept;
@@ -293,7 +298,7 @@ final class StreamIndex {
     /** Returns all kept files, and records their changes from now on. */
     List<SavedValue.File> trackKeptFiles() {
         keptChanges = new HashMap<>();
-        return new ArrayList<>(streamsOfFile.keySet());
+        return new ArrayList<>(keptFiles.keySet());
     }
 
     /** The files that were added (true) or released (false) since this method or {@link #trackKeptFiles} was last called. */
@@ -304,6 +309,6 @@ final class StreamIndex {
     }
 
     Set<SavedValue.File> keptFiles() {
-        return new HashSet<>(streamsOfFile.keySet());
+        return new HashSet<>(keptFiles.keySet());
     }
 }

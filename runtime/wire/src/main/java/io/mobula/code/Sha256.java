@@ -19,6 +19,11 @@ public final class Sha256 {
         static final FileFacts HASHES = FileFacts.ofThisUser("hashes", Sha256::isName);
     }
 
+    /** Created at first use too. Copying it is much faster than asking the security providers. */
+    private static final class Unused {
+        static final MessageDigest DIGEST = fromProviders();
+    }
+
     private Sha256() {}
 
     public static boolean isName(String text) {
@@ -70,6 +75,14 @@ public final class Sha256 {
     }
 
     public static MessageDigest algorithm() {
+        try {
+            return (MessageDigest) Unused.DIGEST.clone();
+        } catch (CloneNotSupportedException otherProvider) {
+            return fromProviders();
+        }
+    }
+
+    private static MessageDigest fromProviders() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException impossible) {

@@ -17,12 +17,24 @@ public record Demand(Map<String, Double> amounts, int priority) {
     List<String> lacking(Map<String, Double> free) {
         var names = new ArrayList<String>(0);
         amounts.forEach((name, amount) -> {
-            if (amount > 0 && amount > free.getOrDefault(name, 0.0) + TOLERANCE) names.add(name);
+            if (exceeds(amount, free.getOrDefault(name, 0.0))) names.add(name);
         });
         return names;
     }
 
     boolean fits(Map<String, Double> free) {
-        return lacking(free).isEmpty();
+        return fits(free, Map.of());
+    }
+
+    boolean fits(Map<String, Double> capacity, Map<String, Double> used) {
+        for (Map.Entry<String, Double> amount : amounts.entrySet()) {
+            double free = capacity.getOrDefault(amount.getKey(), 0.0) - used.getOrDefault(amount.getKey(), 0.0);
+            if (exceeds(amount.getValue(), free)) return false;
+        }
+        return true;
+    }
+
+    private static boolean exceeds(double amount, double free) {
+        return amount > 0 && amount > free + TOLERANCE;
     }
 }

@@ -368,9 +368,7 @@ public final class Dispatcher<W, R> {
 
     private boolean place(Request<W> request, List<Host> candidates) {
         candidates.sort(Comparator.comparingInt(host -> host.unfinished));
-        Optional<Host> free = candidates.stream()
-                .filter(host -> request.demand().fits(hosts.free(host)))
-                .findFirst();
+        Optional<Host> free = hosts.firstWithRoom(candidates, request.demand());
         if (free.isEmpty() && !maySendAhead(request, candidates)) return false;
         Attempt attempt = Objects.requireNonNull(attempts.get(request.id()));
         queues.remove(attempt.arrival, request);

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +98,12 @@ final class HostPool {
         var free = new HashMap<>(capacity(host));
         usedOfNode.getOrDefault(host.node, Map.of()).forEach((name, used) -> free.merge(name, -used, Double::sum));
         return free;
+    }
+
+    Optional<Host> firstWithRoom(List<Host> candidates, Demand demand) {
+        for (Host host : candidates)
+            if (demand.fits(capacity(host), usedOfNode.getOrDefault(host.node, Map.of()))) return Optional.of(host);
+        return Optional.empty();
     }
 
     void avoid(String node, long nowMillis) {

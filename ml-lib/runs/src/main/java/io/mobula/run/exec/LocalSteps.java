@@ -95,7 +95,7 @@ public final class LocalSteps {
             }
             throw scope.fail(Failure.cancelled(path));
         } finally {
-            timer.cancel(false);
+            timer.complete(false);
             if (hasRefused.get()) run.note("");
         }
     }

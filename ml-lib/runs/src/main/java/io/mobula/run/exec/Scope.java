@@ -383,7 +383,7 @@ public final class Scope {
         try {
             return await(timer);
         } finally {
-            timer.cancel(false);
+            timer.complete(false);
         }
     }
 }

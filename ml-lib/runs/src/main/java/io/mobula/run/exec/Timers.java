@@ -37,7 +37,7 @@ public final class Timers {
         return clock.millis();
     }
 
-    /** Completes at this time. Cancelling the future removes the timer. */
+    /** Completes at this time. Completing the future earlier removes the timer. */
     CompletableFuture<Boolean> at(long atMillis) {
         long leftMillis = atMillis - now();
         if (leftMillis <= 0) return CompletableFuture.completedFuture(true);

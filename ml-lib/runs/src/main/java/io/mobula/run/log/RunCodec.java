@@ -15,16 +15,29 @@ import io.mobula.run.log.RunEvent.Running;
 import io.mobula.run.log.RunEvent.SignalTaken;
 import io.mobula.run.log.RunEvent.Step;
 import io.mobula.run.log.RunEvent.Succeeded;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Converts events, commands, summaries and endings to bytes and back. The numbers of their kinds never change. */
 public final class RunCodec {
     /** Precedes the arguments of a task in the text of its detail. Earlier releases could not read a further field. */
     private static final char ARGUMENTS = '\0';
+
+    private static final int MAX_RECENT_DEFINITIONS = 8;
+
+    /**
+     * The definitions that were decoded last, the newest first. Each names all jars of its program, and thousands of runs
+     * may have the same one.
+     */
+    private static volatile List<Decoded> recentDefinitions = List.of();
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared or changed
+    private record Decoded(byte[] record, Define definition) {}
 
     private RunCodec() {}
 
@@ -108,6 +121,7 @@ public final class RunCodec {
     }
 
     public static byte[] bytes(RunCommand command) {
+        for (Decoded known : recentDefinitions) if (known.definition.equals(command)) return known.record.clone();
         var out = new RecordWriter();
         switch (command) {
             case Start start -> {
@@ -142,8 +156,7 @@ public final class RunCodec {
         int kind = in.smallNumber();
         return switch (kind) {
             case 1 -> new Start(in.value(), in.number(), "", traceParent(in), cause(in));
-            case 2 ->
-                new Define(in.text(), in.value(), in.value(), in.value(), in.hasMore() ? in.value() : Value.NOTHING);
+            case 2 -> definition(record, in);
             case 3 -> new Send(in.text(), in.text(), in.value(), in.flag());
             case 4 ->
                 new Restart(
@@ -155,6 +168,17 @@ public final class RunCodec {
             case 7 -> new RunCommand.SkipPause(in.sortedMap(RecordReader::smallNumber));
             default -> throw RecordReader.unreadable("it is a command of the unknown kind " + kind);
         };
+    }
+
+    private static Define definition(byte[] record, RecordReader in) {
+        List<Decoded> recent = recentDefinitions;
+        for (Decoded known : recent) if (Arrays.equals(known.record, record)) return known.definition;
+        var definition =
+                new Define(in.text(), in.value(), in.value(), in.value(), in.hasMore() ? in.value() : Value.NOTHING);
+        recentDefinitions = Stream.concat(Stream.of(new Decoded(record.clone(), definition)), recent.stream())
+                .limit(MAX_RECENT_DEFINITIONS)
+                .toList();
+        return definition;
     }
 
     private static Optional<TraceContext> traceParent(RecordReader in) {

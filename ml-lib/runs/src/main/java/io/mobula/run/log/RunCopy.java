@@ -41,6 +41,14 @@ public record RunCopy(RunSummary summary, Optional<Ending> ending, Commands comm
         return Optional.empty();
     }
 
+    /** Copies a live run while nobody writes its events. Empty if it does not exist. */
+    public static Optional<RunCopy> ofResting(RunStore store, String id) {
+        var events = new ArrayList<byte[]>();
+        store.read(Streams.EVENTS.of(id), 0, events::add);
+        Commands commands = store.commands(id);
+        return store.find(id).map(run -> new RunCopy(run.summary(), Optional.empty(), commands, events));
+    }
+
     /** Fails if the file exists. */
     public void write(Path file) throws IOException {
         write(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW));

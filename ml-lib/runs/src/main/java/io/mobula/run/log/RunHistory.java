@@ -144,6 +144,7 @@ public final class RunHistory {
 
     /** The steps and loops within a scope that have not been taken, in their recorded order. */
     public synchronized List<Entry> entriesIn(String scope) {
+        if (steps.isEmpty() && discarded.isEmpty() && loops.isEmpty()) return List.of();
         String first = StepPaths.child(scope, "");
         var entries = new ArrayList<Entry>();
         for (NavigableMap<String, StepHistory> all : List.of(steps, discarded))

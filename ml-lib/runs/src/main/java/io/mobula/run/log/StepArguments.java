@@ -3,7 +3,6 @@ package io.mobula.run.log;
 import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.stream.Stream;
 
 /**
  * The digests of the data with which a task has begun. A replay gives a recorded result only to a task with equal ones.
@@ -19,14 +18,22 @@ public record StepArguments(long recipe, long order, List<Long> values) {
     }
 
     String toText() {
-        return toText(Stream.concat(Stream.of(recipe, order), values.stream()).toList());
+        return toText(recipe) + "," + toText(order) + (values.isEmpty() ? "" : "," + toText(values));
     }
 
     /** The stored form of one or more digests. */
     public static String toText(List<Long> digests) {
         var text = new StringJoiner(",");
-        for (long digest : digests) text.add(Long.toUnsignedString(digest, Character.MAX_RADIX));
+        for (long digest : digests) text.add(toText(digest));
         return text.toString();
+    }
+
+    /** Equals {@link Long#toUnsignedString(long, int)}, which is slow for half of all numbers. */
+    private static String toText(long digest) {
+        int radix = Character.MAX_RADIX;
+        if (digest >= 0) return Long.toString(digest, radix);
+        return Long.toString(Long.divideUnsigned(digest, radix), radix)
+                + Character.forDigit((int) Long.remainderUnsigned(digest, radix), radix);
     }
 
     public static List<Long> parseDigests(String text) {

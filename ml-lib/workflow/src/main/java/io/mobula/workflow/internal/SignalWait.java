@@ -12,14 +12,28 @@ import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
 import io.mobula.workflow.Signal;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Waits for a signal, and refuses payloads that are not of its type. */
 public record SignalWait<P>(Signal<P> signal, Optional<Duration> atMost) {
+    private static final int MAX_KNOWN_NAMES = 1_000;
+
+    /** For each type of payload, the checks by the names of their signals. */
+    private static final ClassValue<Map<String, String>> CHECKS = new ClassValue<>() {
+        @Override
+        protected Map<String, String> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
+        }
+    };
+
     /** The stored {@link JsonCheck} for the payloads of a signal. */
     public static String check(Signal<?> signal) {
-        return JsonCheck.toText(JsonShape.ofSignal(signal.name(), signal.type()));
+        Map<String, String> known = CHECKS.get(signal.type());
+        if (known.size() >= MAX_KNOWN_NAMES) known.clear();
+        return known.computeIfAbsent(signal.name(), name -> JsonCheck.toText(JsonShape.ofSignal(name, signal.type())));
     }
 
     /**
