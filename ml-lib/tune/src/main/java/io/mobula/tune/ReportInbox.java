@@ -1,5 +1,6 @@
 package io.mobula.tune;
 
+import io.mobula.run.host.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +27,9 @@ sealed class ReportInbox permits TrialHost {
     private final Duration longest;
     private final Map<Report, CompletableFuture<Optional<Reply>>> open = new HashMap<>();
     private final List<TrialMessage> arrived = new ArrayList<>();
+    private final ReportBatching batching = new ReportBatching();
     private Optional<CompletableFuture<List<TrialMessage>>> sweep = Optional.empty();
+    private boolean isTimerSet;
 
     ReportInbox() {
         this(LONGEST);
@@ -50,6 +53,7 @@ sealed class ReportInbox permits TrialHost {
         arrived.removeIf(earlier -> earlier instanceof TrialMessage.Reported
                 && earlier.trial() == message.trial()
                 && earlier.run() == message.run());
+        batching.reported(message.trial(), System.nanoTime());
         pass(message);
         return answer.completeOnTimeout(Optional.empty(), longest.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -61,11 +65,14 @@ sealed class ReportInbox permits TrialHost {
         for (Reply reply : replies) {
             CompletableFuture<Optional<Reply>> answer =
                     open.remove(new Report(reply.trial(), reply.run(), reply.iteration()));
-            if (answer != null) answer.complete(Optional.of(reply));
+            if (answer == null) continue;
+            if (reply.verdict() == Reply.Verdict.END) batching.ended(reply.trial());
+            else batching.replied(reply.trial(), System.nanoTime());
+            answer.complete(Optional.of(reply));
         }
     }
 
-    /** Passes replies on, and answers with the next messages as soon as there are any. The answer is empty if that takes too long, or if the sweep calls again before. */
+    /** Passes replies on, and answers with the next messages as soon as {@link ReportBatching} allows. The answer is empty if that takes too long, or if the sweep calls again before. */
     synchronized CompletionStage<List<TrialMessage>> exchange(List<Reply> replies) {
         reply(replies);
         sweep.ifPresent(earlier -> earlier.complete(List.of()));
@@ -102,7 +109,22 @@ sealed class ReportInbox permits TrialHost {
 
     private void handOver() {
         if (arrived.isEmpty() || sweep.isEmpty()) return;
+        long nowNanos = System.nanoTime();
+        long waitNanos = batching.waitNanos(nowNanos);
+        if (waitNanos > 0) {
+            if (!isTimerSet)
+                CompletableFuture.delayedExecutor(waitNanos, TimeUnit.NANOSECONDS, Threads::start)
+                        .execute(this::timerEnded);
+            isTimerSet = true;
+            return;
+        }
+        batching.handedOver(nowNanos);
         if (sweep.get().complete(List.copyOf(arrived))) arrived.clear();
         sweep = Optional.empty();
+    }
+
+    private synchronized void timerEnded() {
+        isTimerSet = false;
+        handOver();
     }
 }
