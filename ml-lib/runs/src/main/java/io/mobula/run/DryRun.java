@@ -75,7 +75,7 @@ public final class DryRun extends IdleWatch {
         var services = new Services(setup.storage(), hosts, timers, pools, Journal.ABSENT, this, Tracer.OFF);
         var run = new LiveRun(services, store, new RunStore.Stored(summary, Journal.ABSENT));
         try {
-            run.execute(_ -> owner, (_, _) -> program, (_, _) -> Replay.Findings.NONE);
+            var _ = run.execute(_ -> owner, (_, _) -> program, (_, _) -> Replay.Findings.NONE);
             awaitIdle(() -> true);
             hasUsedStandIns = run.replay().hasUsedStandIns();
             List<Match> matches = reached.stream()

@@ -19,14 +19,18 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Values;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +40,13 @@ import org.slf4j.LoggerFactory;
 /** The runs that a decider executes while it holds one fencing token. */
 final class LiveRuns {
     private static final int READERS = 256;
+
+    /** A new decider replays this many runs at a time, so that a run with a new command need not wait for all others. */
+    private static final int REPLAYS = 64;
+
+    /** A longer replay probably waits for something, and makes room for the next. */
+    private static final long REPLAY_MILLIS = 250;
+
     private static final int MOST_PROGRAMS = 16;
     private static final long RETRY_MILLIS = 5_000;
     private static final Logger LOG = LoggerFactory.getLogger(LiveRuns.class);
@@ -45,6 +56,9 @@ final class LiveRuns {
         /** The run in memory; null while it is being read from the journal. */
         @Nullable
         LiveRun run;
+        /** Whether the run's code has been started. */
+        boolean executes;
+
         /** Whether commands have arrived since the run was read. One of them may have restarted it after its end. */
         boolean noticed;
     }
@@ -88,7 +102,21 @@ final class LiveRuns {
         reading.values().forEach(run -> run.join().ifPresent(live -> open.addAll(live.openAttempts())));
         services.pools().recover();
         services.hosts().inherit(open);
-        reading.forEach((id, run) -> run.join().ifPresent(live -> execute(id, live)));
+        // Runs with steps at hosts go first, because only they know which resources those steps take.
+        var waiting = new ConcurrentLinkedQueue<Entry>();
+        reading.values().stream()
+                .flatMap(run -> run.join().stream())
+                .sorted(Comparator.comparing(run -> run.openAttempts().isEmpty()))
+                .forEachOrdered(run -> enter(run.id(), run).ifPresent(waiting::add));
+        for (int i = 0; i < REPLAYS; i++) executeNext(waiting);
+    }
+
+    private void executeNext(Queue<Entry> waiting) {
+        Entry entry = waiting.poll();
+        if (entry == null) return;
+        var _ = execute(entry)
+                .completeOnTimeout(false, REPLAY_MILLIS, TimeUnit.MILLISECONDS)
+                .thenRunAsync(() -> executeNext(waiting), Threads::start);
     }
 
     /** Reads a run that is new or has new commands. */
@@ -96,12 +124,14 @@ final class LiveRuns {
         Entry entry = entries.get(id);
         if (entry == null) {
             entries.put(id, new Entry());
-            Threads.start(() -> read(id).ifPresentOrElse(run -> execute(id, run), () -> remove(id)));
+            Threads.start(() -> read(id).ifPresentOrElse(run -> begin(id, run), () -> remove(id)));
             return;
         }
         entry.noticed = true;
         LiveRun run = entry.run;
-        if (run != null) Threads.start(() -> readWithRetries(id, run::refresh));
+        if (run == null) return;
+        var _ = execute(entry);
+        Threads.start(() -> readWithRetries(id, run::refresh));
     }
 
     private Optional<LiveRun> read(String id) {
@@ -151,13 +181,27 @@ final class LiveRuns {
         return run.summary().program().equals(program) && !run.summary().state().hasEnded();
     }
 
-    private synchronized void execute(String id, LiveRun run) {
-        if (abandoned) return;
+    private synchronized void begin(String id, LiveRun run) {
+        enter(id, run).ifPresent(entry -> {
+            var _ = execute(entry);
+            if (entry.noticed) notice(id);
+        });
+    }
+
+    /** Starts the run's code, unless that has happened. Completes when the code has been checked against the history. */
+    private synchronized CompletableFuture<Boolean> execute(Entry entry) {
+        if (abandoned || entry.executes) return CompletableFuture.completedFuture(true);
+        entry.executes = true;
+        LiveRun run = Objects.requireNonNull(entry.run);
+        return run.execute(setup.classes(), this::program, (owner, code) -> rehearse(run.id(), owner, code));
+    }
+
+    /** Keeps the run until it is gone. Empty if this decider has ended. */
+    private synchronized Optional<Entry> enter(String id, LiveRun run) {
+        if (abandoned) return Optional.empty();
         Entry entry = entries.computeIfAbsent(id, _ -> new Entry());
         entry.run = run;
         run.note("");
-        run.execute(setup.classes(), this::program, (owner, code) -> rehearse(id, owner, code));
-        if (entry.noticed) notice(id);
         var _ = run.gone()
                 .thenAcceptAsync(
                         ended -> {
@@ -170,6 +214,7 @@ final class LiveRuns {
                             remove(id);
                         },
                         Threads::start);
+        return Optional.of(entry);
     }
 
     /** Replays a run without effects. The real run waits for room on the disk, so a lack of it is no reason to stop. */
@@ -232,8 +277,10 @@ final class LiveRuns {
                         .filter(this::isOurs)
                         .allMatch(run -> entries.containsKey(run.summary().id()))
                 && entries.values().stream()
-                        .allMatch(
-                                entry -> entry.run != null && !entry.run.isEnding() && entry.run.hasReadAllCommands());
+                        .allMatch(entry -> entry.run != null
+                                && entry.executes
+                                && !entry.run.isEnding()
+                                && entry.run.hasReadAllCommands());
     }
 
     synchronized boolean isEmpty() {

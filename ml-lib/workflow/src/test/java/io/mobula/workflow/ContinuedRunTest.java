@@ -10,15 +10,20 @@ import io.mobula.api.Retry;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.DeciderControl;
 import io.mobula.run.RunClient;
+import io.mobula.run.exec.RunHooks;
 import io.mobula.workflow.StepStatus.State;
 import io.mobula.workflow.WorkflowException.Code;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs whose embedded program ends and starts again. */
 class ContinuedRunTest {
     private static final Signal<Integer> NUMBER = Signal.of("number", Integer.class);
+    private static final AtomicReference<CompletableFuture<Boolean>> REPLAY_GATE =
+            new AtomicReference<>(CompletableFuture.completedFuture(true));
 
     @TempDir
     private Path folder;
@@ -50,6 +57,34 @@ class ContinuedRunTest {
 
     private <O> Run<O> start(Workflow<Void, O> workflow) {
         return Workflows.on(mobula).startOnce("key", workflow, null);
+    }
+
+    @Test
+    void aNewDeciderContinuesAllRunsAlthoughMostReplaysAreStuck() throws InterruptedException {
+        var _ = Workflows.on(mobula);
+        DeciderControl decider = RunClient.takeControl(mobula, InstantSource.system(), RunHooks.NONE);
+        Workflow<Integer, Integer> workflow = Workflow.durable("many", Integer.class, (w, number) -> {
+            if (number > 1) REPLAY_GATE.get().join();
+            return w.task("echo", () -> number) + w.signal(NUMBER);
+        });
+        // The decider takes them in the order of their ids, in which those of the last two numbers are late.
+        List<Run<Integer>> runs = IntStream.range(0, 99)
+                .mapToObj(i -> Workflows.on(mobula).start(workflow, 98 - i))
+                .toList();
+        runs.getLast().send(NUMBER, 5);
+        assertEquals(5, runs.getLast().result());
+
+        REPLAY_GATE.set(new CompletableFuture<>());
+        try {
+            decider.restart();
+            runs.get(97).send(NUMBER, 5);
+            assertEquals(6, runs.get(97).result());
+        } finally {
+            REPLAY_GATE.get().complete(true);
+        }
+        Trace.until(decider::isUpToDate);
+        for (int i = 0; i < 97; i++) runs.get(i).send(NUMBER, i);
+        for (int i = 0; i < 97; i++) assertEquals(98, runs.get(i).result());
     }
 
     @Test

@@ -125,16 +125,22 @@ public final class LiveRun {
         return ending.get();
     }
 
-    /** Executes the run on a thread of its own. */
-    public synchronized void execute(
+    public String id() {
+        return id;
+    }
+
+    /** Executes the run on a thread of its own. The future completes when its code is known to fit its history, or the run is gone. */
+    public synchronized CompletableFuture<Boolean> execute(
             Function<String, Class<?>> classes, RunProgram.Loader programs, Replay.Rehearsal rehearsal) {
         publishState();
+        CompletableFuture<Boolean> checked = gone.copy();
         spawn(() -> {
             Class<?> owner = classes.apply(definition.ownerClass());
             Thread.currentThread().setContextClassLoader(owner.getClassLoader());
             Scope root = Scope.root(this, owner, cancellation);
             RunProgram code = programs.load(definition, root.values());
             replay.begin(root, code, rehearsal);
+            checked.complete(true);
             try {
                 Value result = root.nested("", scope -> code.run(scope, input(scope)));
                 Optional<Failure> missed = replay.missed("");
@@ -144,6 +150,7 @@ public final class LiveRun {
                 end(failure.ending());
             }
         });
+        return checked;
     }
 
     private Value input(Scope root) {

@@ -32,18 +32,22 @@ record CommandFolders(Path root) {
         Object user = knownUser == null ? userId() : knownUser;
         knownUser = user;
         Path root = temporary.resolve("mobula-commands-" + user);
+        if (isFolderOf(user, root)) return new CommandFolders(root);
         try {
             Files.createDirectory(
                     root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        } catch (FileAlreadyExistsException usual) {
-            if (!Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)
-                    || !user.equals(Files.getAttribute(root, "unix:uid")))
+        } catch (FileAlreadyExistsException taken) {
+            if (!isFolderOf(user, root))
                 throw new IOException(
                         "Commands run in " + root + ", which is not a folder of this user. Delete it, or set"
                                 + " java.io.tmpdir to another folder",
-                        usual);
+                        taken);
         }
         return new CommandFolders(root);
+    }
+
+    private static boolean isFolderOf(Object user, Path path) throws IOException {
+        return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && user.equals(Files.getAttribute(path, "unix:uid"));
     }
 
     /** Asks the file system, because the user of a container may have no name. */

@@ -77,8 +77,10 @@ record Launcher(List<String> prefix) {
             // The helper would search the program's own PATH.
             if (!Objects.equals(builder.environment().get("PATH"), System.getenv("PATH"))) words.set(0, program);
         }
-        var unfit = new TreeMap<>(builder.environment());
-        unfit.entrySet().removeIf(one -> fits(one.getValue()) || one.getValue().equals(System.getenv(one.getKey())));
+        var unfit = new TreeMap<String, String>();
+        builder.environment().forEach((name, value) -> {
+            if (!value.equals(System.getenv(name)) && !fits(value)) unfit.put(name, value);
+        });
         boolean allFit = unfit.isEmpty() && words.stream().allMatch(Launcher::fits);
         builder.command(words(allFit ? words : viaScript(words, unfit, script)));
     }
