@@ -69,6 +69,7 @@ def micro(patterns, warm_up, repeats, seconds):
 def puts(size, count):
     ray.init(object_store_memory=int(size) * (int(count) + 2))
     array = np.ones(int(size) // 8, np.int64)
+    time.sleep(5)  # lets the node finish starting its processes
     for name in "put gigabytes, fresh memory", "put gigabytes, used memory":
         start = time.perf_counter()
         refs = [ray.put(array) for _ in range(int(count))]

@@ -16,6 +16,7 @@ final class LargePuts {
         var array = new long[bytes / Long.BYTES];
         Arrays.fill(array, 1);
         try (Mobula mobula = Mobula.connect()) {
+            Thread.sleep(5_000); // lets the node finish starting its processes
             for (String name : List.of(Benchmark.FRESH, Benchmark.USED)) {
                 List<ObjectRef<long[]>> refs = new ArrayList<>();
                 long start = System.nanoTime();

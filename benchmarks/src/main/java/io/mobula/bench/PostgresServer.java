@@ -37,8 +37,8 @@ record PostgresServer(Path programs, String version) {
             if (!IS_ROOT) throw e;
             throw new IOException(
                     "PostgreSQL does not run as root, and cannot be started as the user " + UNPRIVILEGED + ": "
-                            + e.getMessage() + ". Measure as another user, or put an installation on the PATH that "
-                            + UNPRIVILEGED + " may read.",
+                            + e.getMessage()
+                            + ". Measure as another user, or put an installation on the PATH that this user may read.",
                     e);
         }
         Matcher version = VERSION.matcher(answer);
