@@ -263,6 +263,7 @@ public final class StoredValues implements Arguments {
 
     @Override
     public void release(HostedTask task) {
+        if (task.push.dependencies().isEmpty()) return; // saves the identity hash of the task, a call into the JVM
         List<Pin> pins = pinned.remove(task);
         if (pins != null) pins.forEach(Pin::close);
     }
