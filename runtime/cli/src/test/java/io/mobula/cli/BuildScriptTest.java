@@ -89,6 +89,25 @@ class BuildScriptTest {
         assertEquals(List.of(".built", ".lock", "lib", "made.aot"), dist());
     }
 
+    @Test
+    void cachesInTheBackgroundDelayOnlyACallThatNeedsThem() throws Exception {
+        build("exit 1");
+        String script = "#!/usr/bin/env bash\nuntil [[ -f go || ! -d dist ]]; do sleep 0.02; done\necho >>dist/made.aot\n";
+        Path aot = Files.writeString(project.resolve("bin/make-aot"), script);
+        Files.setPosixFilePermissions(aot, PosixFilePermissions.fromString("rwx------"));
+        Files.createFile(project.resolve("dist/.uncached"));
+        Files.createFile(project.resolve("dist/.built"));
+
+        assertTrue(end(start("bin/build-dist", "--caches-soon")).contains("in the background"));
+        assertEquals("", end(start("bin/build-dist", "--caches-later")));
+        Process waiting = start("bin/build-dist", "--caches-now");
+        Files.createFile(project.resolve("go"));
+        end(waiting);
+
+        assertEquals(List.of(".built", ".lock", "lib", "made.aot"), dist());
+        assertEquals(1, Files.size(project.resolve("dist/made.aot")), "they were made once");
+    }
+
     /** Java decodes its arguments with the character set of the locale. */
     @ParameterizedTest
     @ValueSource(strings = {"LANG=", "LC_ALL=C", "LANG=xx_XX.UTF-8"})

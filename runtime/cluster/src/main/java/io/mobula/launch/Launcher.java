@@ -1,5 +1,6 @@
 package io.mobula.launch;
 
+import io.mobula.system.Threads;
 import io.mobula.code.SourceLoader;
 import io.mobula.system.UserCache;
 import java.io.IOException;
@@ -37,6 +38,8 @@ public final class Launcher {
      *     options; the jar, source file or class; the program's arguments
      */
     public static void main(String[] words) throws Throwable {
+        // Any search opens all jars, which takes as long as the checks below.
+        if (System.getenv("SERIAL") == null) Threads.daemon("mobula-open-jars").start(() -> ClassLoader.getSystemResource("no such file"));
         var launcher = new Launcher(LaunchPath.ofThisJvm().orElseThrow(), List.of(words));
         MainMethod main;
         try {

@@ -1,5 +1,6 @@
 package io.mobula.launch;
 
+import java.io.File;
 import io.mobula.code.ClassPathScan;
 import io.mobula.code.FileStamp;
 import java.io.IOException;
@@ -41,8 +42,11 @@ final class PathFiles {
     Optional<String> stamp(List<Path> libraries) throws IOException {
         var all = new ArrayList<>(jars);
         all.addAll(loose.keySet());
-        for (Path library : libraries) if (Files.isRegularFile(library)) all.add(library);
         var text = new StringBuilder();
+        for (Path library : libraries) { // as the JVM checks them for its cache, which is quicker than a FileStamp
+            File jar = library.toFile();
+            text.append(jar).append('\n').append(jar.length()).append(' ').append(jar.lastModified()).append('\n');
+        }
         for (Path file : all) {
             Optional<String> stamp = FileStamp.of(file);
             if (stamp.isEmpty()) return Optional.empty();
