@@ -72,10 +72,17 @@ class_path() { list_jars && joined_by : "${jars[@]}"; }
 # Prints the folder of each example with a real model: the modules of the Maven profile `models`.
 model_examples() { sed -n 's|.*<module>\(examples/models/.*\)</module>.*|\1|p' "$root/pom.xml"; }
 
-# aot_flags KIND: sets `aot` to the flags for the AOT cache of a `command` or a `program`. JvmCommand selects the cache of nodes. If a jar was copied, Java ignores the cache without an error.
+# aot_flags KIND: sets `aot` to the flags for the AOT cache of a `command` or a `program`. JvmCommand selects the cache of nodes by the same rule.
+# Java 25 can run the old classes of a cache after a jar was replaced. So each jar must have the time that bin/make-aot has noted.
 aot_flags() {
+  local jar noted
   aot=()
-  [[ ! -f $dist/mobula-$1.aot ]] || aot=(-XX:AOTCache="$dist/mobula-$1.aot" -Xlog:aot=off)
+  [[ -f $dist/mobula-$1.aot ]] || return 0
+  for jar in "$dist"/lib/*.jar; do
+    noted=$dist/cached-jars/${jar##*/}
+    [[ ! $jar -nt $noted && ! $jar -ot $noted ]] || return 0 # A missing file counts as older.
+  done
+  aot=(-XX:AOTCache="$dist/mobula-$1.aot" -Xlog:aot=off)
 }
 
 # exec_node COMMAND...: replaces this process by a node. The command checks the node's settings and writes the command line of the node's JVM to a file.

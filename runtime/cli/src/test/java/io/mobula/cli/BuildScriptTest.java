@@ -1,5 +1,9 @@
 package io.mobula.cli;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import io.mobula.cli.cluster.JvmCommand;
+import java.nio.file.attribute.FileTime;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -99,13 +103,31 @@ class BuildScriptTest {
         Files.createFile(project.resolve("dist/.built"));
 
         assertTrue(end(start("bin/build-dist", "--caches-soon")).contains("in the background"));
-        assertEquals("", end(start("bin/build-dist", "--caches-later")));
+        assertFalse(end(start("bin/build-dist", "--caches-later")).contains("caches"));
         Process waiting = start("bin/build-dist", "--caches-now");
         Files.createFile(project.resolve("go"));
         end(waiting);
 
         assertEquals(List.of(".built", ".lock", "lib", "made.aot"), dist());
         assertEquals(1, Files.size(project.resolve("dist/made.aot")), "they were made once");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, true", "2000, false", "0, false"})
+    void scriptsAndNodesUseACacheOnlyWithTheJarsOfItsTraining(long jarSeconds, boolean isUsed) throws Exception {
+        Path jar = Files.createFile(project.resolve("dist/lib/mobula-api.jar"));
+        Path noted = Files.createDirectory(project.resolve("dist/cached-jars")).resolve(jar.getFileName());
+        Files.setLastModifiedTime(Files.createFile(noted), FileTime.from(1000, TimeUnit.SECONDS));
+        Files.setLastModifiedTime(jar, FileTime.from(jarSeconds, TimeUnit.SECONDS));
+        Files.createFile(project.resolve("dist/mobula-program.aot"));
+        String script = "root=$PWD; source bin/common.sh; aot_flags program; echo \"${aot[*]}\"";
+
+        assertEquals(isUsed, end(start("bash", "-c", script)).contains("AOTCache"));
+        assertEquals(isUsed, JvmCommand.Cache.PROGRAM.beside(jar.toString()).isPresent());
+
+        Files.delete(noted);
+        assertFalse(end(start("bash", "-c", script)).contains("AOTCache"));
+        assertFalse(JvmCommand.Cache.PROGRAM.beside(jar.toString()).isPresent());
     }
 
     /** Java decodes its arguments with the character set of the locale. */

@@ -62,6 +62,8 @@ class DriverCommandTest {
         Path thin = Jars.compile(dist.resolve("thin.jar"), Optional.empty(), Map.of("App", "class App {}"));
         Path own = Jars.compile(dist.resolve("own.jar"), Optional.empty(), Map.of("Json", "class Json { int a; }"));
         String cache = "-XX:AOTCache=" + Files.createFile(dist.resolve("mobula-program.aot"));
+        Path noted = Files.createDirectory(dist.resolve("cached-jars")).resolve("node.jar");
+        Files.setLastModifiedTime(Files.createFile(noted), Files.getLastModifiedTime(library));
         var node = new DriverCommand.Node(NODE.java(), library.toString(), Map.of(), Map.of(), 2);
 
         List<String> fast = DriverCommand.of(node, "job-1", JOB, List.of(thin), dist, 64L << 20)

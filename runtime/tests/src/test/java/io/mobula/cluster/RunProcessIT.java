@@ -62,6 +62,12 @@ class RunProcessIT {
             else if (Files.isDirectory(entry)) pack(entry, lib.resolve("mobula-" + entries.indexOf(entry) + ".jar"));
         }
         Files.writeString(home.resolve("dist/mobula-program.aot"), "a damaged cache");
+        Path noted = Files.createDirectory(home.resolve("dist/cached-jars"));
+        try (var jars = Files.newDirectoryStream(lib)) {
+            for (Path jar : jars)
+                Files.setLastModifiedTime(
+                        Files.createFile(noted.resolve(jar.getFileName())), Files.getLastModifiedTime(jar));
+        }
         thin = Jars.compile(folder.resolve("thin.jar"), Optional.of("Echo"), Map.of("Echo", ECHO));
         Jars.compile(folder.resolve("library.jar"), Optional.empty(), Map.of("Part", "class Part {}"));
         Files.writeString(folder.resolve("Broken.java"), "class Broken { int a = \"\"; }");

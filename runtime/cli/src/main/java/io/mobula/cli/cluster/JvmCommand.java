@@ -1,5 +1,8 @@
 package io.mobula.cli.cluster;
 
+import java.nio.file.attribute.FileTime;
+import java.nio.file.DirectoryStream;
+import java.io.IOException;
 import io.mobula.config.CompilerFlags;
 import io.mobula.config.ExecutorConfig;
 import io.mobula.config.JvmFlags;
@@ -34,11 +37,26 @@ public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, L
             this.file = file;
         }
 
-        /** The cache file next to the folder of the jars. Empty if the file is missing or the class path begins with a folder, because only classes in jars can be cached. */
+        /** The cache file next to the folder of the jars. Empty if the file is missing or stale, or if the class path begins with a folder, because only classes in jars can be cached. */
         public Optional<Path> beside(String classPath) {
             Path first = Path.of(classPath.split(File.pathSeparator, 2)[0]).toAbsolutePath();
             if (!first.toString().endsWith(".jar")) return Optional.empty();
-            return Optional.of(first.getParent().resolveSibling(file)).filter(Files::isRegularFile);
+            return Optional.of(first.getParent().resolveSibling(file))
+                    .filter(cache -> Files.isRegularFile(cache) && isCurrent(first.getParent()));
+        }
+
+        /** Whether each jar has the time that bin/make-aot has noted. Java 25 can run the old classes of a cache after a jar was replaced. */
+        private static boolean isCurrent(Path lib) {
+            Path noted = lib.resolveSibling("cached-jars");
+            try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib, "*.jar")) {
+                for (Path jar : jars) {
+                    FileTime time = Files.getLastModifiedTime(noted.resolve(jar.getFileName()));
+                    if (!time.equals(Files.getLastModifiedTime(jar))) return false;
+                }
+                return true;
+            } catch (IOException notNoted) {
+                return false;
+            }
         }
     }
 

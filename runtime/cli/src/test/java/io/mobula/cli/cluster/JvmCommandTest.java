@@ -63,6 +63,7 @@ class JvmCommandTest {
         assertEquals(Optional.empty(), Cache.NODE.beside(jar));
 
         Path cache = Files.createFile(dist.resolve("mobula-node.aot"));
+        Files.createDirectories(dist.resolve("lib"));
         assertEquals(Optional.of(cache), Cache.NODE.beside(jar + ":" + dist.resolve("lib/b.jar")));
         assertEquals(Optional.empty(), Cache.COMMAND.beside(jar));
         assertEquals(Optional.empty(), Cache.NODE.beside(dist.resolve("classes").toString()));
