@@ -47,17 +47,17 @@ build_if_checkout() { [[ ! -x $root/bin/build-dist ]] || "$root/bin/build-dist" 
 # Sets `jars` to all jars, and `client_jars` to the first of them: those that programs and most commands need. A JVM opens each of its jars at the start.
 # An AOT cache fits every class path that begins with its own, so the order is fixed. The jars of the control API come last, because DriverCommand leaves them out.
 list_jars() {
-  local LC_ALL=C jar libraries=() of_nodes=() of_control_api=()
+  local LC_ALL=C jar others=() of_nodes=() of_control_api=()
   client_jars=()
   for jar in "$dist"/lib/*.jar; do
     case ${jar##*/} in
       mobula-control-api-* | jetty-* | micrometer-* | prometheus-* | opentelemetry-* | HdrHistogram-* | json-schema-validator-* | itu-* | jackson-dataformat-yaml-*) of_control_api+=("$jar") ;;
       pekko-* | scala-library-* | ssl-config-* | reactive-streams-* | asn-one-* | ratis-* | bcprov-* | bcpkix-* | bcutil-*) of_nodes+=("$jar") ;;
       mobula-*) client_jars+=("$jar") ;; # first, because Java searches the jars in order
-      *) libraries+=("$jar") ;;
+      *) others+=("$jar") ;;
     esac
   done
-  client_jars+=(${libraries[@]+"${libraries[@]}"})
+  client_jars+=(${others[@]+"${others[@]}"})
   jars=("${client_jars[@]}" ${of_nodes[@]+"${of_nodes[@]}"} ${of_control_api[@]+"${of_control_api[@]}"})
 }
 

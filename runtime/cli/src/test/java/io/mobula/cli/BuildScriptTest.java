@@ -1,15 +1,14 @@
 package io.mobula.cli;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.mobula.cli.cluster.JvmCommand;
-import java.nio.file.attribute.FileTime;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.cli.cluster.JvmCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the scripts that build Mobula before a command, with a fake Maven. */
@@ -96,7 +96,8 @@ class BuildScriptTest {
     @Test
     void cachesInTheBackgroundDelayOnlyACallThatNeedsThem() throws Exception {
         build("exit 1");
-        String script = "#!/usr/bin/env bash\nuntil [[ -f go || ! -d dist ]]; do sleep 0.02; done\necho >>dist/made.aot\n";
+        String script =
+                "#!/usr/bin/env bash\nuntil [[ -f go || ! -d dist ]]; do sleep 0.02; done\necho >>dist/made.aot\n";
         Path aot = Files.writeString(project.resolve("bin/make-aot"), script);
         Files.setPosixFilePermissions(aot, PosixFilePermissions.fromString("rwx------"));
         Files.createFile(project.resolve("dist/.uncached"));

@@ -1,6 +1,5 @@
 package io.mobula.launch;
 
-import io.mobula.system.Threads;
 import io.mobula.code.SourceLoader;
 import io.mobula.system.UserCache;
 import java.io.IOException;
@@ -38,8 +37,6 @@ public final class Launcher {
      *     options; the jar, source file or class; the program's arguments
      */
     public static void main(String[] words) throws Throwable {
-        // Any search opens all jars, which takes as long as the checks below.
-        if (System.getenv("SERIAL") == null) Threads.daemon("mobula-open-jars").start(() -> ClassLoader.getSystemResource("no such file"));
         var launcher = new Launcher(LaunchPath.ofThisJvm().orElseThrow(), List.of(words));
         MainMethod main;
         try {
@@ -102,14 +99,15 @@ public final class Launcher {
         return new PathFiles(path.program()).stamp(path.libraries());
     }
 
-    /** Remembers a good answer, because a fat jar has tens of thousands of files. */
+    /** Remembers the answer, because a fat jar has tens of thousands of files. */
     private boolean overlaps(Optional<String> stamp) {
         String subject = "overlap of "
                 + path.program().stream().map(Path::toAbsolutePath).toList();
-        if (stamp.isPresent() && cache.read(subject, stamp.get()).isPresent()) return false;
-        if (Overlap.exists(path)) return true;
-        stamp.ifPresent(inputs -> cache.write(subject, inputs, new byte[0]));
-        return false;
+        Optional<byte[]> known = stamp.flatMap(inputs -> cache.read(subject, inputs));
+        if (known.isPresent()) return known.get()[0] == 1;
+        boolean exists = Overlap.exists(path);
+        stamp.ifPresent(inputs -> cache.write(subject, inputs, new byte[] {(byte) (exists ? 1 : 0)}));
+        return exists;
     }
 
     private static MainMethod mainOf(String name, ClassLoader loader) throws LaunchFailure {

@@ -22,11 +22,15 @@ import java.util.zip.ZipFile;
  * library's file is no overlap, so a fat jar with the same versions has none.
  */
 public final class Overlap implements AutoCloseable {
-    /** Files that describe their jar. Many jars have them, so a program cannot expect to find its own. */
-    private static final Pattern ABOUT_THE_JAR =
-            Pattern.compile("(.*/)?module-info\\.class|(LICENSE|NOTICE|THIRD-PARTY)[^/]*|META-INF/(MANIFEST\\.MF"
-                    + "|INDEX\\.LIST|DEPENDENCIES|[^/]*(LICENSE|NOTICE)[^/]*|io\\.netty\\.versions\\.properties"
-                    + "|versions/\\d+/OSGI-INF/.*|maven/.*/pom\\.(xml|properties))");
+    /** Files that describe a jar or serve tools. Mobula's own libraries differ in them, so their order cannot matter. */
+    private static final Pattern IN_ANY_ORDER = Pattern.compile(String.join(
+            "|",
+            "(.*/)?module-info\\.class",
+            "(META-INF/)?[^/]*(LICENSE|NOTICE|THIRD-PARTY)[^/]*",
+            "META-INF/(MANIFEST\\.MF|INDEX\\.LIST|DEPENDENCIES|io\\.netty\\.versions\\.properties)",
+            "META-INF/(maven|native-image|versions/\\d+/OSGI-INF)/.*",
+            "META-INF/services/reactor\\.blockhound\\..*",
+            "google/protobuf/.*\\.proto"));
 
     private interface Content {
         InputStream open() throws IOException;
@@ -88,7 +92,7 @@ public final class Overlap implements AutoCloseable {
             }
             exists = true;
         }
-        if (!exists || ABOUT_THE_JAR.matcher(name).matches()) return false;
+        if (!exists || IN_ANY_ORDER.matcher(name).matches()) return false;
         boolean isMerged = name.startsWith("META-INF/services/") || name.equals("reference.conf");
         return !isMerged || !linesOfLibraries(name).containsAll(lines(content));
     }

@@ -1,8 +1,8 @@
 package io.mobula.launch;
 
-import java.io.File;
 import io.mobula.code.ClassPathScan;
 import io.mobula.code.FileStamp;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -45,7 +45,12 @@ final class PathFiles {
         var text = new StringBuilder();
         for (Path library : libraries) { // as the JVM checks them for its cache, which is quicker than a FileStamp
             File jar = library.toFile();
-            text.append(jar).append('\n').append(jar.length()).append(' ').append(jar.lastModified()).append('\n');
+            text.append(jar)
+                    .append('\n')
+                    .append(jar.length())
+                    .append(' ')
+                    .append(jar.lastModified())
+                    .append('\n');
         }
         for (Path file : all) {
             Optional<String> stamp = FileStamp.of(file);

@@ -27,6 +27,7 @@ final class PlainJava {
         var words = new ArrayList<>(List.of(java.toString()));
         words.addAll(arguments);
         Charset charset = Charset.forName(System.getProperty("sun.jnu.encoding"));
+        System.setProperty("jdk.internal.foreign.DowncallLinker.USE_SPEC", "false"); // generates no code for one call
         Linker linker = Linker.nativeLinker();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment pointers = arena.allocate(ADDRESS, words.size() + 1L); // the last stays null

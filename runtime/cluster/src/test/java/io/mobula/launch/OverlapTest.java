@@ -29,6 +29,7 @@ class OverlapTest {
     void install() throws IOException {
         libraries = List.of(
                 jar("lib/json.jar", "json/Mapper.class", "3.1", SERVICE, "a.One\n", "META-INF/LICENSE", "Apache"),
+                jar("lib/proto.jar", "google/protobuf/any.proto", "4.0", "META-INF/maven/a/pom.xml", "4.0"),
                 jar("lib/scala.jar", "scala/List.class", "rewritten", SERVICE, "b.Two\n", "reference.conf", "a=1"),
                 jar("lib/shaded.jar", "META-INF/maven/gson/gson/pom.properties", "version=1"));
         jar("originals/scala.jar", "scala/List.class", "original");
@@ -43,6 +44,8 @@ class OverlapTest {
         "scala/List.class, original, false",
         "scala/List.class, older, true",
         "META-INF/LICENSE, MIT, false",
+        "google/protobuf/any.proto, 3.0, false",
+        "META-INF/maven/a/pom.xml, 3.0, false",
         "META-INF/maven/gson/gson/pom.properties, version=2, false",
         SERVICE + ", b.Two;;a.One, false",
         SERVICE + ", shop.Provider;a.One, true",

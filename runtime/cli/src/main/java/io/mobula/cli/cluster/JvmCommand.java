@@ -1,16 +1,16 @@
 package io.mobula.cli.cluster;
 
-import java.nio.file.attribute.FileTime;
-import java.nio.file.DirectoryStream;
-import java.io.IOException;
 import io.mobula.config.CompilerFlags;
 import io.mobula.config.ExecutorConfig;
 import io.mobula.config.JvmFlags;
 import io.mobula.config.MobulaConfig;
 import io.mobula.config.NodeConfig;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
