@@ -13,8 +13,8 @@ enum WholeProgram {
     COMPUTING_TASKS("2,000 tasks that compute", "compute", 2_000),
     ACTOR_CALLS("5,000 actor calls in a row", "actor", 5_000),
     SWEEP("sweep of 100 trials", "sweep", 100),
-    MAP("map of 1,000 durable steps", "map", 1_000),
-    CHAIN("chain of 200 durable steps", "chain", 200),
+    MAP("workflow, map of 1,000 steps", "map", 1_000),
+    CHAIN("workflow, chain of 200 steps", "chain", 200),
     DEPLOYMENT("deployment and 5,000 requests", "deployment", 5_000),
     COMMANDS("workflow file with 1,000 commands", "commands", 1_000),
     LIST_RUNS("mobula runs", "runs", 1);

@@ -58,6 +58,13 @@ class SectionTest {
     }
 
     @Test
+    void onePatternSelectsOnlyTheDurableSteps() {
+        assertEquals(
+                List.of(new Section(Kind.DURABLE, Benchmark.DURABLE, List.of(Peer.DBOS_JAVA))),
+                sections("--only", "durable", "--peer", "dbos-java"));
+    }
+
+    @Test
     void wrongOptionsAreRefused() {
         for (String wrong : List.of("--fast", "--json"))
             assertThrows(ParameterException.class, () -> sections(wrong), wrong);
