@@ -46,7 +46,7 @@ final class ClusterAccess {
     }
 
     /** The jars of this JVM, and the originals of those that were rewritten for the AOT cache. Jobs need not upload these jars. */
-    private static List<Path> ownJars() {
+    static List<Path> ownJars() {
         return Overlap.withOriginals(LaunchPath.split(System.getProperty("java.class.path")));
     }
 }

@@ -70,6 +70,13 @@ record ExecutorCommand(Path java, String classPath, List<String> flags, MobulaCo
         return Files.isRegularFile(own) ? CACHE_FLAG + own : flag;
     }
 
+    /** The command for spare executors. They optimise their code early, because they warm up while the machine is idle. */
+    ExecutorCommand forSpares() {
+        var early = new ArrayList<>(flags);
+        early.removeIf(flag -> flag.startsWith("-XX:Tier2") && CompilerFlags.FOR_CACHED_CODE.contains(flag));
+        return new ExecutorCommand(java, classPath, early, config);
+    }
+
     /** The command for an executor of a job. */
     List<String> in(Path folder) {
         return in(folder, config.executor().heapBytes(), Optional.empty());

@@ -7,6 +7,7 @@ import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
 import io.mobula.core.message.Demand;
 import io.mobula.system.Threads;
+import io.mobula.warmup.WarmUp;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +31,7 @@ public final class ExecutorMain {
 
     private static final int FAILED = 1;
     private static final Duration HOOKS_LIMIT = Duration.ofSeconds(5);
+    /** Starts the logging before any task runs. */
     private static final Logger LOG = LoggerFactory.getLogger(ExecutorMain.class);
 
     private ExecutorMain() {}
@@ -95,12 +98,17 @@ public final class ExecutorMain {
     /** Waits for the assignment. An unused spare executor exits here when the pipe closes. */
     private static Assignment assignment(BufferedReader node, MobulaConfig config) {
         try {
-            if (!node.ready()) WarmUp.run(config);
-            String line = node.readLine();
+            String line = node.ready() ? node.readLine() : readWhileWarmingUp(node, config);
             if (line == null) System.exit(0);
             return Assignment.parse(line);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
+        }
+    }
+
+    private static @Nullable String readWhileWarmingUp(BufferedReader node, MobulaConfig config) throws IOException {
+        try (var _ = WarmUp.start(new PracticeParts(config))) {
+            return node.readLine();
         }
     }
 

@@ -243,7 +243,7 @@ final class JobExecutors implements AutoCloseable {
                     && !closed
                     && !drained
                     && spares.size() < node.config().executor().spares())
-                spares.add(ExecutorProcess.start(command(), nextFolder(), this::exited));
+                spares.add(ExecutorProcess.start(command().forSpares(), nextFolder(), this::exited));
         } catch (IOException impossible) {
             LOG.warn("Could not start a spare executor: {}", impossible.toString());
         }

@@ -1,0 +1,72 @@
+package io.mobula.node;
+
+import io.mobula.api.resource.Bytes;
+import io.mobula.code.CodeStore;
+import io.mobula.config.MobulaConfig;
+import io.mobula.core.message.Demand;
+import io.mobula.executor.BodyInvoker;
+import io.mobula.output.PendingLines;
+import io.mobula.output.TaskOutputs;
+import io.mobula.session.setup.NodeSessions;
+import io.mobula.warmup.ExecutorParts;
+import io.mobula.watch.SpanRing;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The parts for a spare executor's warm-up. They write to a folder of their own, so that no practice task is ever listed or blamed. */
+final class PracticeParts implements ExecutorParts {
+    private static final int SPANS = 256;
+    private static final int MOST_BYTES = 1 << 20;
+
+    private final Demand capacity;
+    private final Path folder;
+    private final CodeStore code;
+    private final SpanRing spans;
+    private final TaskOutputs outputs;
+
+    PracticeParts(MobulaConfig config) throws IOException {
+        capacity = Capacity.of(config.node(), config.executor());
+        folder = config.node().dataDir().resolve("warm-up");
+        code = CodeStore.open(folder.resolve("code"), Bytes.of(MOST_BYTES), jars());
+        spans = SpanRing.inFile(folder, SPANS);
+        var limits = new TaskOutputs.Limits(MOST_BYTES, MOST_BYTES, new PendingLines.Bound(1, MOST_BYTES));
+        outputs = TaskOutputs.open(folder.resolve("output"), 0, limits);
+    }
+
+    @Override
+    public Demand capacity() {
+        return capacity;
+    }
+
+    @Override
+    public List<Path> jars() {
+        return ClusterAccess.ownJars();
+    }
+
+    @Override
+    public CodeStore code() {
+        return code;
+    }
+
+    @Override
+    public BodyInvoker wrap(BodyInvoker bodies) {
+        try {
+            return RunningBodies.in(folder, bodies);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void observe(NodeSessions sessions) {
+        sessions.setOutputs(outputs);
+        sessions.process().watchedBy(spans);
+    }
+
+    @Override
+    public void close() {
+        outputs.close();
+    }
+}

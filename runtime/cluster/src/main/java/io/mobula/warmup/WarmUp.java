@@ -1,0 +1,117 @@
+package io.mobula.warmup;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.mobula.code.JobLoader;
+import io.mobula.code.JobLoaders;
+import io.mobula.code.Manifest;
+import io.mobula.code.ShippedCode;
+import io.mobula.core.id.ProcessId;
+import io.mobula.system.LazyLogger;
+import io.mobula.system.Threads;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.URISyntaxException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+
+/**
+ * Runs tasks and calls in a spare executor, so that the JVM has loaded and compiled their code when a job comes (ADR 70).
+ * It works only while the machine has CPUs to spare.
+ */
+public final class WarmUp implements AutoCloseable {
+    /** The budget. With the compilers' work, it takes about four seconds of CPU time. */
+    static final int ROUNDS = 25;
+
+    /** The number of rounds that also open a class loader. */
+    private static final int LOADERS = 4;
+
+    private static final Duration PAUSE = Duration.ofMillis(250);
+
+    /** The number of CPUs that the warm-up and its compilers use. */
+    private static final double CPUS = 1.5;
+
+    private static final Logger LOG = LazyLogger.of(WarmUp.class);
+
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final ExecutorParts parts;
+    private final BooleanSupplier machineIsBusy;
+
+    WarmUp(ExecutorParts parts, BooleanSupplier machineIsBusy) {
+        this.parts = parts;
+        this.machineIsBusy = machineIsBusy;
+    }
+
+    /** Starts the warm-up on a thread of its own, which closes the parts at its end. */
+    public static WarmUp start(ExecutorParts parts) {
+        var warmUp = new WarmUp(parts, WarmUp::othersUseTheCpus);
+        Threads.daemon("mobula-warm-up").start(() -> {
+            try (parts) {
+                var _ = warmUp.run();
+            } catch (IOException | URISyntaxException | InterruptedException | RuntimeException | LinkageError e) {
+                LOG.warn("A process that waits for a job could not warm up; its first tasks take longer", e);
+            }
+        });
+        return warmUp;
+    }
+
+    /** Returns the number of rounds that it has run. */
+    int run() throws IOException, URISyntaxException, InterruptedException {
+        // The first judgement of the load only starts its measurement.
+        var _ = machineIsBusy.getAsBoolean();
+        if (!pause() || !awaitIdleMachine()) return 0;
+        Path ownCode = Path.of(
+                WarmUp.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Manifest libraries = ShippedCode.of(parts.jars()).manifest();
+        int rounds = 0;
+        try (JobLoader tasks = JobLoader.ofPaths("warm-up", List.of(ownCode));
+                var cluster = new PracticeCluster(tasks, parts)) {
+            var work = new PracticeWork(cluster.mobula());
+            do {
+                if (rounds < LOADERS) openLoader(libraries);
+                work.runRound();
+            } while (++rounds < ROUNDS && awaitIdleMachine());
+        }
+        return rounds;
+    }
+
+    /** Returns false if the warm-up was stopped. */
+    private boolean awaitIdleMachine() throws InterruptedException {
+        while (machineIsBusy.getAsBoolean()) if (!pause()) return false;
+        return stopped.getCount() > 0;
+    }
+
+    /** Returns false if the warm-up was stopped. */
+    private boolean pause() throws InterruptedException {
+        return !stopped.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Does what a job's first task does, whose class path has mostly the jars of this JVM. */
+    private void openLoader(Manifest libraries) throws IOException {
+        try (var loaders = new JobLoaders(parts.code(), _ -> false)) {
+            loaders.use(ProcessId.driver(1), libraries, (jar, _) -> {
+                        throw new NoSuchFileException(jar.name());
+                    })
+                    .close();
+        }
+    }
+
+    /** Judges the time since the last call. */
+    private static boolean othersUseTheCpus() {
+        if (!(ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system)) return false;
+        int cpus = Runtime.getRuntime().availableProcessors();
+        double free = cpus * (1 - system.getCpuLoad() + system.getProcessCpuLoad());
+        return free < Math.min(CPUS, 0.75 * cpus);
+    }
+
+    /** Lets the warm-up end after its present round. Does not wait for that. */
+    @Override
+    public void close() {
+        stopped.countDown();
+    }
+}
