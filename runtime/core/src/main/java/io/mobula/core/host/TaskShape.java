@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The tasks of one owner with equal resource requirements on this host: their queue, and the number of pushes the owner may send. */
 final class TaskShape extends HostShape {
-    /** Amount of work that may wait on the host, so that resources are not idle while the next push travels. */
-    static final long WINDOW_NANOS = 2_000_000;
+    /** Amount of work that may wait on the host, so that resources are not idle while the next push travels. On busy CPUs that takes up to a millisecond. */
+    static final long WINDOW_NANOS = 10_000_000;
 
     /**
      * For tasks that a process sends to itself, at most one in this many credits beyond {@link #allowed} is returned
