@@ -34,6 +34,9 @@ public final class Runner {
     private static final long NO_THREAD_PAUSE_NANOS = 1_000_000_000;
     private static final long TICK_NANOS = 200_000;
 
+    /** The tick while the queue is empty at each look. Each tick interrupts a body if all CPUs are busy. */
+    private static final long SLOW_TICK_NANOS = 4 * TICK_NANOS;
+
     /** From this number of workers on, another is woken only after a delay, and only if a CPU is free. */
     private static final int MANY_WORKERS = 64;
 
@@ -288,10 +291,11 @@ public final class Runner {
             long seen = begun;
             boolean waited = false;
             for (int quiet = 0; !closed; ) {
-                LockSupport.parkNanos(this, TICK_NANOS);
+                boolean slow = quiet > 1 && hasHelpingThreads;
+                LockSupport.parkNanos(this, slow ? SLOW_TICK_NANOS : TICK_NANOS);
                 long now = begun;
                 boolean waits = !waiting.isEmpty();
-                adjustWorkers(now - seen, waits, waited);
+                if (!slow) adjustWorkers(now - seen, waits, waited);
                 quiet = waits ? 0 : quiet + 1;
                 waited = waits;
                 seen = now;

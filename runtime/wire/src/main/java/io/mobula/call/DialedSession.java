@@ -25,6 +25,10 @@ import org.slf4j.Logger;
 final class DialedSession extends SocketSession {
     private static final Logger LOG = LazyLogger.of(DialedSession.class);
     private static final long TICK_NANOS = 200_000;
+
+    /** The tick while a leader reads and sends for itself. Each tick interrupts a task if all CPUs are busy. */
+    private static final long LED_TICK_NANOS = 4 * TICK_NANOS;
+
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(5);
 
     /** Time limit for a new connection to a peer that has been silent. It is short because such a peer will probably not answer. */
@@ -261,8 +265,10 @@ final class DialedSession extends SocketSession {
     private boolean serveConnection(Wire connection) {
         int quiet = 0;
         long before = -1;
+        boolean led = false;
         while (!isEnded() && connection.isOpen()) {
-            LockSupport.parkNanos(this, TICK_NANOS);
+            LockSupport.parkNanos(this, led ? LED_TICK_NANOS : TICK_NANOS);
+            led = reading.isLocked() && !isDirty();
             flush();
             if (reading.tryLock()) {
                 try {
@@ -280,6 +286,7 @@ final class DialedSession extends SocketSession {
 
             if (!waiters.any() && parking.tryPark(connection, background::restart)) return true;
             sleepWhileIdle(connection, now);
+            led = false;
             quiet = QUIET_TICKS - 2; // a sign of life has woken this thread: sleep again soon unless frames move
         }
         return false;
