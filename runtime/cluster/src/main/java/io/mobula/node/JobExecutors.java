@@ -249,6 +249,11 @@ final class JobExecutors implements AutoCloseable {
         }
     }
 
+    /** Does nothing after the executor's exit, which has started a spare: a later job would lose its first seconds to this one. */
+    private synchronized void startSparesBeside(ExecutorHandle running) {
+        if (handles.contains(running)) startSpares();
+    }
+
     /** Registers a started executor in the control log, which gives it an id. */
     CompletionStage<Attached> enlist(ExecutorRegistration who, LoanNotifier notifier) {
         ExecutorHandle handle = byTicket(who.ticket());
@@ -269,7 +274,7 @@ final class JobExecutors implements AutoCloseable {
             LOG.info("{} runs the tasks and actors of {}, as pid {}", identity, handle.job, who.pid());
             handle.enlisted(identity, notifier);
             if (handle.bundle == null) {
-                later(NEXT_SPARE_AFTER, this::startSpares);
+                later(NEXT_SPARE_AFTER, () -> startSparesBeside(handle));
             } else {
                 node.directory()
                         .accept(new DirectoryRequest.BundleMoved(
