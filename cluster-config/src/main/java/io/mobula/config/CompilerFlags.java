@@ -6,13 +6,20 @@ import java.util.List;
 public final class CompilerFlags {
     /**
      * For methods that the AOT cache knows, which are those of Mobula and the JDK. They run as quickly compiled code until
-     * they have been called 131,072 times, and only then go to the optimising compiler. A program's own methods are compiled as in any JVM.
+     * they have been called 131,072 times, and only then go to the optimising compiler.
      */
     public static final List<String> FOR_CACHED_CODE = List.of(
             "-XX:+UnlockDiagnosticVMOptions", "-XX:Tier2InvokeNotifyFreqLog=17", "-XX:Tier2BackedgeNotifyFreqLog=20");
 
     /** Without this, Java 25 interprets a method a hundred times as long if the cache's training run called it rarely. Later versions may refuse the flag. */
     public static final String FOR_JAVA_25 = "-XX:Tier0ProfileDelayFactor=1";
+
+    /**
+     * For executors, whose libraries are not in the AOT cache's training data. A method is optimised after ten times as many
+     * calls as usual. A method with a long loop, as users' computations have, is optimised as early as in any JVM.
+     */
+    public static final List<String> FOR_EXECUTORS =
+            List.of("-XX:Tier4InvocationThreshold=50000", "-XX:Tier4CompileThreshold=75000");
 
     /**
      * For a node that runs no tasks itself. Most of its methods are called a few times for each request, and so never leave

@@ -123,6 +123,7 @@ record ExecutorCommand(Path java, String classPath, List<String> flags, MobulaCo
         if (settings.niceness() > 0) command.addAll(List.of("nice", "-n", String.valueOf(settings.niceness())));
         command.add(java.toString());
         List<String> own = ownFlags(heapBytes);
+        own.addAll(0, CompilerFlags.FOR_EXECUTORS); // first, so that the operator's flags for the node win
         own.addAll(List.of(KEPT_HEAP, NO_NETTY_EVENTS));
         command.addAll(JvmFlags.of(own, settings.flags()));
         command.addAll(List.of("-cp", absolute(classPath), ExecutorMain.class.getName()));

@@ -6,6 +6,7 @@ import io.mobula.code.CommonPoolThreads;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
 import io.mobula.core.message.Demand;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import io.mobula.warmup.WarmUp;
 import java.io.BufferedReader;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The main class of an executor. It reads its {@link Assignment} from standard input, and exits when the node closes that pipe. */
 public final class ExecutorMain {
@@ -31,8 +31,7 @@ public final class ExecutorMain {
 
     private static final int FAILED = 1;
     private static final Duration HOOKS_LIMIT = Duration.ofSeconds(5);
-    /** Starts the logging before any task runs. */
-    private static final Logger LOG = LoggerFactory.getLogger(ExecutorMain.class);
+    private static final Logger LOG = LazyLogger.of(ExecutorMain.class);
 
     private ExecutorMain() {}
 

@@ -23,7 +23,6 @@ import io.mobula.secret.JournalSecrets;
 import io.mobula.secret.KeySource;
 import io.mobula.store.ObjectStore;
 import io.mobula.submit.SubmittedJobs;
-import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.util.List;
@@ -33,13 +32,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A node of a cluster, or an executor of a node, in this JVM. The constructor shows its parts in the order in which they start: membership in the cluster, records of what happens, connections to peers, the hosting of
  * tasks, submitted jobs, and the server that others connect to.
  */
 public final class NodeDaemon implements AutoCloseable {
-    private static final Logger LOG = LazyLogger.of(NodeDaemon.class);
+    /** Starts the logging before other threads need it. */
+    private static final Logger LOG = LoggerFactory.getLogger(NodeDaemon.class);
 
     private final NodeSetup setup;
     private final ProcessRole role;

@@ -5,8 +5,8 @@ import io.mobula.core.message.Demand;
 import io.mobula.executor.BodyInvoker;
 import io.mobula.session.setup.NodeSessions;
 import java.io.Closeable;
-import java.util.List;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The parts of an executor that each task passes, made anew for a warm-up. The JVM would discard code that it has compiled

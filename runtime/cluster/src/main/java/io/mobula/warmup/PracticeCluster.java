@@ -1,6 +1,5 @@
 package io.mobula.warmup;
 
-import io.mobula.core.host.CapacityMode;
 import io.mobula.api.Cluster.Traffic;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Bytes;
@@ -20,6 +19,7 @@ import io.mobula.call.VersionRange;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.directory.ClusterInfo;
+import io.mobula.core.host.CapacityMode;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
@@ -73,7 +73,8 @@ final class PracticeCluster implements AutoCloseable {
         long pid = ProcessHandle.current().pid();
         view = new ClusterView(
                 1,
-                List.of(new ClusterView.Node(HOST, NAME, NAME, sockets.address().toString(), "", parts.capacity(), true, pid)));
+                List.of(new ClusterView.Node(
+                        HOST, NAME, NAME, sockets.address().toString(), "", parts.capacity(), true, pid)));
         var cluster = new NodeSessions.ClusterConnection(NAME, () -> view, () -> new Traffic(0, 0), directory);
 
         hostLinks = links(HOST);
@@ -114,7 +115,8 @@ final class PracticeCluster implements AutoCloseable {
     }
 
     private static ProcessCore.Settings core(ProcessId self, Demand capacity, CapacityMode mode) {
-        return new ProcessCore.Settings(self, capacity, MIB, SHARDS, Duration.ofMinutes(1).toNanos(), MIB, mode);
+        return new ProcessCore.Settings(
+                self, capacity, MIB, SHARDS, Duration.ofMinutes(1).toNanos(), MIB, mode);
     }
 
     private void join(LocalProcess process, SessionLinks links) {

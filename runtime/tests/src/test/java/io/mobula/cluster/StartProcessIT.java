@@ -33,8 +33,8 @@ class StartProcessIT {
             """;
 
     /** The start of logging, the descriptors of Protobuf, and the poller that delays the exit of a JVM. */
-    private static final List<String> SLOW_CLASSES = List.of(
-            "ch.qos.logback.classic.LoggerContext", "io.mobula.wire.proto.Names", "sun.nio.ch.Poller$Pollers");
+    private static final List<String> SLOW_CLASSES =
+            List.of("ch.qos.logback.classic.LoggerContext", "io.mobula.wire.proto.Names", "sun.nio.ch.Poller$Pollers");
 
     @Test
     void aShortProgramLoadsNoSlowParts(@TempDir Path folder) throws Exception {

@@ -27,9 +27,15 @@ public final class LazyLogger extends LegacyAbstractLogger {
         return new LazyLogger(source.getName());
     }
 
+    @SuppressWarnings("LockOnNonEnclosingClassLiteral") // SLF4J offers no other way to wait for its start
     private Logger logger() {
         Logger known = started;
-        if (known == null) started = known = LoggerFactory.getLogger(name);
+        if (known != null) return known;
+        // SLF4J holds this lock while it starts. A message in that time would make it print a warning.
+        synchronized (LoggerFactory.class) {
+            known = LoggerFactory.getLogger(name);
+        }
+        started = known;
         return known;
     }
 
