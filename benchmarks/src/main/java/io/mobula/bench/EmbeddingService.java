@@ -1,11 +1,11 @@
 package io.mobula.bench;
 
-import java.time.Duration;
 import java.io.File;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
