@@ -57,7 +57,6 @@ final class BorrowedResources {
 
     /** Borrows and returns resources. Call it after every event. */
     void settle() {
-        if (shared.amounts().isEmpty()) return;
         if (!owed.amounts().isEmpty()) payBack();
         if (pool.isWaitedFor()) {
             Demand lacking = pool.lacking();

@@ -187,7 +187,6 @@ final class ResourceAmounts {
             if (units > absent[resource]) return Demand.NONE; // a running task has to end first
             missing.add(new Demand.Amount(capacity.amounts().get(resource).resource(), units));
         }
-        if (missing.isEmpty()) return Demand.NONE;
         missing.sort(Comparator.comparing(Demand.Amount::resource));
         return new Demand(missing);
     }
