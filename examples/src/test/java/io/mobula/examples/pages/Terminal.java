@@ -99,7 +99,7 @@ final class Terminal implements AutoCloseable {
     }
 
     private Process start(String line) throws IOException {
-        var builder = new ProcessBuilder("bash", "-c", withFreePort(line).replace(RUN, run))
+        var builder = new ProcessBuilder("bash", "-c", withFreePort(line).replace(RUN + " ", run + " "))
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("MOBULA_"));

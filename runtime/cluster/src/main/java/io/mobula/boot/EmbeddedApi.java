@@ -30,7 +30,7 @@ final class EmbeddedApi {
                     .findFirst()
                     .orElseThrow(
                             () -> invalid(
-                                    "The dashboard cannot be served: it is not on the class path. Add the dependency io.mobula:mobula-control-api"))
+                                    "The dashboard cannot be served: it is not on the class path. Add the dependency io.mobula:mobula-control-api, or start `mobula run` with -Dmobula.dashboard.port=PORT"))
                     .serve(session, port.getAsInt(), token);
             JobRuntime.of(session).beforeEnd().add(stop);
             JobRuntime.of(session).setHasDashboard();
