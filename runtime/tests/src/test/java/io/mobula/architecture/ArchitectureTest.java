@@ -205,6 +205,7 @@ class ArchitectureTest {
                 new Wall("submit", List.of("attach", "control")),
                 new Wall("attach", List.of("driver", "node", "boot")),
                 new Wall("watch", List.of("session", "attach", "driver", "node", "control", "boot")),
+                new Wall("warmup", List.of("control", "driver", "node", "boot")),
                 new Wall("driver", List.of("node", "boot")),
                 new Wall("node", List.of("boot", "cli")));
     }
