@@ -4,12 +4,17 @@ import java.util.List;
 
 /** Flags for the JIT compilers of Mobula's JVMs. With the defaults, the compilers take more CPU time than the work in a new process (ADR 70). */
 public final class CompilerFlags {
+    public static final String OPTIMISED_LATE = "-XX:Tier2InvokeNotifyFreqLog=17";
+
+    /** Replaces {@link #OPTIMISED_LATE} in spare executors: a whole warm-up reaches 16,384 calls, and a short job without one does not. */
+    public static final String FOR_SPARES = "-XX:Tier2InvokeNotifyFreqLog=14";
+
     /**
      * For methods that the AOT cache knows, which are those of Mobula and the JDK. They run as quickly compiled code until
      * they have been called 131,072 times, and only then go to the optimising compiler.
      */
-    public static final List<String> FOR_CACHED_CODE = List.of(
-            "-XX:+UnlockDiagnosticVMOptions", "-XX:Tier2InvokeNotifyFreqLog=17", "-XX:Tier2BackedgeNotifyFreqLog=20");
+    public static final List<String> FOR_CACHED_CODE =
+            List.of("-XX:+UnlockDiagnosticVMOptions", OPTIMISED_LATE, "-XX:Tier2BackedgeNotifyFreqLog=20");
 
     /** Without this, Java 25 interprets a method a hundred times as long if the cache's training run called it rarely. Later versions may refuse the flag. */
     public static final String FOR_JAVA_25 = "-XX:Tier0ProfileDelayFactor=1";

@@ -70,10 +70,10 @@ record ExecutorCommand(Path java, String classPath, List<String> flags, MobulaCo
         return Files.isRegularFile(own) ? CACHE_FLAG + own : flag;
     }
 
-    /** The command for spare executors. They optimise their code early, because they warm up while the machine is idle. */
+    /** The command for spare executors. */
     ExecutorCommand forSpares() {
         var early = new ArrayList<>(flags);
-        early.removeIf(flag -> flag.startsWith("-XX:Tier2") && CompilerFlags.FOR_CACHED_CODE.contains(flag));
+        early.replaceAll(flag -> flag.equals(CompilerFlags.OPTIMISED_LATE) ? CompilerFlags.FOR_SPARES : flag);
         return new ExecutorCommand(java, classPath, early, config);
     }
 

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
  * It works only while the machine has CPUs to spare.
  */
 public final class WarmUp implements AutoCloseable {
-    /** The budget. With the compilers' work, it takes about four seconds of CPU time. */
-    static final int ROUNDS = 25;
+    /** The budget. With the compilers' work, it takes about five seconds of CPU time. */
+    static final int ROUNDS = 60;
 
     /** The number of rounds that also open a class loader. */
     private static final int LOADERS = 4;
