@@ -4,13 +4,14 @@ import java.util.List;
 
 /** Flags for the JIT compilers of Mobula's JVMs. With the defaults, the compilers take more CPU time than the work in a new process (ADR 70). */
 public final class CompilerFlags {
+    /** Optimises a method of the AOT cache after 131,072 calls. */
     public static final String OPTIMISED_LATE = "-XX:Tier2InvokeNotifyFreqLog=17";
 
-    /** Replaces {@link #OPTIMISED_LATE} in spare executors: a whole warm-up reaches 16,384 calls, and a short job without one does not. */
+    /** Replaces {@link #OPTIMISED_LATE} in spare executors, with 16,384 calls: a whole warm-up gets there, a short job does not. */
     public static final String FOR_SPARES = "-XX:Tier2InvokeNotifyFreqLog=14";
 
     /**
-     * For methods that the AOT cache knows, which are those of Mobula and the JDK. They run as quickly compiled code until
+     * For methods that the AOT cache knows, which are those of Mobula and the JDK. They run as code of the C1 compiler until
      * they have been called 131,072 times, and only then go to the optimising compiler.
      */
     public static final List<String> FOR_CACHED_CODE =

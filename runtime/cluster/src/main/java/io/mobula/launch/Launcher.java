@@ -33,8 +33,8 @@ public final class Launcher {
     }
 
     /**
-     * @param words whether this JVM has all options of the user; the number of options for a plain {@code java}; those
-     *     options; the jar, source file or class; the program's arguments
+     * @param words {@code IN_PLACE OPTION_COUNT OPTION… APP ARGUMENT…}. The first is true if this JVM has all options of
+     *     the user; the options are those for a plain {@code java}
      */
     public static void main(String[] words) throws Throwable {
         var launcher = new Launcher(LaunchPath.ofThisJvm().orElseThrow(), List.of(words));

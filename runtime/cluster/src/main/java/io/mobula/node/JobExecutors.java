@@ -249,8 +249,8 @@ final class JobExecutors implements AutoCloseable {
         }
     }
 
-    /** Does nothing after the executor's exit, which has started a spare: a later job would lose its first seconds to this one. */
-    private synchronized void startSparesBeside(ExecutorHandle running) {
+    /** An executor's exit has already started a spare; starting another later would slow the next job. */
+    private synchronized void startSparesIfRunning(ExecutorHandle running) {
         if (handles.contains(running)) startSpares();
     }
 
@@ -274,7 +274,7 @@ final class JobExecutors implements AutoCloseable {
             LOG.info("{} runs the tasks and actors of {}, as pid {}", identity, handle.job, who.pid());
             handle.enlisted(identity, notifier);
             if (handle.bundle == null) {
-                later(NEXT_SPARE_AFTER, () -> startSparesBeside(handle));
+                later(NEXT_SPARE_AFTER, () -> startSparesIfRunning(handle));
             } else {
                 node.directory()
                         .accept(new DirectoryRequest.BundleMoved(

@@ -101,7 +101,7 @@ public final class WarmUp implements AutoCloseable {
         }
     }
 
-    /** Judges the time since the last call. */
+    /** Whether other processes have kept the CPUs busy since the last call. */
     private static boolean othersUseTheCpus() {
         if (!(ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system)) return false;
         int cpus = Runtime.getRuntime().availableProcessors();

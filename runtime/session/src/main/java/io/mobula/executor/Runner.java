@@ -34,7 +34,7 @@ public final class Runner {
     private static final long NO_THREAD_PAUSE_NANOS = 1_000_000_000;
     private static final long TICK_NANOS = 200_000;
 
-    /** The tick while the queue is empty at each look. Each tick interrupts a body if all CPUs are busy. */
+    /** The interval of the monitor while the queue stays empty. Each tick interrupts a body if all CPUs are busy. */
     private static final long SLOW_TICK_NANOS = 4 * TICK_NANOS;
 
     /** From this number of workers on, another is woken only after a delay, and only if a CPU is free. */

@@ -26,7 +26,7 @@ final class DialedSession extends SocketSession {
     private static final Logger LOG = LazyLogger.of(DialedSession.class);
     private static final long TICK_NANOS = 200_000;
 
-    /** The tick while a leader reads and sends for itself. Each tick interrupts a task if all CPUs are busy. */
+    /** The interval of the background thread while a waiting thread reads and sends for itself. Each tick interrupts a task if all CPUs are busy. */
     private static final long LED_TICK_NANOS = 4 * TICK_NANOS;
 
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(5);

@@ -60,7 +60,7 @@ final class NewProcesses {
             if (JVM != 1 && fields.get(1).equals(Long.toString(JVM))) return false;
 
             String variables = read(new File(folder, "environ"));
-            // A process has no variables while it changes its program.
+            // A process has no readable environment during exec.
             return variables.isEmpty() || variables.contains(variable + "=");
         } catch (IOException endedOrNotPermitted) {
             return folder.exists();

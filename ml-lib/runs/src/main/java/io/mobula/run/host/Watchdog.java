@@ -34,7 +34,7 @@ final class Watchdog {
     /** A watchdog waits this long for another command, because it takes longer to start than many a program. */
     private static final Duration IDLE_LIMIT = Duration.ofSeconds(1);
 
-    /** The watchdogs without a command. The last one has become idle last. */
+    /** Idle watchdogs, the newest last. */
     private static final Deque<Watchdog> IDLE = new ArrayDeque<>();
 
     /**

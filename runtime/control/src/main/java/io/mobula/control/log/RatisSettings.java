@@ -81,9 +81,7 @@ final class RatisSettings {
         // Ratis would follow each entry with one that records its commit: a second forced write on every replica.
         // Without it, followers hear of a commit with the next entry or heartbeat.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // The default, which must stay although it costs two thread hops. Without it, a follower that gets an entry
-        // again
-        // on a new connection acknowledges it while the first copy is not yet forced.
+        // Keep appends chained. Otherwise a follower acknowledges a resent entry before its first copy is forced.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, true);
         // No pause between two messages to a follower. Entries that arrive during a forced write still share the next.
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
