@@ -52,7 +52,7 @@ list_jars() {
   for jar in "$dist"/lib/*.jar; do
     case ${jar##*/} in
       mobula-control-api-* | jetty-* | micrometer-* | prometheus-* | opentelemetry-* | HdrHistogram-* | json-schema-validator-* | itu-* | jackson-dataformat-yaml-*) of_control_api+=("$jar") ;;
-      pekko-* | scala-library-* | ssl-config-* | reactive-streams-* | asn-one-* | ratis-* | bcprov-* | bcpkix-* | bcutil-*) of_nodes+=("$jar") ;;
+      pekko-* | scala-library-* | ssl-config-* | asn-one-* | ratis-* | bcprov-* | bcpkix-* | bcutil-*) of_nodes+=("$jar") ;;
       mobula-*) client_jars+=("$jar") ;; # first, because Java searches the jars in order
       *) others+=("$jar") ;;
     esac
@@ -127,11 +127,16 @@ exec_program() {
       -cp | -classpath | --class-path) path=${2:-} && shift ;;
       --class-path=*) path=${1#*=} ;;
       -jar) ;;
+      @*)
+        ! grep -qsE '(^|[[:space:]])(-cp|-classpath|--class-path)([[:space:]=]|$)' -- "${1#@}" ||
+          fail "${1#@} names a class path, which Mobula's own would replace. Give it with -cp instead."
+        options+=("$1") in_place=false
+        ;;
       -p | --module-path | --upgrade-module-path | --patch-module | --limit-modules | --add-modules | --add-opens | --add-exports | --add-reads | --enable-native-access | --source)
         options+=("$1" "${2:-}") in_place=false && shift
         ;;
       # These conflict with the cache, or must not take effect twice if Launcher starts another JVM.
-      -Xshare* | -XX:AOT* | -XX:*SharedArchive* | -XX:ArchiveClassesAtExit* | -Xrun*) options+=("$1") in_place=false ;;
+      -Xshare* | -XX:AOT* | -XX:*SharedArchive* | -XX:ArchiveClassesAtExit* | -Xrun* | -Dcom.sun.management.*) options+=("$1") in_place=false ;;
       -D* | -X* | -ea* | -da* | -enableassertions* | -verbose*) options+=("$1") early+=("$1") ;;
       *) options+=("$1") in_place=false ;;
     esac
@@ -145,7 +150,7 @@ exec_program() {
   fi
 
   set_program_flags
-  local own=("${jvm_flags[@]}" "${program_flags[@]}") chosen="${options[*]:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
+  local own=("${jvm_flags[@]}" "${program_flags[@]}") chosen="${options[*]:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
   # On two CPUs, the helper threads of G1 cost more than they gain. A JVM refuses two collectors, and an @file may name one.
   [[ $chosen =~ -XX:\+Use[A-Za-z0-9]+GC|(^|\ )@ ]] || (($(getconf _NPROCESSORS_ONLN) > 2)) || own+=(-XX:+UseSerialGC)
   aot_flags program

@@ -303,8 +303,8 @@ final class AttachCodec {
                 .setDriverGraceMillis(started.driverGrace().toMillis())
                 .addAllMissing(started.missing())
                 .addAllTraces(started.traces().entrySet().stream()
-                        .map(variable -> ToDriverProto.Variable.newBuilder()
-                                .setName(variable.getKey())
+                        .map(variable -> ToDriverProto.Started.TracesEntry.newBuilder()
+                                .setKey(variable.getKey())
                                 .setValue(variable.getValue())
                                 .build())
                         .toList())
@@ -313,8 +313,8 @@ final class AttachCodec {
 
     private static ToDriver started(ToDriverProto.Started proto) {
         var traces = new HashMap<String, String>();
-        for (ToDriverProto.Variable variable : proto.getTracesList())
-            traces.put(variable.getName(), variable.getValue());
+        for (ToDriverProto.Started.TracesEntry variable : proto.getTracesList())
+            traces.put(variable.getKey(), variable.getValue());
         return new ToDriver.Started(
                 CommonProtos.id(proto.getCluster()),
                 CommonProtos.process(proto.getDriver()),

@@ -38,8 +38,8 @@ record CompiledSource(
             throws IOException, LaunchFailure {
         String subject = "classes of " + file.toAbsolutePath();
         String text = Sha256.of(Files.readAllBytes(file));
-        Optional<String> inputs =
-                stamp.map(files -> String.join("\n", System.getProperty("java.runtime.version"), text, files));
+        Optional<String> inputs = stamp.map(
+                files -> String.join("\n", System.getProperty("java.runtime.version"), text, classPath, files));
         Optional<byte[]> stored = inputs.flatMap(known -> cache.read(subject, known));
         if (stored.isPresent()) {
             CompiledSource kept = decode(stored.get());

@@ -95,8 +95,12 @@ public final class Launcher {
         }
     }
 
-    private Optional<String> stamp() throws IOException {
-        return new PathFiles(path.program()).stamp(path.libraries());
+    private Optional<String> stamp() {
+        try {
+            return new PathFiles(path.program()).stamp(path.libraries());
+        } catch (IOException changingOrTooMany) {
+            return Optional.empty();
+        }
     }
 
     /** Remembers the answer, because a fat jar has tens of thousands of files. */

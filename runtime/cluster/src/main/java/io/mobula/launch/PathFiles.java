@@ -22,9 +22,13 @@ import java.util.Set;
 
 /** The files from which a JVM reads a program: its jars, those that their manifests name, and the files in its folders. */
 final class PathFiles {
+    /** A folder with more files is probably a project with its data. Listing them would take longer than the cache saves. */
+    static final int MOST_LOOSE = 5_000;
+
     private final Set<Path> jars = new LinkedHashSet<>();
     private final Map<Path, String> loose = new LinkedHashMap<>();
 
+    /** @throws IOException also if the folders have more than {@link #MOST_LOOSE} files */
     PathFiles(List<Path> entries) throws IOException {
         for (Path entry : entries) add(entry);
     }
@@ -78,7 +82,8 @@ final class PathFiles {
             }
 
             @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                if (loose.size() == MOST_LOOSE) throw new IOException(root + " has too many files to compare");
                 if (attributes.isRegularFile())
                     loose.putIfAbsent(file, root.relativize(file).toString());
                 return FileVisitResult.CONTINUE;

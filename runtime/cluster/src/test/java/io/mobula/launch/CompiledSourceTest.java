@@ -52,6 +52,15 @@ class CompiledSourceTest {
     }
 
     @Test
+    void theOrderOfTheClassPathCounts() throws Exception {
+        var kept = new LaunchCache(Optional.of(cache));
+        var _ = CompiledSource.of(main, "one:two", Optional.of("same files"), kept);
+        FileTime written = age(kept(), Duration.ofDays(1));
+        var _ = CompiledSource.of(main, "two:one", Optional.of("same files"), kept);
+        assertNotEquals(written, Files.getLastModifiedTime(kept()));
+    }
+
+    @Test
     void aChangedConstantAndANewNeighbourReachTheClasses() throws Exception {
         compile("jars");
         save("text/Words.java", "package text; public class Words { public static final String HELLO = \"later\"; }");

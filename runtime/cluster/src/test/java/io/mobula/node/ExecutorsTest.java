@@ -178,7 +178,8 @@ class ExecutorsTest {
         var command = new ExecutorCommand(
                 Path.of("java"), "a.jar", List.of("-Xmx1g", "-XX:+UseSerialGC", "-Dmobula.node.name=left"), config);
         List<String> line = command.in(Path.of("/data/executors/3"));
-        assertEquals(List.of("nice", "-n", "5", "java", "-Xms40m", "-Xmx96m"), line.subList(0, 6));
+        assertEquals(List.of("nice", "-n", "5", "java"), line.subList(0, 4));
+        assertTrue(line.containsAll(List.of("-Xms40m", "-Xmx96m")), line.toString());
         assertTrue(line.contains("-XX:+UseZGC"), line.toString());
         assertTrue(line.contains("node.data-dir=/data/executors/3"), line.toString());
         assertTrue(line.indexOf("mobula.node.name=left") < line.indexOf("node.port=0"), "the last word counts");

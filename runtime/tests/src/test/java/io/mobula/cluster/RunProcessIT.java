@@ -71,6 +71,7 @@ class RunProcessIT {
         thin = Jars.compile(folder.resolve("thin.jar"), Optional.of("Echo"), Map.of("Echo", ECHO));
         Jars.compile(folder.resolve("library.jar"), Optional.empty(), Map.of("Part", "class Part {}"));
         Files.writeString(folder.resolve("Broken.java"), "class Broken { int a = \"\"; }");
+        Files.writeString(folder.resolve("options"), "-Xss1m\n-cp thin.jar\n");
         Files.writeString(folder.resolve("text.jar"), "not a jar");
     }
 
@@ -125,6 +126,24 @@ class RunProcessIT {
         assertTrue(ended.lines().contains("launcher false"), ended.lines()::toString);
     }
 
+    @Test
+    void aProgramInAFolderOfDataRunsInAPlainJvm() throws Exception {
+        Path data = Files.createDirectories(folder.resolve("data"));
+        for (int i = 0; i <= 5_000; i++) Files.createFile(data.resolve("part-" + i));
+        Ended ended = run("-cp", "data:thin.jar", "Echo");
+        assertTrue(ended.lines().contains("launcher false"), ended.lines()::toString);
+    }
+
+    /** Pekko needs this library too, but is not its only user. */
+    @Test
+    void aProgramHasTheLibraryWithWhichS3RequestsAreSigned() throws Exception {
+        Files.writeString(
+                folder.resolve("Sign.java"), "void main() { IO.println(org.reactivestreams.Subscriber.class); }");
+        assertEquals(
+                List.of("interface org.reactivestreams.Subscriber"),
+                run("Sign.java").lines());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "missing.jar, There is no file missing.jar",
@@ -132,6 +151,7 @@ class RunProcessIT {
         "library.jar, The manifest of library.jar names no Main-Class",
         "shop.Main, The class path has no class shop.Main",
         "-cp library.jar Part, Part has no main method",
+        "@options Echo, options names a class path",
         "Broken.java, Broken.java does not compile"
     })
     void aProgramThatCannotStartEndsWithOneMessage(String command, String message) throws Exception {
