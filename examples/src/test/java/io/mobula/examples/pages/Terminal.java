@@ -2,10 +2,9 @@ package io.mobula.examples.pages;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.call.TestPorts;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,9 +30,7 @@ final class Terminal implements AutoCloseable {
     private Terminal(Path folder, String run) throws IOException {
         this.run = run + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Duser.language=en";
         this.folder = folder;
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = String.valueOf(free.getLocalPort());
-        }
+        port = String.valueOf(TestPorts.free());
         set("MOBULA_DIR", folder.resolve("home").toString());
         set("JAVA_HOME", System.getProperty("java.home"));
         set("PAGE_CLASS_PATH", System.getProperty("java.class.path"));

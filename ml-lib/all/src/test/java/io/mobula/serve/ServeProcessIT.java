@@ -11,6 +11,7 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.TaskContext;
 import io.mobula.api.resource.Resources;
+import io.mobula.call.TestPorts;
 import io.mobula.cluster.TestCluster;
 import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.ServeStatus.ReplicaStatus;
@@ -21,8 +22,6 @@ import io.mobula.tune.TrialStatus;
 import io.mobula.tune.Tuner;
 import io.mobula.tune.Uniform;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -109,10 +108,7 @@ class ServeProcessIT {
 
     /** Starts the controller, the listener and the replicas on the given nodes. */
     private void placeActors(String controller, String ingress, Set<String> replicas) throws Exception {
-        int port;
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        int port = TestPorts.free();
         idleActors.leave(Set.of(controller), () -> serve = Serve.on(mobula));
         assertEquals(controller, controllerNode());
         idleActors.leave(Set.of(ingress), () -> serve.http(port));

@@ -15,6 +15,7 @@ import io.mobula.api.error.GetTimeoutException;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.ObjectReleasedException;
 import io.mobula.api.error.TaskFailedException;
+import io.mobula.call.TestPorts;
 import io.mobula.cli.cluster.JvmCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.ObjectOutputStream;
@@ -142,10 +143,7 @@ class BadInputProcessIT {
 
     @Test
     void anAddressWhereNobodyListensIsNamed() throws Exception {
-        int port;
-        try (var probe = new ServerSocket(0)) {
-            port = probe.getLocalPort();
-        }
+        int port = TestPorts.free();
         refused(
                 ConnectionException.class,
                 ErrorCode.CONNECTION_REFUSED,

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.call.TestPorts;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
 import io.mobula.node.NodeDaemon;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,17 +35,11 @@ class DriverCallsClusterIT {
     private final List<NodeDaemon> nodes = new ArrayList<>();
     private final PrintStream usualOut = System.out;
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
     private void start(int count) throws IOException {
         UUID cluster = UUID.randomUUID();
         Path token = Files.writeString(place.resolve("token"), TOKEN);
-        int pekkoPort = freePort();
-        int raftPort = freePort();
+        int pekkoPort = TestPorts.free();
+        int raftPort = TestPorts.free();
         for (int i = 1; i <= count; i++)
             nodes.add(NodeDaemon.start(MobulaConfig.load(ConfigSources.none()
                     .withOverrides(List.of(

@@ -13,11 +13,11 @@ import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
+import io.mobula.call.TestPorts;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
 import io.mobula.node.NodeDaemon;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -83,12 +83,6 @@ class DurableClusterIT {
         return sum;
     }
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
     private void start(String name) {
         boolean keeper = name.equals(NAMES.getFirst());
         nodes.put(
@@ -114,8 +108,8 @@ class DurableClusterIT {
     private void startAll() throws Exception {
         Files.writeString(place.resolve("token"), TOKEN);
         if (pekkoPort == 0) {
-            pekkoPort = freePort();
-            raftPort = freePort();
+            pekkoPort = TestPorts.free();
+            raftPort = TestPorts.free();
         }
         NAMES.forEach(this::start);
         try (Mobula mobula = connect()) {

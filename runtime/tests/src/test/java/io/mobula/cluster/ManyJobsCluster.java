@@ -8,6 +8,7 @@ import io.mobula.attach.StatusClient;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
 import io.mobula.call.Identity;
+import io.mobula.call.TestPorts;
 import io.mobula.call.Token;
 import io.mobula.code.ClassVersion;
 import io.mobula.code.Manifest;
@@ -17,8 +18,6 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.NodeUpdates;
 import io.mobula.node.NodeDaemon;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,12 +37,6 @@ public final class ManyJobsCluster implements AutoCloseable {
     private final String mode;
     private final int pekkoPort;
     private final int raftPort;
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
 
     void startNode() {
         int i = nodes.size() + 1;
@@ -71,8 +64,8 @@ public final class ManyJobsCluster implements AutoCloseable {
         this.place = place;
         Files.writeString(place.resolve("token"), TOKEN);
         mode = executorMode;
-        pekkoPort = freePort();
-        raftPort = freePort();
+        pekkoPort = TestPorts.free();
+        raftPort = TestPorts.free();
         for (int i = 1; i <= 3; i++) startNode();
         Until.holds(
                 "all nodes are there", LocalCluster.LIMIT, () -> view(1).nodes().size() == 3);

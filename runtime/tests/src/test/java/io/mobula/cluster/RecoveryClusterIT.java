@@ -3,13 +3,12 @@ package io.mobula.cluster;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.boot.StatusService;
+import io.mobula.call.TestPorts;
 import io.mobula.cli.job.Target;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
 import io.mobula.node.NodeDaemon;
 import io.mobula.report.ClusterStatus;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,20 +39,14 @@ class RecoveryClusterIT extends RecoveryContract {
     @BeforeAll
     static void start() throws Exception {
         Files.writeString(place.resolve("token"), TOKEN);
-        pekkoPort = freePort();
-        raftPort = freePort();
+        pekkoPort = TestPorts.free();
+        raftPort = TestPorts.free();
         for (String name : List.of("node-1", "node-2", "node-3")) nodes.put(name, node(name));
         try (Mobula mobula = Mobula.connect(options())) {
             Until.holds(
                     "all nodes are there",
                     LocalCluster.LIMIT,
                     () -> mobula.cluster().nodes().size() == nodes.size());
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 

@@ -14,6 +14,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.attach.StatusAnswers;
 import io.mobula.attach.StatusClient;
 import io.mobula.call.Access;
+import io.mobula.call.TestPorts;
 import io.mobula.call.Token;
 import io.mobula.cli.certificate.TestAuthority;
 import io.mobula.config.ConfigSources;
@@ -21,9 +22,6 @@ import io.mobula.config.MobulaConfig;
 import io.mobula.driver.ConnectTarget;
 import io.mobula.node.NodeDaemon;
 import io.mobula.tls.TlsFiles;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -72,19 +70,13 @@ class TlsClusterIT {
     static void start() throws Exception {
         Files.writeString(place.resolve("token"), TOKEN);
         authority = TestAuthority.in(Files.createDirectory(place.resolve("tls")));
-        keeper = "one@127.0.0.1:" + freePort() + ":" + freePort();
+        keeper = "one@127.0.0.1:" + TestPorts.free() + ":" + TestPorts.free();
         for (String name : List.of("one", "two", "three")) nodes.add(node(name, authority.node(name)));
     }
 
     @AfterAll
     static void stop() {
         nodes.reversed().forEach(NodeDaemon::close);
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static NodeDaemon node(String name, TlsFiles files) {

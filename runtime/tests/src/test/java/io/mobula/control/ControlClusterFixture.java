@@ -1,5 +1,6 @@
 package io.mobula.control;
 
+import io.mobula.call.TestPorts;
 import io.mobula.code.Manifest;
 import io.mobula.control.log.LogSettings;
 import io.mobula.control.log.StorageFolder;
@@ -16,8 +17,6 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,9 +145,7 @@ abstract class ControlClusterFixture {
     void createCluster() throws IOException {
         cluster = StorageFolder.create(folder.resolve("log"), UUID.randomUUID(), "a")
                 .cluster();
-        try (var probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = probe.getLocalPort();
-        }
+        port = TestPorts.free();
     }
 
     @AfterEach

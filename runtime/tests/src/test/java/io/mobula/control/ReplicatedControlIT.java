@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
+import io.mobula.call.TestPorts;
 import io.mobula.code.Manifest;
 import io.mobula.control.log.LogSettings;
 import io.mobula.control.log.StorageFolder;
@@ -20,9 +21,6 @@ import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,16 +90,11 @@ class ReplicatedControlIT {
                 .join();
     }
 
-    private void ports(String... names) throws IOException {
-        var probes = new ArrayList<ServerSocket>();
+    private void ports(String... names) {
         for (String name : names) {
-            for (Map<String, Integer> ports : List.of(pekko, raft)) {
-                var probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                probes.add(probe);
-                ports.put(name, probe.getLocalPort());
-            }
+            pekko.put(name, TestPorts.free());
+            raft.put(name, TestPorts.free());
         }
-        for (ServerSocket probe : probes) probe.close();
     }
 
     private ControlSettings settings(String name) {

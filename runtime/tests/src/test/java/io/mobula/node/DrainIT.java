@@ -12,14 +12,13 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.TaskContext;
 import io.mobula.boot.ControlService;
 import io.mobula.boot.StatusService;
+import io.mobula.call.TestPorts;
 import io.mobula.cli.control.ControlReport;
 import io.mobula.cli.control.ControlSource.Aim;
 import io.mobula.cli.job.Target;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
 import io.mobula.report.ClusterStatus;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,17 +59,7 @@ class DrainIT {
     @BeforeEach
     void startCluster() throws Exception {
         Files.writeString(place.resolve("token"), TOKEN);
-        var probes = new ArrayList<ServerSocket>();
-        for (String name : NAMES) {
-            var three = new ArrayList<Integer>();
-            for (int i = 0; i < 3; i++) {
-                var probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                probes.add(probe);
-                three.add(probe.getLocalPort());
-            }
-            ports.put(name, three);
-        }
-        for (ServerSocket probe : probes) probe.close();
+        for (String name : NAMES) ports.put(name, List.of(TestPorts.free(), TestPorts.free(), TestPorts.free()));
         var starting = NAMES.stream()
                 .map(name -> CompletableFuture.runAsync(() -> start(name), Thread::startVirtualThread))
                 .toArray(CompletableFuture[]::new);

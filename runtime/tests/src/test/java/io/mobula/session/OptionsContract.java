@@ -100,19 +100,20 @@ interface OptionsContract extends ContractBase {
 
     @Test
     default void theUrgentOnesGoFirst() throws Exception {
-        Gate full = gate();
-        var fillers = fill(mobula(), full);
-        Gate gate = gate();
-        var same = mobula().task().cpus(cpusOfNode()); // same shape as the fillers, which have used its credits
-        int late = 2 * fillers.size(); // also uses up credits that return late
-        for (int i = 0; i < late; i++) fillers.add(same.submit(() -> {}));
-        ObjectRef<Void> low = same.priority(Priority.LOW).submit(() -> gate.tell("low"));
-        ObjectRef<Void> normal = same.submit(() -> gate.tell("normal"));
-        ObjectRef<Void> high = same.priority(Priority.HIGH).submit(() -> gate.tell("high"));
-        full.open();
-        mobula().getAll(fillers);
-        mobula().getAll(List.of(low, normal, high));
-        assertEquals(orderOfUrgency(), gate.told());
+        // Short tasks of other tests enlarge a session's window, and an urgent task cannot pass those that were sent.
+        try (Mobula session = another()) {
+            Gate full = gate();
+            var fillers = fill(session, full);
+            Gate gate = gate();
+            var same = session.task().cpus(cpusOfNode()); // same shape as the fillers, which have used its credits
+            ObjectRef<Void> low = same.priority(Priority.LOW).submit(() -> gate.tell("low"));
+            ObjectRef<Void> normal = same.submit(() -> gate.tell("normal"));
+            ObjectRef<Void> high = same.priority(Priority.HIGH).submit(() -> gate.tell("high"));
+            full.open();
+            session.getAll(fillers);
+            session.getAll(List.of(low, normal, high));
+            assertEquals(List.of("high", "normal", "low"), gate.told());
+        }
     }
 
     @Test
@@ -124,11 +125,6 @@ interface OptionsContract extends ContractBase {
                                 .submit(() -> TaskContext.current().priority())
                                 .get())
                         .get());
-    }
-
-    /** The expected order of three tasks with different priorities. */
-    default List<String> orderOfUrgency() {
-        return List.of("high", "normal", "low");
     }
 
     @Test

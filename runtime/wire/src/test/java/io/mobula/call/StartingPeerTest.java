@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.core.id.ProcessId;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -54,10 +52,8 @@ class StartingPeerTest {
                 QUICK);
     }
 
-    private static Address.Tcp closedPort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, TestPlane.loopback().getAddress())) {
-            return new Address.Tcp(socket.getInetAddress().getHostAddress(), socket.getLocalPort());
-        }
+    private static Address.Tcp closedPort() {
+        return new Address.Tcp(TestPlane.loopback().getAddress().getHostAddress(), TestPorts.free());
     }
 
     @Test

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.error.StartException;
 import io.mobula.api.spi.Transaction;
+import io.mobula.call.TestPorts;
 import io.mobula.control.log.LogSettings.Start;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlState;
@@ -20,7 +21,6 @@ import io.mobula.journal.JournalServer;
 import io.mobula.journal.KeptFiles;
 import io.mobula.journal.LoopbackNodes;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,12 +104,6 @@ class JournalGroupIT {
 
         @Override
         public void applied(ControlState state) {}
-    }
-
-    private static int freePort() throws IOException {
-        try (var probe = new ServerSocket(0)) {
-            return probe.getLocalPort();
-        }
     }
 
     private RatisLog controlLeader() throws InterruptedException {
@@ -201,14 +195,14 @@ class JournalGroupIT {
     @Test
     @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void theJournalFollowsTheControlLogToOtherNodes() throws Exception {
-        var first = new Node(freePort());
+        var first = new Node(TestPorts.free());
         for (int i = 0; i < 24; i++)
             journal.write(new Transaction().append("large", new byte[3_000_000]))
                     .get();
         assertEquals(0, count(journal, "a"));
 
-        var second = new Node(freePort());
-        var third = new Node(freePort());
+        var second = new Node(TestPorts.free());
+        var third = new Node(TestPorts.free());
         changeTo(first, second, third);
         assertTrue(Files.exists(second.file("4.segment.md5")), "a snapshot of several segments was installed");
         assertEquals(1, count(journal, "a"));

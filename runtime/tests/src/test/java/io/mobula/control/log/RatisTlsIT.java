@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.call.TestPorts;
 import io.mobula.cli.certificate.TestAuthority;
 import io.mobula.control.log.LogSettings.Start;
 import io.mobula.core.control.ControlEntry;
@@ -11,8 +12,6 @@ import io.mobula.core.control.ControlState;
 import io.mobula.core.control.Job;
 import io.mobula.core.id.ProcessId;
 import io.mobula.tls.Credentials;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,10 +72,7 @@ class RatisTlsIT {
         for (int i = 0; i < REPLICAS; i++) {
             Path folder = temp.resolve("log-" + i);
             String id = StorageFolder.create(folder, cluster, "node-" + i).replica();
-            int port;
-            try (var probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                port = probe.getLocalPort();
-            }
+            int port = TestPorts.free();
             var settings = new LogSettings("node-" + i, folder, "127.0.0.1", port, "h:" + i, credentials.get(i));
             group.add(new io.mobula.core.control.Replica(id, "127.0.0.1:" + port, "h:" + i));
             var replica = new Replica();
