@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +50,18 @@ record CondaPackage(String title, String name, String release, String program, S
             Files.createFile(installed);
         }
         return folder.resolve("bin").resolve(program);
+    }
+
+    /**
+     * Finds the version in what a program has printed for {@code --version}.
+     *
+     * @param pattern its first group is the version
+     */
+    String version(Path program, String answer, Pattern pattern) throws IOException {
+        Matcher version = pattern.matcher(answer);
+        if (version.find()) return version.group(1);
+        throw new IOException(
+                program + " is not " + title + ": --version printed '" + answer + "'. Take it off the PATH.");
     }
 
     private static Optional<Path> onPath(String name, String searchPath) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -41,11 +40,7 @@ record PostgresServer(Path programs, String version) {
                             + ". Measure as another user, or put an installation on the PATH that this user may read.",
                     e);
         }
-        Matcher version = VERSION.matcher(answer);
-        if (!version.find())
-            throw new IOException(programs + " does not hold PostgreSQL: postgres --version printed '" + answer
-                    + "'. Take it off the PATH.");
-        return new PostgresServer(programs, version.group(1));
+        return new PostgresServer(programs, PACKAGE.version(programs.resolve("postgres"), answer, VERSION));
     }
 
     /** Starts a new database on loopback, with a random password. It forces each commit to the disk, as by default. */

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -32,11 +31,7 @@ record TemporalServer(Path program, String version) {
             throws IOException, InterruptedException {
         Path program = PACKAGE.find(searchPath, cache, progress);
         String answer = ChildProcess.lastLineOf(List.of(program.toString(), "--version"));
-        Matcher version = SERVER_VERSION.matcher(answer);
-        if (!version.find())
-            throw new IOException(program + " is not Temporal's command line program: --version printed '" + answer
-                    + "'. Take it off the PATH.");
-        return new TemporalServer(program, version.group(1));
+        return new TemporalServer(program, PACKAGE.version(program, answer, SERVER_VERSION));
     }
 
     /** Starts the server on loopback, with a database that forces each commit to the disk. */

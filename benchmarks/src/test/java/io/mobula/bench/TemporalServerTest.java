@@ -34,7 +34,7 @@ class TemporalServerTest {
     void refusesAnotherProgramOfThatName() throws Exception {
         programThatPrints("a clock");
         String message = String.valueOf(assertThrows(IOException.class, this::find));
-        assertTrue(message.contains("is not Temporal's command line program"), message);
+        assertTrue(message.contains("is not the Temporal CLI"), message);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.mobula.config;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Flags for the JIT compilers of Mobula's JVMs. With the defaults, the compilers take more CPU time than the work in a new process (ADR 70). */
@@ -14,7 +15,7 @@ public final class CompilerFlags {
      * For methods that the AOT cache knows, which are those of Mobula and the JDK. They run as code of the C1 compiler until
      * they have been called 131,072 times, and only then go to the optimising compiler.
      */
-    public static final List<String> FOR_CACHED_CODE =
+    private static final List<String> FOR_CACHED_CODE =
             List.of("-XX:+UnlockDiagnosticVMOptions", OPTIMISED_LATE, "-XX:Tier2BackedgeNotifyFreqLog=20");
 
     /** Without this, Java 25 interprets a method a hundred times as long if the cache's training run called it rarely. Later versions may refuse the flag. */
@@ -45,4 +46,11 @@ public final class CompilerFlags {
             "-XX:-C1ProfileCheckcasts");
 
     private CompilerFlags() {}
+
+    /** The flags for a JVM of the same Java as this one that has an AOT cache. */
+    public static List<String> forCachedCode() {
+        var flags = new ArrayList<>(FOR_CACHED_CODE);
+        if (Runtime.version().feature() == 25) flags.add(FOR_JAVA_25);
+        return flags;
+    }
 }

@@ -106,7 +106,7 @@ public final class ExecutorMain {
     }
 
     private static @Nullable String readWhileWarmingUp(BufferedReader node, MobulaConfig config) throws IOException {
-        try (var _ = WarmUp.start(new PracticeParts(config))) {
+        try (var _ = WarmUp.start(() -> new PracticeParts(config))) {
             return node.readLine();
         }
     }

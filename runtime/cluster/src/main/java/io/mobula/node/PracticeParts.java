@@ -18,10 +18,11 @@ import java.util.List;
 /** The parts for a spare executor's warm-up. They write to a folder of their own, so that no practice task is ever listed or blamed. */
 final class PracticeParts implements ExecutorParts {
     private static final int SPANS = 256;
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
     private final Demand capacity;
     private final Path folder;
+    private final List<Path> jars = ClusterAccess.ownJars();
     private final CodeStore code;
     private final SpanRing spans;
     private final TaskOutputs outputs;
@@ -29,9 +30,9 @@ final class PracticeParts implements ExecutorParts {
     PracticeParts(MobulaConfig config) throws IOException {
         capacity = Capacity.of(config.node(), config.executor());
         folder = config.node().dataDir().resolve("warm-up");
-        code = CodeStore.open(folder.resolve("code"), Bytes.of(MOST_BYTES), jars());
+        code = CodeStore.open(folder.resolve("code"), Bytes.of(MAX_BYTES), jars);
         spans = SpanRing.inFile(folder, SPANS);
-        var limits = new TaskOutputs.Limits(MOST_BYTES, MOST_BYTES, new PendingLines.Bound(1, MOST_BYTES));
+        var limits = new TaskOutputs.Limits(MAX_BYTES, MAX_BYTES, new PendingLines.Bound(1, MAX_BYTES));
         outputs = TaskOutputs.open(folder.resolve("output"), 0, limits);
     }
 
@@ -42,7 +43,7 @@ final class PracticeParts implements ExecutorParts {
 
     @Override
     public List<Path> jars() {
-        return ClusterAccess.ownJars();
+        return jars;
     }
 
     @Override

@@ -34,10 +34,6 @@ record DriverCommand(List<String> command, Map<String, String> environment) {
             "-Dstdout.encoding=UTF-8",
             "-Dstderr.encoding=UTF-8");
 
-    /** The same as {@code short_flags} in bin/common.sh, which gives the reasons. */
-    private static final List<String> SHORT_FLAGS = List.of(
-            "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0", "-XX:UserThreadWaitAttemptsAtExit=0");
-
     /** Options in these variables may forbid an AOT cache, and the JVM would then refuse to start. */
     private static final List<String> OPTION_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
 
@@ -84,9 +80,8 @@ record DriverCommand(List<String> command, Map<String, String> environment) {
     /** @param files the job's class path, or the zip file with the working directory of a shell command */
     static DriverCommand of(Node node, String id, Submission job, List<Path> files, Path temporary, long heapBytes) {
         var flags = new ArrayList<>(FLAGS);
-        flags.addAll(SHORT_FLAGS);
-        flags.addAll(CompilerFlags.FOR_CACHED_CODE);
-        if (Runtime.version().feature() == 25) flags.add(CompilerFlags.FOR_JAVA_25);
+        flags.addAll(JvmCommand.LEAN);
+        flags.addAll(CompilerFlags.forCachedCode());
         flags.add("-Xmx" + Math.max(1, heapBytes / MIB) + "m");
         // On two cores, the helper threads of G1 cost more than they gain.
         flags.add(node.processors() <= 2 ? "-XX:+UseSerialGC" : "-XX:+UseG1GC");

@@ -1,6 +1,7 @@
 package io.mobula.warmup;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.mobula.code.CodeStore;
 import io.mobula.code.JobLoader;
 import io.mobula.code.JobLoaders;
 import io.mobula.code.Manifest;
@@ -15,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -39,21 +41,19 @@ public final class WarmUp implements AutoCloseable {
     private static final Logger LOG = LazyLogger.of(WarmUp.class);
 
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private final ExecutorParts parts;
     private final BooleanSupplier machineIsBusy;
 
-    WarmUp(ExecutorParts parts, BooleanSupplier machineIsBusy) {
-        this.parts = parts;
+    WarmUp(BooleanSupplier machineIsBusy) {
         this.machineIsBusy = machineIsBusy;
     }
 
-    /** Starts the warm-up on a thread of its own, which closes the parts at its end. */
-    public static WarmUp start(ExecutorParts parts) {
-        var warmUp = new WarmUp(parts, WarmUp::othersUseTheCpus);
+    /** Starts the warm-up on a thread of its own, which opens and closes the parts. A failure ends only that thread. */
+    public static WarmUp start(Callable<ExecutorParts> open) {
+        var warmUp = new WarmUp(WarmUp::othersUseTheCpus);
         Threads.daemon("mobula-warm-up").start(() -> {
-            try (parts) {
-                var _ = warmUp.run();
-            } catch (IOException | URISyntaxException | InterruptedException | RuntimeException | LinkageError e) {
+            try {
+                var _ = warmUp.run(open);
+            } catch (Exception | LinkageError e) {
                 LOG.warn("A process that waits for a job could not warm up; its first tasks take longer", e);
             }
         });
@@ -61,10 +61,16 @@ public final class WarmUp implements AutoCloseable {
     }
 
     /** Returns the number of rounds that it has run. */
-    int run() throws IOException, URISyntaxException, InterruptedException {
+    int run(Callable<ExecutorParts> open) throws Exception {
         // The first judgement of the load only starts its measurement.
         var _ = machineIsBusy.getAsBoolean();
         if (!pause() || !awaitIdleMachine()) return 0;
+        try (ExecutorParts parts = open.call()) {
+            return practise(parts);
+        }
+    }
+
+    private int practise(ExecutorParts parts) throws IOException, URISyntaxException, InterruptedException {
         Path ownCode = Path.of(
                 WarmUp.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         Manifest libraries = ShippedCode.of(parts.jars()).manifest();
@@ -73,7 +79,7 @@ public final class WarmUp implements AutoCloseable {
                 var cluster = new PracticeCluster(tasks, parts)) {
             var work = new PracticeWork(cluster.mobula());
             do {
-                if (rounds < LOADERS) openLoader(libraries);
+                if (rounds < LOADERS) openLoader(parts.code(), libraries);
                 work.runRound();
             } while (++rounds < ROUNDS && awaitIdleMachine());
         }
@@ -92,8 +98,8 @@ public final class WarmUp implements AutoCloseable {
     }
 
     /** Does what a job's first task does, whose class path has mostly the jars of this JVM. */
-    private void openLoader(Manifest libraries) throws IOException {
-        try (var loaders = new JobLoaders(parts.code(), _ -> false)) {
+    private static void openLoader(CodeStore code, Manifest libraries) throws IOException {
+        try (var loaders = new JobLoaders(code, _ -> false)) {
             loaders.use(ProcessId.driver(1), libraries, (jar, _) -> {
                         throw new NoSuchFileException(jar.name());
                     })

@@ -58,8 +58,8 @@ class WarmUpTest {
 
     /** @param isBusy gets the number of the look at the machine's load, from 1 */
     private int rounds(Predicate<Integer> isBusy) throws Exception {
-        warmUp = new WarmUp(parts(), () -> isBusy.test(looks.incrementAndGet()));
-        return warmUp.run();
+        warmUp = new WarmUp(() -> isBusy.test(looks.incrementAndGet()));
+        return warmUp.run(this::parts);
     }
 
     private Parts parts() throws IOException {

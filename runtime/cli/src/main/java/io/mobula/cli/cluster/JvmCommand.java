@@ -60,8 +60,8 @@ public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, L
         }
     }
 
-    /** Flags for processes that run for long. */
-    private static final List<String> FOR_DAEMONS = List.of(
+    /** Flags that save memory at the start and time at the exit. {@code short_flags} in bin/common.sh has the same. */
+    public static final List<String> LEAN = List.of(
             "-XX:+UnlockDiagnosticVMOptions",
             // At any other address than that for which the AOT cache was made, each JVM needs its own corrected copy.
             "-XX:ArchiveRelocationMode=0",
@@ -83,10 +83,9 @@ public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, L
     /** The command for a node: its heap starts small and can grow to the configured size. */
     public static JvmCommand node(MobulaConfig config) {
         NodeConfig node = config.node();
-        List<String> flags = new ArrayList<>(CompilerFlags.FOR_CACHED_CODE);
-        if (Runtime.version().feature() == 25) flags.add(CompilerFlags.FOR_JAVA_25);
+        List<String> flags = new ArrayList<>(CompilerFlags.forCachedCode());
         if (config.executor().mode() == ExecutorConfig.Mode.PER_JOB) flags.addAll(CompilerFlags.WITHOUT_USER_CODE);
-        flags.addAll(FOR_DAEMONS);
+        flags.addAll(LEAN);
         if (System.getProperty("os.name").equals("Linux")) flags.addAll(TRIMMED_MEMORY);
         flags.addAll(List.of(
                 "-Xms" + FIRST_HEAP_MIB + "m",
@@ -103,7 +102,7 @@ public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, L
 
     /** As {@link #small()}, but with another class path, which the processes that it starts inherit. */
     public static JvmCommand small(String classPath) {
-        List<String> flags = new ArrayList<>(FOR_DAEMONS);
+        List<String> flags = new ArrayList<>(LEAN);
         flags.addAll(List.of("-Xms16m", "-Xmn3m", "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         return ofThisJava(classPath, Cache.COMMAND, flags);
     }
