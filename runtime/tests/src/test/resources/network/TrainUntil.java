@@ -13,7 +13,8 @@ public class TrainUntil {
             Trainer.workers(3).strategy(Strategy.STRICT_SPREAD).fit(mobula, "until", worker -> {
                 worker.collective().barrier();
                 if (worker.rank() == 0) System.out.println("joined");
-                float[] stopped = {0};
+                // A long array goes around the ring, and so uses the link between any two ranks.
+                float[] stopped = new float[100_000];
                 while (stopped[0] == 0) {
                     Thread.sleep(20);
                     stopped[0] = Files.exists(Path.of(stop)) ? 1 : 0;
