@@ -18,21 +18,24 @@ final class IdleWait {
 
     /** Returns after an interval in which the processes were idle and none started or ended, but at the latest after 10 s. */
     static void await() throws InterruptedException {
-        Map<Long, Duration> before = cpuTimes();
+        await(ProcessHandle.current());
+    }
+
+    /** The same for another process and all that it has started. */
+    static void await(ProcessHandle root) throws InterruptedException {
+        Map<Long, Duration> before = cpuTimes(root);
         for (long left = LIMIT.dividedBy(INTERVAL); left > 0; left--) {
             Thread.sleep(INTERVAL);
-            Map<Long, Duration> after = cpuTimes();
+            Map<Long, Duration> after = cpuTimes(root);
             if (after.keySet().equals(before.keySet())
                     && sum(after).minus(sum(before)).compareTo(IDLE_CPU) <= 0) return;
             before = after;
         }
     }
 
-    private static Map<Long, Duration> cpuTimes() {
+    private static Map<Long, Duration> cpuTimes(ProcessHandle root) {
         Map<Long, Duration> times = new HashMap<>();
-        Stream.concat(
-                        Stream.of(ProcessHandle.current()),
-                        ProcessHandle.current().descendants())
+        Stream.concat(Stream.of(root), root.descendants())
                 .forEach(process -> times.put(
                         process.pid(), process.info().totalCpuDuration().orElse(Duration.ZERO)));
         return times;

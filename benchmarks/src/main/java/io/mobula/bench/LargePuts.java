@@ -16,7 +16,8 @@ final class LargePuts {
         var array = new long[bytes / Long.BYTES];
         Arrays.fill(array, 1);
         try (Mobula mobula = Mobula.connect()) {
-            Thread.sleep(5_000); // lets the node finish starting its processes
+            Thread.sleep(5_000); // as the program for Ray does
+            IdleWait.await(ProcessHandle.current().parent().orElseThrow()); // the parent has also started the node
             for (String name : List.of(Benchmark.FRESH, Benchmark.USED)) {
                 List<ObjectRef<long[]>> refs = new ArrayList<>();
                 long start = System.nanoTime();
