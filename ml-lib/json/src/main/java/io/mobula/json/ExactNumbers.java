@@ -65,12 +65,14 @@ final class ExactNumbers extends JsonParserDelegate {
         if (!hasToken(JsonToken.VALUE_NUMBER_FLOAT)) return false;
         if (alwaysBigDecimal) return true;
         double nearest = getDoubleValue();
-        if (isPlainDecimalOf(nearest)) return false;
-        BigDecimal written = getDecimalValue();
-        if (BigDecimal.valueOf(nearest).compareTo(written) == 0) return false;
+        return !isPlainDecimalOf(nearest) && !hasAllDigits(nearest, getDecimalValue());
+    }
+
+    static boolean hasAllDigits(double nearest, BigDecimal written) {
+        if (BigDecimal.valueOf(nearest).compareTo(written) == 0) return true;
         // Some senders print more digits of a double than are needed, such as 0.10000000000000001 for 0.1.
         var digits = new MathContext(written.precision(), RoundingMode.HALF_EVEN);
-        return new BigDecimal(nearest, digits).compareTo(written) != 0;
+        return new BigDecimal(nearest, digits).compareTo(written) == 0;
     }
 
     /**

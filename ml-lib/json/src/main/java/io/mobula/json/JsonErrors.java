@@ -2,6 +2,7 @@ package io.mobula.json;
 
 import io.mobula.api.spi.SecretMask;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -122,6 +123,7 @@ public final class JsonErrors {
         if (wanted == LocalTime.class) return "a time of day such as 12:00:00";
         if (wanted == Instant.class || wanted == OffsetDateTime.class || wanted == ZonedDateTime.class)
             return "a time such as 2026-03-01T12:00:00Z, or a number of seconds since 1970";
+        if (wanted == Duration.class) return "a duration such as PT10M, or a number of seconds below 9.2e18";
         if (isWhole(wanted)) return "a whole number";
         if (wanted.isPrimitive() || Number.class.isAssignableFrom(wanted)) return "a number";
         if (wanted.isRecord() || Map.class.isAssignableFrom(wanted)) return "an object";

@@ -1,6 +1,7 @@
 package io.mobula.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,10 +10,13 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.nio.file.Path;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -48,6 +52,16 @@ class JsonRulesTest {
             int                     | 3000000000
             byte                    | 200
             java.lang.Byte          | "200"
+            byte[]                  | [1, 200]
+            byte[]                  | ["200"]
+            double[]                | ["1e400"]
+            float[]                 | [1, "1e39"]
+            java.lang.Number        | "0x1.8p1"
+            java.time.Duration      | 1e30
+            java.time.Duration      | -9223372036854775809.5
+            java.time.Instant       | 1e30
+            java.time.Instant       | 1.7723664e12
+            java.time.Instant       | "-18446744073709551617.0"
             java.lang.Integer       | ""
             java.lang.Integer       | " "
             java.lang.Integer       | "null"
@@ -196,6 +210,13 @@ class JsonRulesTest {
     void allRulesAcceptAValueWhoseMeaningIsCertain() {
         for (JsonRules rules : ALL) {
             assertEquals(12, rules.binder(int.class).read("\"12\""));
+            assertEquals(0.1, rules.binder(Number.class).read("\"0.1\""));
+            assertEquals(Duration.ofMillis(1_500), rules.binder(Duration.class).read("1.5"));
+            for (String bytes : List.of("[127, -56]", "[\"127\", \"-56\"]", "\"f8g=\""))
+                assertArrayEquals(new byte[] {127, -56}, (byte[])
+                        rules.binder(byte[].class).read(bytes));
+            assertArrayEquals(new double[] {1, 0.5, Double.NaN}, (double[])
+                    rules.binder(double[].class).read("[1, \"0.5\", \"NaN\"]"));
             assertEquals(DayOfWeek.MONDAY, rules.binder(DayOfWeek.class).read("\"MONDAY\""));
             assertEquals(
                     OffsetDateTime.parse("2026-03-01T12:00+02:00"),
@@ -223,6 +244,34 @@ class JsonRulesTest {
     void aDecimalThatNoDoubleHoldsKeepsItsDigits(String json) {
         for (JsonRules rules : ALL)
             assertEquals(new BigDecimal(json), rules.binder(Object.class).read(json));
+        for (JsonRules rules : ALL)
+            assertEquals(new BigDecimal(json), rules.binder(Number.class).read('"' + json + '"'));
+    }
+
+    @Test
+    void aWrongElementOfAPrimitiveArrayIsNamed() {
+        assertEquals(
+                "the field \"[1]\" is out of range: it must be from -128 to 127",
+                JsonErrors.ofValue(assertThrows(
+                        JacksonException.class, () -> RUNS.binder(byte[].class).read("[1, 200]"))));
+    }
+
+    record Paths(Path path, File file, String text) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"data/a b.csv", "../a%20b", "/data/a:b.csv"})
+    void pathsAndHalfOfASurrogatePairComeBackAsTheyWereWritten(String path) {
+        var value = new Paths(Path.of(path), new File(path), "a\ud83d b\ude00 \ud83d");
+        assertEquals(
+                value,
+                ARTIFACTS.binder(Paths.class).read(JsonRules.writerForStorage().writeValueAsBytes(value)));
+        assertEquals(value, ROUTES.binder(Paths.class).read(ROUTES.write(value)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a ", "file:/a"})
+    void aRelativePathThatWouldBeMisreadIsNotWritten(String path) {
+        assertThrows(JacksonException.class, () -> JsonRules.writerForStorage().writeValueAsBytes(Path.of(path)));
     }
 
     @Test

@@ -111,7 +111,12 @@ public final class Triggers {
                             .formatted(trigger.name(), workflow));
         if (trigger.source() instanceof Source.RunEnds ends) LostRuns.endThoseOf(ends.workflow(), client.storage());
         store.set(
-                new TriggerDefinition(trigger.name(), trigger.source(), trigger.overlap(), workflow, inputJson),
+                new TriggerDefinition(
+                        trigger.name(),
+                        trigger.source(),
+                        trigger.overlap(),
+                        workflow,
+                        inputJson.map(Triggers::checkInput)),
                 client.now());
         Duties.startIfEmbedded(client, TriggerWorker.DUTY);
     }

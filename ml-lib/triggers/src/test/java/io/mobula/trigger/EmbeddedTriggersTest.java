@@ -97,6 +97,14 @@ class EmbeddedTriggersTest {
     }
 
     @Test
+    void anInputKeepsHalfOfASurrogatePair() {
+        Triggers triggers = Triggers.on(mobula);
+        triggers.set(Trigger.cron("t", "@yearly", ZoneOffset.UTC), GREETS, "\ud83d \ud83d\ude00");
+        triggers.fire("t");
+        assertEquals("Hello \ud83d \ud83d\ude00", awaitRun("greets-1").result());
+    }
+
+    @Test
     void theNextProgramContinuesTheRunsAndTheQueueOfATrigger() {
         Trigger yearly = Trigger.cron("t", "@yearly", ZoneOffset.UTC);
         Triggers.on(mobula).set(yearly, WAITS);
