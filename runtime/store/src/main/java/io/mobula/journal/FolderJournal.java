@@ -39,11 +39,14 @@ public final class FolderJournal implements Journal, AutoCloseable {
 
     private final Path folder;
     private final Shared shared;
-    private final AtomicBoolean closed = new AtomicBoolean();
+    private final AtomicBoolean closed;
+    private final boolean isMonotonic;
 
-    private FolderJournal(Path folder, Shared shared) {
+    private FolderJournal(Path folder, Shared shared, AtomicBoolean closed, boolean isMonotonic) {
         this.folder = folder;
         this.shared = shared;
+        this.closed = closed;
+        this.isMonotonic = isMonotonic;
     }
 
     /** Opens the journal in this folder, and creates both if necessary. Other files in the folder are left alone. */
@@ -57,7 +60,7 @@ public final class FolderJournal implements Journal, AutoCloseable {
             synchronized (OPEN) {
                 Shared shared = OPEN.computeIfAbsent(real, _ -> new Shared(FolderWriter.start(real, rule)));
                 shared.users++;
-                return new FolderJournal(real, shared);
+                return new FolderJournal(real, shared, new AtomicBoolean(), false);
             }
         } catch (IOException e) {
             throw JournalErrors.unusable(folder, e);
@@ -67,6 +70,12 @@ public final class FolderJournal implements Journal, AutoCloseable {
     @Override
     public CompletableFuture<OptionalLong> write(Transaction transaction) {
         return closed.get() ? CompletableFuture.failedFuture(JournalErrors.closed()) : shared.writer.write(transaction);
+    }
+
+    /** Its {@link #read} looks for the writes of other processes at most once a millisecond, because that costs as much as the read. */
+    @Override
+    public Journal monotonic() {
+        return new FolderJournal(folder, shared, closed, true);
     }
 
     @Override
@@ -86,8 +95,9 @@ public final class FolderJournal implements Journal, AutoCloseable {
 
     @Override
     public List<byte[]> read(String name, long from) {
+        SegmentStore known = shared.writer.store();
         try {
-            return current().read(name, from);
+            return (isMonotonic && !closed.get() && known.isRecent() ? known : current()).read(name, from);
         } catch (IOException e) {
             throw JournalErrors.unusable(folder, e);
         }

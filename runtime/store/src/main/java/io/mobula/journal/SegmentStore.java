@@ -34,6 +34,7 @@ final class SegmentStore implements Closeable {
 
     private static final byte[] SEAL = {};
     private static final int HEAD_READS = 1_000;
+    private static final long RECENT_NANOS = 1_000_000;
 
     /** When frames are forced to disk. */
     enum Forcing {
@@ -60,6 +61,8 @@ final class SegmentStore implements Closeable {
 
     private long lastTransaction;
     private boolean closed;
+    /** The time at which {@link #catchUp} last began. */
+    private volatile long caughtUpNanos = System.nanoTime() - RECENT_NANOS;
 
     /** The position up to which this process has copied live items. Used by the writer alone. */
     private long reclaimedUpTo;
@@ -124,16 +127,23 @@ final class SegmentStore implements Closeable {
     /** Reads the frames that other processes have acknowledged. */
     synchronized void catchUp() throws IOException {
         requireOpen();
+        long startNanos = System.nanoTime();
         while (true) {
             Head head = readHead();
             try {
                 readUpTo(head);
+                caughtUpNanos = startNanos;
                 return;
             } catch (ObjectLostException e) {
                 // A segment may be missing because another process has just reclaimed it.
                 if (readHead().firstSegment() == head.firstSegment()) throw e;
             }
         }
+    }
+
+    /** Whether this store has all frames that other processes acknowledged until a millisecond ago. */
+    boolean isRecent() {
+        return System.nanoTime() - caughtUpNanos < RECENT_NANOS;
     }
 
     private Head readHead() throws IOException {

@@ -48,17 +48,19 @@ public final class CacheKey {
         for (Value argument : call.arguments) hash.text(digests.add(argument, values, contents));
         // The values of static fields and the names in resources lead to more code, which may read more of them.
         UsedCode.Roots roots;
+        UsedCode.Roots next = contents.roots(call.body);
         UsedCode used = null;
         ProgramFiles read = null;
         do {
-            roots = contents.roots(call.body);
+            roots = next;
             UsedCode before = used;
             used = UsedCode.of(roots, values.classes());
             for (StaticField field : used.statics())
                 if (!statics.containsKey(field)) statics.put(field, StaticValues.digest(field, used, values, contents));
             if (read == null || !used.equals(before) || contents.isPartial) read = readFiles(used);
             contents.addTexts(read.classNames);
-        } while (!roots.equals(contents.roots(call.body)));
+            if (!statics.isEmpty() || !read.classNames.isEmpty()) next = contents.roots(call.body);
+        } while (!roots.equals(next));
         if (used.extent() == Extent.UNKNOWN) throw new IOException("the class files of its code cannot be read");
         code = used;
         files = read.hash();
@@ -121,6 +123,7 @@ public final class CacheKey {
     /** The gaps and the limits of this key, each as the rest of a sentence about its step. */
     public List<String> warnings() {
         var warnings = new ArrayList<String>();
+        if (contents.paths.isEmpty() && statics.isEmpty()) return warnings;
         Function<Path, Path> absolute = path -> path.toAbsolutePath().normalize();
         contents.paths.stream()
                 .filter(path ->

@@ -46,6 +46,8 @@ final class ProgramFiles {
     private static final Pattern CLASS_NAME = Pattern.compile("(?:[a-z][\\w$]*+[./])*+[A-Z][\\w$]*+");
     private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;");
 
+    private static final RecordWriter EMPTY = new RecordWriter();
+
     /** The resources of one jar, and the names of classes in them. */
     private record Resources(String hash, Set<String> names) {}
 
@@ -78,8 +80,9 @@ final class ProgramFiles {
         return files;
     }
 
+    /** The empty text if the body reads no file, as most do. */
     String hash() {
-        return hash.sha256();
+        return hash.size() == EMPTY.size() ? "" : hash.sha256();
     }
 
     private static boolean isCode(String name) {

@@ -75,10 +75,11 @@ final class TaskCache {
     }
 
     Optional<Hit> find() {
-        return key.stream()
-                .flatMap(made -> made.hashes().stream())
-                .flatMap(hash -> find(text(hash)).stream())
-                .findFirst();
+        for (String hash : key.map(CacheKey::hashes).orElse(List.of())) {
+            Optional<Hit> hit = find(text(hash));
+            if (hit.isPresent()) return hit;
+        }
+        return Optional.empty();
     }
 
     private Optional<Hit> find(String text) {
@@ -104,8 +105,9 @@ final class TaskCache {
                     unreadable.toString());
             return false;
         }
-        return entry.artifacts().stream()
-                .allMatch(use -> use.isRead() || code.body().isStored(use, scope.values()));
+        for (ArtifactUse use : entry.artifacts())
+            if (!use.isRead() && !code.body().isStored(use, scope.values())) return false;
+        return true;
     }
 
     /** The key for the result of the attempt that has just succeeded; empty if the result must not be cached. */

@@ -53,10 +53,7 @@ public record TaskOptions(
     public record Caching(Duration age, List<String> keys) {
         /** The keys of a block hold for its tasks, also for those that have an age of their own. */
         private Caching within(Optional<Caching> outer) {
-            return new Caching(
-                    age,
-                    Stream.concat(outer.stream().flatMap(block -> block.keys.stream()), keys.stream())
-                            .toList());
+            return outer.isEmpty() ? this : new Caching(age, joined(outer.get().keys, keys));
         }
     }
 
@@ -112,16 +109,27 @@ public record TaskOptions(
 
     TaskOptions within(TaskOptions outer) {
         if (equals(NONE)) return outer;
-        var all = new HashMap<>(outer.amounts);
-        all.putAll(amounts);
         return new TaskOptions(
-                Map.copyOf(all),
+                amountsWithin(outer),
                 priority.or(outer::priority),
                 cache.map(own -> own.within(outer.cache)).or(outer::cache),
                 atMostOnce || outer.atMostOnce,
                 poolKey.or(outer::poolKey),
                 afterFailure.or(outer::afterFailure),
-                Stream.concat(outer.files.stream(), files.stream()).toList());
+                joined(outer.files, files));
+    }
+
+    private Map<String, Double> amountsWithin(TaskOptions outer) {
+        if (amounts.isEmpty()) return outer.amounts;
+        var all = new HashMap<>(outer.amounts);
+        all.putAll(amounts);
+        return Map.copyOf(all);
+    }
+
+    private static List<String> joined(List<String> first, List<String> second) {
+        return second.isEmpty()
+                ? first
+                : Stream.concat(first.stream(), second.stream()).toList();
     }
 
     TaskOptions withoutCache() {

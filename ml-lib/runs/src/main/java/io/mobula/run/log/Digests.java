@@ -9,11 +9,22 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** SHA-256 and its HMAC, which every JDK has. */
 public final class Digests {
+    /** Is only copied, because the search among the providers takes longer than the hash of a key. */
+    private static final MessageDigest UNUSED = fromProviders();
+
     private Digests() {}
 
     public static byte[] sha256(byte[] data) {
         try {
-            return MessageDigest.getInstance("SHA-256").digest(data);
+            return ((MessageDigest) UNUSED.clone()).digest(data);
+        } catch (CloneNotSupportedException otherProvider) {
+            return fromProviders().digest(data);
+        }
+    }
+
+    private static MessageDigest fromProviders() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible);
         }
