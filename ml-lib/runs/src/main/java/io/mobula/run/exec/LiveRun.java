@@ -84,7 +84,7 @@ public final class LiveRun {
         this.restarts = commands.restarts();
         this.generation = restarts.size();
         this.trace = RunTrace.of(services.tracer(), stored.summary(), commands);
-        this.writer = new RunWriter(store, stored, services, trace, this::leave);
+        this.writer = new RunWriter(store, stored, services, trace, this::leave, attempts::size);
         this.history = store.history(id, commands);
         this.signals = new SignalInbox(history);
         this.replay = new Replay(this);

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +42,11 @@ import org.slf4j.LoggerFactory;
 final class RunWriter {
     /** The end of a step waits this long for the beginning of the next one, so that both share a forced write. */
     private static final long LINGER_MILLIS = 2;
+
+    /** In a run with many open attempts it waits longer, so that the ends of a map's items share their writes. */
+    private static final long BUSY_LINGER_MILLIS = 25;
+
+    private static final int MIN_BUSY_ATTEMPTS = 16;
 
     private static final int MOST_RECORD_BYTES = 512 << 10;
     private static final int PART_BYTES = 32;
@@ -88,6 +94,7 @@ final class RunWriter {
     private final String stream;
     private final Optional<RunTrace> trace;
     private final Runnable refused;
+    private final IntSupplier openAttempts;
     private final Deque<Batch> batches = new ArrayDeque<>(2);
     private RunSummary summary;
     private CompletableFuture<Boolean> lastWritten = CompletableFuture.completedFuture(true);
@@ -101,7 +108,14 @@ final class RunWriter {
     private long eventsUntilCompaction = EVENTS_PER_COMPACTION;
     private long fileBytesUntilCompaction = FILE_BYTES_PER_COMPACTION;
 
-    RunWriter(RunStore store, RunStore.Stored run, Services services, Optional<RunTrace> trace, Runnable refused) {
+    RunWriter(
+            RunStore store,
+            RunStore.Stored run,
+            Services services,
+            Optional<RunTrace> trace,
+            Runnable refused,
+            IntSupplier openAttempts) {
+        this.openAttempts = openAttempts;
         this.trace = trace;
         this.store = store;
         this.token = services.token();
@@ -113,7 +127,7 @@ final class RunWriter {
         this.streamVersion = store.version(stream);
     }
 
-    /** Writes the events together, within a few milliseconds. */
+    /** Writes the events together, after a short wait for more. */
     void append(RunEvent... events) {
         var _ = commitSoon(events);
     }
@@ -124,9 +138,13 @@ final class RunWriter {
         Batch batch = openBatch();
         for (RunEvent event : events) add(batch, event);
         if (batch.events == events.length)
-            CompletableFuture.delayedExecutor(LINGER_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+            CompletableFuture.delayedExecutor(lingerMillis(), TimeUnit.MILLISECONDS, Runnable::run)
                     .execute(() -> send(batch));
         return batch.written;
+    }
+
+    private long lingerMillis() {
+        return openAttempts.getAsInt() < MIN_BUSY_ATTEMPTS ? LINGER_MILLIS : BUSY_LINGER_MILLIS;
     }
 
     /** Writes the event at once. */
