@@ -21,6 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The processes, the output and the files of a command that ends. */
@@ -50,6 +53,29 @@ class CommandEndTest {
     void theOutputIsWholeIfAChildWritesItOrAProgramOpensItAgain() throws Exception {
         String late = "echo first; echo second >/dev/stdout; (while kill -0 $$ 2>/dev/null; do :; done; echo third) &";
         assertEquals("first\nsecond\nthird\n", shell(late).call().text());
+    }
+
+    /** The service has left the group and keeps the output open. It writes when the next command runs. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    void aProcessThatHasLeftCannotWriteIntoTheOutputOfTheNextCommand() throws Exception {
+        String service = "trap \"\" PIPE; : >left; until [ -e next ]; do sleep 0.05; done; echo late; : >written";
+        Command first =
+                shell("cd \"$0\"; env -i setsid -f sh -c '" + service + "' 2>/dev/null; until [ -e left ]; do :; done");
+        String message = assertThrows(IOException.class, first::call).getMessage();
+        Command next = shell("cd \"$0\"; : >next; until [ -e written ]; do :; done; echo own");
+        assertEquals("own\n", next.call().text());
+        assertTrue(message.contains("a process outside its group has kept it open"), message);
+    }
+
+    @Test
+    void aProgramThatDeletesOrReplacesItsPipeDoesNotHarmTheNextCommand() throws Exception {
+        assertEquals("first\n", shell("rm ../pipe; echo first").call().text());
+        assertEquals(
+                "second\n",
+                shell("rm ../pipe; echo old >../pipe; echo second").call().text());
+        assertEquals("third\n", shell("echo third").call().text());
     }
 
     @Test

@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -79,26 +77,27 @@ public final class ProcessGroup implements AutoCloseable {
         return folder;
     }
 
-    /**
-     * Starts the program, and returns its process, followed by those of the readers.
-     *
-     * @param readers programs outside the group; each reads the standard output of the one before
-     */
-    public List<Process> start(ProcessBuilder builder, ProcessBuilder... readers) throws IOException {
-        builder.environment().put(variable, "1");
-        launcher.prepare(builder, folder.resolve("launch.sh"));
-        var pipeline = new ArrayList<>(List.of(builder));
-        pipeline.addAll(List.of(readers));
-        startedNanos = System.nanoTime();
-        List<Process> started = ProcessBuilder.startPipeline(pipeline);
-        program = started.getFirst();
-        if (watchdog.isPresent()) watchdog.get().watch(started.getFirst());
-        return started;
+    /** Puts a named pipe into the folder. Empty on a machine without a shell. */
+    public Optional<Path> makePipe() throws IOException {
+        if (watchdog.isEmpty()) return Optional.empty();
+        Path pipe = folder.resolve("pipe");
+        watchdog.get().takePipe(pipe);
+        return Optional.of(pipe);
     }
 
-    /** Finds a program on the PATH of this process. */
-    public static Optional<String> findProgram(String name) {
-        return Launcher.find(name);
+    /** Leaves the pipe to a later command. No process may have it open, or it could write into that command's output. */
+    public void reusePipe(Path pipe) {
+        watchdog.ifPresent(shell -> shell.keepPipe(pipe));
+    }
+
+    public Process start(ProcessBuilder builder) throws IOException {
+        builder.environment().put(variable, "1");
+        launcher.prepare(builder, folder.resolve("launch.sh"));
+        startedNanos = System.nanoTime();
+        Process started = builder.start();
+        program = started;
+        if (watchdog.isPresent()) watchdog.get().watch(started);
+        return started;
     }
 
     /**

@@ -6,11 +6,15 @@ import io.mobula.api.spi.ProcessTrees;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +43,8 @@ final class Watchdog {
 
     /**
      * Reads the id of a command, the process id of its program, and names of signals. It answers each signal with the
-     * processes that were left. An empty id means that there is no command.
+     * processes that were left. An empty id means that there is no command. Between commands, it may have a
+     * spare named pipe, which it deletes at its end.
      *
      * <p>A process belongs to the command if its parent, its group or its session does, or if it has the command's
      * variable. A zombie counts only while it has further threads, which still hold its files and locks.
@@ -73,9 +78,11 @@ final class Watchdog {
               case $order in
                 command) id=$value leader= members= ;;
                 program) leader=$value ;;
+                pipe) echo $(mkfifo -m 600 "$prefix$$.pipe" 2>&1) ;;
                 signal) send "$value"; echo $members ;;
               esac
             done
+            rm -f -- "$prefix$$.pipe"
             [ -n "$id" ] || exit
             tries=0
             while send KILL; [ -n "$members" ] && [ $((tries += 1)) -lt 600 ]; do sleep 0.1; done
@@ -84,16 +91,18 @@ final class Watchdog {
 
     private final List<String> words;
     private final Process shell;
+    private final Path sparePipe;
 
     /** The number of commands that this watchdog has ended. Guarded by {@link #IDLE}. */
     private long commands;
 
-    private Watchdog(List<String> words) throws IOException {
+    private Watchdog(List<String> words, String folderPrefix) throws IOException {
         this.words = words;
         var builder = new ProcessBuilder(words).redirectError(Redirect.DISCARD);
         builder.environment().put("LC_ALL", "C");
         builder.environment().merge("PATH", "/usr/bin:/bin", (own, usual) -> usual + ":" + own);
         this.shell = builder.start();
+        this.sparePipe = Path.of(folderPrefix + shell.pid() + ".pipe");
     }
 
     /**
@@ -113,7 +122,7 @@ final class Watchdog {
                 folderPrefix));
         Optional<Watchdog> idle = takeIdle(words);
         if (idle.isPresent() && idle.get().trySend("command " + id)) return idle.get();
-        var started = new Watchdog(words);
+        var started = new Watchdog(words, folderPrefix);
         started.send("command " + id);
         return started;
     }
@@ -134,6 +143,32 @@ final class Watchdog {
 
     void watch(Process program) throws IOException {
         send("program " + program.pid());
+    }
+
+    /** Moves the spare named pipe to this path. Makes one first if there is none, which Java cannot do itself. */
+    void takePipe(Path pipe) throws IOException {
+        if (!Files.exists(sparePipe)) {
+            send("pipe");
+            String errors = shell.inputReader(US_ASCII).readLine();
+            if (!Files.exists(sparePipe))
+                throw new IOException("Could not make the named pipe " + sparePipe + " for the output of a command: "
+                        + Objects.requireNonNullElse(errors, "the watchdog was killed")
+                        + ". Check that mkfifo is installed, or set java.io.tmpdir to a folder on a local disk");
+        }
+        Files.move(sparePipe, pipe, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Keeps a pipe for the next command. No process may have it open. */
+    void keepPipe(Path pipe) {
+        // If the program has deleted, replaced or locked the pipe, the next command gets a new one.
+        try {
+            if (Files.readAttributes(pipe, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                            .isOther()
+                    && Files.isReadable(pipe)
+                    && Files.isWritable(pipe)) Files.move(pipe, sparePipe, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException deleted) {
+            // The outcome of the command does not depend on it.
+        }
     }
 
     /**
@@ -166,7 +201,10 @@ final class Watchdog {
 
     /** Makes the watchdog forget its command, and offers it to the next one. */
     void release() {
-        if (!trySend("command")) return;
+        if (!trySend("command")) {
+            CommandFolders.delete(sparePipe);
+            return;
+        }
         synchronized (IDLE) {
             long ended = ++commands;
             IDLE.addLast(this);
@@ -179,6 +217,7 @@ final class Watchdog {
         synchronized (IDLE) {
             if (commands != command || !IDLE.remove(this)) return;
         }
+        CommandFolders.delete(sparePipe);
         shell.destroyForcibly();
     }
 }

@@ -67,7 +67,7 @@ record CommandSender(Target target, Target.Command command, ChannelSecrets secre
 
     private static Process start(ProcessGroup group, ProcessBuilder builder) throws IOException {
         try {
-            return group.start(builder).getFirst();
+            return group.start(builder);
         } catch (IOException failure) {
             throw new IOException(
                     "The program cannot be started. Give its absolute path on the control nodes, and each argument as"

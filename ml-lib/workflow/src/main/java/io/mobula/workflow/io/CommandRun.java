@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -39,9 +38,6 @@ public final class CommandRun {
 
     /** A stopped task must end within {@code executor.interrupt-grace}, and needs its output only for the log. */
     private static final Duration STOPPED_CLOSE_LIMIT = Duration.ofSeconds(1);
-
-    /** Java closes the pipe of a program when that ends, and so would cut the output of its children. */
-    private static final Optional<String> CAT = ProcessGroup.findProgram("cat");
 
     /** Variables of this process that a program gets only if its command sets them. */
     private static final Set<String> CREDENTIALS = Set.of(ProcessVariables.TOKEN, ProcessVariables.JOB_TOKEN);
@@ -93,62 +89,66 @@ public final class CommandRun {
     }
 
     private void execute(ProcessBuilder builder) throws IOException, InterruptedException {
-        List<Process> started = start(builder);
-        Process process = started.getFirst();
-        Process writer = started.getLast();
-        var output = new CommandOutput(outputFile, process.getErrorStream());
-        boolean hadChildren;
-        Duration closeLimit = STOPPED_CLOSE_LIMIT;
-        try (output) {
-            try {
-                process.getOutputStream().close();
-                follow(process, output, Long.MAX_VALUE);
-                follow(writer, output, CHILD_OUTPUT_LIMIT.toNanos());
-                closeLimit = CLOSE_LIMIT;
-            } finally {
-                hadChildren = group.end();
-                var _ = writer.onExit()
-                        .completeOnTimeout(writer, closeLimit.toNanos(), TimeUnit.NANOSECONDS)
-                        .join();
-                writer.toHandle().destroyForcibly();
+        Optional<Path> pipe = group.makePipe();
+        builder.redirectOutput(pipe.orElse(outputFile).toFile());
+        try (var copy = new PipeCopy(pipe)) {
+            Process process = start(builder);
+            copy.start(outputFile);
+            var output = new CommandOutput(outputFile, process.getErrorStream());
+            boolean hadChildren;
+            Duration closeLimit = STOPPED_CLOSE_LIMIT;
+            try (output) {
+                try {
+                    process.getOutputStream().close();
+                    follow(limit -> process.waitFor(limit.toNanos(), TimeUnit.NANOSECONDS), output, Long.MAX_VALUE);
+                    follow(copy::await, output, CHILD_OUTPUT_LIMIT.toNanos());
+                    closeLimit = CLOSE_LIMIT;
+                } finally {
+                    hadChildren = group.end();
+                    copy.finish(closeLimit);
+                }
             }
+            if (hadChildren)
+                System.err.println(
+                        "Ended the processes that " + program + " left running. Wait for them if they must finish");
+            checkWritten(copy);
+            pipe.ifPresent(group::reusePipe);
+            if (process.exitValue() != 0)
+                throw new IOException(
+                        (program + " ended with exit code " + process.exitValue() + ". " + output.lastErrors()).strip()
+                                + missingFileHint());
         }
-        if (hadChildren)
-            System.err.println(
-                    "Ended the processes that " + program + " left running. Wait for them if they must finish");
-        if (CAT.isPresent()) checkWritten(writer);
-        if (process.exitValue() != 0)
-            throw new IOException(
-                    (program + " ended with exit code " + process.exitValue() + ". " + output.lastErrors()).strip()
-                            + missingFileHint());
     }
 
-    /** Shows the output on this thread, so that it belongs to the task, until the process ends or the time is over. */
-    private void follow(Process process, CommandOutput output, long limitNanos)
-            throws IOException, InterruptedException {
-        for (long startNanos = System.nanoTime(); process.isAlive() && System.nanoTime() - startNanos < limitNanos; ) {
+    private interface End {
+        /** Returns whether the end has come within this time. */
+        boolean await(Duration limit) throws InterruptedException;
+    }
+
+    /** Shows the output on this thread, so that it belongs to the task, until the end comes or the time is over. */
+    private void follow(End end, CommandOutput output, long limitNanos) throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        for (Duration pause = Duration.ZERO; !end.await(pause) && System.nanoTime() - startNanos < limitNanos; ) {
             if (Thread.interrupted()) throw new InterruptedException();
             Spool.checkRoom(outputFile, "The output of " + program);
-            if (!output.show()) process.waitFor(POLL);
+            pause = output.show() ? Duration.ZERO : POLL;
         }
     }
 
-    private void checkWritten(Process writer) throws IOException, InterruptedException {
-        if (writer.waitFor() == 0) return;
-        String errors = new String(writer.getErrorStream().readAllBytes(), UTF_8).strip();
+    private void checkWritten(PipeCopy copy) throws IOException {
+        if (copy.isWhole()) return;
+        IOException failure = copy.failure();
         throw new IOException(
-                errors.isEmpty()
+                failure == null
                         ? "The output of " + program + " is incomplete: a process outside its group has kept it open."
                                 + " Start such a process with >/dev/null"
-                        : "The output of " + program + " could not be written to " + outputFile + ": " + errors
-                                + ". Free space there, or set java.io.tmpdir to another folder");
+                        : "The output of " + program + " could not be written to " + outputFile + ": "
+                                + failure.getMessage() + ". Free space there, or set java.io.tmpdir to another folder");
     }
 
-    private List<Process> start(ProcessBuilder builder) throws IOException {
+    private Process start(ProcessBuilder builder) throws IOException {
         try {
-            return CAT.isEmpty()
-                    ? group.start(builder.redirectOutput(outputFile.toFile()))
-                    : group.start(builder, new ProcessBuilder(CAT.get()).redirectOutput(outputFile.toFile()));
+            return group.start(builder);
         } catch (IOException failure) {
             String reason = String.valueOf(failure.getMessage()).strip();
             if (reason.matches("(?s).*error(=|: )7\\b.*")) throw new IOException(tooLong(), failure);

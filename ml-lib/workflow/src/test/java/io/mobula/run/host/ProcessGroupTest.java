@@ -76,11 +76,10 @@ class ProcessGroupTest {
         Trace trace = Trace.in(folder);
         try (ProcessGroup group = opened;
                 ProcessGroup other = ProcessGroup.open()) {
-            Process bystander = other.start(builder(other, "sleep", "600")).getFirst();
+            Process bystander = other.start(builder(other, "sleep", "600"));
             assertEquals(
                     0,
                     group.start(builder(group, "sh", "-c", script, trace.folder()))
-                            .getFirst()
                             .waitFor());
             assertEquals(count, trace.words().stream().filter(Trace::isRunning).count());
 
