@@ -109,13 +109,28 @@ class ResumedSweepTest {
         assertResumesWithOneRepeatedEpoch();
     }
 
-    @Test
-    void startingAFinishedSweepDoesNotEndItAgain() {
-        Results<Config, Epoch> first = SAVED.fit(mobula, "s", learning(4));
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "goal", "patience", "reports", "time"})
+    void startingAFinishedSweepDoesNotEndItAgain(String limit) {
+        var unlimited = Sweeps.tuner().trials(6).concurrency(1).resume();
+        var tuner = switch (limit) {
+            case "goal" -> unlimited.goal(1);
+            case "patience" -> unlimited.patience(2);
+            case "reports" -> unlimited.budget(2);
+            case "time" -> unlimited.budget(Duration.ofNanos(1));
+            default -> unlimited;
+        };
+        Trainable<Config, Epoch> constant = (_, trial) -> trial.report(new Epoch(0, 1));
+        // A sweep without any report would fail, so the first trial gets its time.
+        if (limit.equals("time")) unlimited.trials(1).fit(mobula, "s", constant);
+        Results<Config, Epoch> first = tuner.fit(mobula, "s", constant);
+        assertEquals(limit.equals("none"), Sweeps.reports(first) == 6);
+
         var feed = new RunFeed(RunStorage.of(mobula).journal());
         long cursor = feed.present();
-        assertEquals(outcome(first), outcome(SAVED.fit(mobula, "s", learning(4))));
+        assertEquals(outcome(first), outcome(tuner.fit(mobula, "s", constant)));
         assertEquals(List.of(), feed.after(cursor, Optional.empty()).events());
+        assertEquals(6, Sweeps.reports(unlimited.fit(mobula, "s", constant)));
     }
 
     @Test

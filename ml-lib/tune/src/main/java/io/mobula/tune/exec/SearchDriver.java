@@ -34,6 +34,7 @@ public final class SearchDriver<C, M> {
 
     private int best = -1;
     private double bestScore = Double.NEGATIVE_INFINITY;
+    private boolean patient = true;
 
     SearchDriver(SweepSetup<C, M> setup, Proposals<C, M> proposals, TrialRecords<C, M> records) {
         this.options = setup.options();
@@ -50,12 +51,21 @@ public final class SearchDriver<C, M> {
         if (hasMetGoal()) return Optional.of(new Event.GoalMet(System.nanoTime()));
         if (!state.needsTrial()) return Optional.empty();
         tellChanges(state);
-        boolean patient = options.patience.isEmpty() || endedAfterBest() < options.patience.getAsInt();
+        patient = options.patience.isEmpty() || endedAfterBest() < options.patience.getAsInt();
         if (patient) {
             if (proposals.chooseNext()) return Optional.of(new Event.TrialsAdded(options.repeats, System.nanoTime()));
             warnOfFewerTrials();
         }
         return Optional.of(new Event.SearchEnded(System.nanoTime()));
+    }
+
+    /** Whether the goal, the patience or a budget has ended the sweep, which has finished. */
+    boolean hasReachedLimit() {
+        return switch (records.state().finished().orElseThrow()) {
+            case GOAL_MET, TIME_SPENT, REPORTS_SPENT -> true;
+            case ALL_ENDED -> !patient;
+            case STOP_REQUESTED -> false;
+        };
     }
 
     boolean hasMetGoal() {

@@ -109,6 +109,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
                 addTrials();
                 exchangeMessages();
             }
+            if (journal != null && search.hasReachedLimit()) journal.recordReachedLimit();
         } finally {
             runner.close();
         }

@@ -59,6 +59,15 @@ public final class SweepDefinition {
         return texts;
     }
 
+    /** The options that end a sweep before its last trial. They may differ from start to start. */
+    static String limits(Options<?, ?> options) {
+        return values(Stream.of(
+                options.goal.isPresent() ? options.goal.getAsDouble() : null,
+                options.patience.isPresent() ? options.patience.getAsInt() : null,
+                options.budget.orElse(null),
+                options.reports.isPresent() ? options.reports.getAsLong() : null));
+    }
+
     /** A text such as {@code hyperBand(27, 1, 3)}. Lambdas and anonymous classes have no stable name. */
     private static String settings(Object rule) {
         Class<?> type = rule.getClass();

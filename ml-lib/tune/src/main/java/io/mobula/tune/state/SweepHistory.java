@@ -31,6 +31,9 @@ public final class SweepHistory<C, M> {
     /** Precedes the number of a trial in the name of its checkpoint's slot. */
     static final String CHECKPOINT = "checkpoint/";
 
+    /** The slot with the {@linkplain SweepDefinition#limits limits} of the last start, if one of them has ended it. */
+    static final String REACHED_LIMITS = "reached-limits";
+
     /** The relative difference that two JVMs may have when they compute the same metric. */
     private static final double TOLERANCE = 1e-9;
 
@@ -119,8 +122,15 @@ public final class SweepHistory<C, M> {
                 && started.stream().allMatch(trial -> trial.last.status().isFailure());
     }
 
-    /** Whether another start with as many trials would run none of them. */
+    /** Whether all trials have finished, or the limits that this program has too have ended the sweep. */
     public boolean isComplete() {
+        return allFinished()
+                || data.get(REACHED_LIMITS)
+                        .filter(slot -> SweepDefinition.limits(options).equals(values.load(slot.value())))
+                        .isPresent();
+    }
+
+    private boolean allFinished() {
         return started.size() == trials
                 && !allFailed()
                 && started.stream()

@@ -87,6 +87,7 @@ public final class SweepJournal<C, M> {
                         .filter(Set.copyOf(again)::contains)
                         .toList());
         var change = new Transaction();
+        lease.data().remove(change, SweepHistory.REACHED_LIMITS);
         lease.data()
                 .append(
                         change,
@@ -169,6 +170,14 @@ public final class SweepJournal<C, M> {
         newCheckpoints.clear();
         deleteCheckpoints(setup, lease, droppedCheckpoints);
         droppedCheckpoints.clear();
+    }
+
+    /** Records that the goal, the patience or a budget has ended the sweep. */
+    public void recordReachedLimit() {
+        Value limits = values.save(SweepDefinition.limits(setup.options()), "the limits of sweep " + setup.name());
+        var change = new Transaction();
+        lease.data().put(change, SweepHistory.REACHED_LIMITS, new RunData.Slot(0, limits));
+        write(setup, lease, change);
     }
 
     private SweepEntry configured() {
