@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +114,14 @@ public interface RunStorage {
     /** Whether the {@link #process} is known to have ended. One that is only slow or silent has not. */
     default boolean hasEnded(String process) {
         return !isOpen(process);
+    }
+
+    /**
+     * Completes when the {@link #process} has ended. It may complete earlier, so the caller must ask {@link #hasEnded}.
+     * Callers share the future: they must not complete it, and its dependent stages must not block.
+     */
+    default CompletableFuture<Void> whenEnded(String process) {
+        return new CompletableFuture<Void>().completeOnTimeout(null, 1, TimeUnit.SECONDS);
     }
 
     /** On a cluster only: saves the class path of this program. Repeated calls are cheap. */

@@ -167,7 +167,11 @@ class LostRunsProcessIT {
         Triggers.on(mobula).set(Trigger.after("lost", "sweep.killed", RunStatus.State.FAILED), FOLLOWER);
         Process program = program("killed");
         assertContains(runs(), id("sweep.killed") + "||running|", id("train.killed") + "||running|");
+        String holder = feed("sweep.killed").getFirst().run().program();
+        String process = holder.substring(holder.indexOf('@') + 1);
+        RunStorage storage = RunStorage.of(mobula);
         program.destroyForcibly().waitFor();
+        while (!storage.hasEnded(process)) storage.whenEnded(process).get();
         for (String workflow : List.of("sweep.killed", "sweep.killed-saved", "train.killed"))
             assertEnds(workflow, State.FAILED);
         Workflows workflows = Workflows.on(mobula);

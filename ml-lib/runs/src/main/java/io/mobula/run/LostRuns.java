@@ -12,11 +12,13 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.StreamChanges;
 import io.mobula.run.log.Streams;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +31,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class LostRuns {
     private static final List<String> KINDS = List.of("sweep.", "train.");
-    private static final long PAUSE_MILLIS = 1_000;
+    /** The pause after each read. Changes that come meanwhile share the next one. */
+    private static final long BATCH_MILLIS = 1_000;
+
     private static final Set<RunStorage> WATCHED = ConcurrentHashMap.newKeySet();
     private static final Logger LOG = LoggerFactory.getLogger(LostRuns.class);
 
@@ -45,7 +49,10 @@ public final class LostRuns {
         this.store = new RunStore(storage.journal().monotonic());
     }
 
-    /** Ends lost runs on another thread, until the session closes. Further calls do nothing. */
+    /**
+     * Ends lost runs on another thread, until the session closes. Further calls do nothing. A cluster that has no journal
+     * creates one (JRN-7).
+     */
     public static void watch(RunStorage storage) {
         if (!WATCHED.add(storage)) return;
         storage.beforeClose(() -> WATCHED.remove(storage));
@@ -76,16 +83,22 @@ public final class LostRuns {
             try {
                 read(KINDS);
                 endAll();
-                // A watch would make a cluster that has no journal create one (JRN-7).
-                if (processes.isEmpty() && cursor != Journal.ABSENT)
-                    store.journal().changedIn(Streams.RUN.of(), cursor).join();
+                Threads.pause(BATCH_MILLIS);
+                awaitChangeOrDeath();
             } catch (RuntimeException failure) {
                 if (WATCHED.contains(storage) && !failure.toString().equals(warned))
                     LOG.info("Cannot end the runs of dead programs at the moment: {}", failure.toString());
                 warned = failure.toString();
+                Threads.pause(BATCH_MILLIS);
             }
-            Threads.pause(PAUSE_MILLIS);
         }
+    }
+
+    private void awaitChangeOrDeath() {
+        var events = new ArrayList<CompletableFuture<Void>>();
+        events.add(new RunFeed(store.journal()).changed(cursor));
+        for (String process : Set.copyOf(processes.values())) events.add(storage.whenEnded(process));
+        CompletableFuture.anyOf(events.toArray(CompletableFuture<?>[]::new)).join();
     }
 
     private void read(List<String> prefixes) {

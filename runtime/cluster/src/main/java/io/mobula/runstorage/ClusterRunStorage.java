@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -124,6 +125,13 @@ public final class ClusterRunStorage extends JobRunStorage {
             LockSupport.parkNanos(NEWS_PAUSE.toNanos()); // the death arrives just after the answer
         }
         return local.links().isDead(id);
+    }
+
+    /** Completes at the next death of any process that this one follows. */
+    @Override
+    public CompletableFuture<Void> whenEnded(String process) {
+        CompletableFuture<Void> next = local.nextDeaths();
+        return hasEnded(process) ? CompletableFuture.completedFuture(null) : next;
     }
 
     /**

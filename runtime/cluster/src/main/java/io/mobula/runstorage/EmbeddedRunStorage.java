@@ -18,8 +18,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,11 +36,13 @@ public final class EmbeddedRunStorage extends JobRunStorage {
     private static final Logger LOG = LazyLogger.of(EmbeddedRunStorage.class);
     private static final Duration UNCLAIMED = Duration.ofHours(1);
     private static final Duration CLEAN_EVERY = Duration.ofMinutes(10);
+    private static final Duration TEST_LOCK_EVERY = Duration.ofMillis(500);
 
     private final Path folder;
     private final SharedFolderValues files;
     private final OpenPrograms programs;
     private final ScheduledExecutorService cleaner = Threads.scheduler("mobula-run-cleaner");
+    private final Map<String, CompletableFuture<Void>> awaitedEnds = new ConcurrentHashMap<>();
 
     // Guarded by this.
     private @Nullable FolderJournal journal;
@@ -95,6 +101,39 @@ public final class EmbeddedRunStorage extends JobRunStorage {
         } catch (IOException e) {
             throw unusable(e);
         }
+    }
+
+    /** Also completes when this session closes. */
+    @Override
+    public CompletableFuture<Void> whenEnded(String name) {
+        var end = new CompletableFuture<Void>();
+        CompletableFuture<Void> known = awaitedEnds.putIfAbsent(name, end);
+        if (known != null) return known;
+        Threads.virtual("mobula-program-watch").start(() -> {
+            try {
+                awaitEnd(name);
+            } finally {
+                awaitedEnds.remove(name);
+                end.complete(null);
+            }
+        });
+        return end;
+    }
+
+    /**
+     * Tests the program's lock, as the journal tests its head for the commits of other processes. A thread must not
+     * wait for that lock: the system would report a deadlock to the program when it waits for the journal's lock here.
+     */
+    private void awaitEnd(String name) {
+        try {
+            while (!isClosed() && programs.isOpen(name)) LockSupport.parkNanos(TEST_LOCK_EVERY.toNanos());
+        } catch (IOException e) {
+            LOG.debug("Could not test the lock of program {}", name, e); // hasEnded reports it to the caller
+        }
+    }
+
+    private synchronized boolean isClosed() {
+        return closed;
     }
 
     @Override

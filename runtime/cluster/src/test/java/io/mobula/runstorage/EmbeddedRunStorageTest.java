@@ -199,8 +199,11 @@ class EmbeddedRunStorageTest {
 
             String elsewhere = process.inputReader().readLine();
             assertTrue(storage.isOpen(elsewhere));
+            var end = storage.whenEnded(elsewhere);
+            assertFalse(end.isDone());
             process.destroyForcibly().waitFor();
             assertFalse(storage.isOpen(elsewhere));
+            end.get();
         } finally {
             process.destroyForcibly();
         }

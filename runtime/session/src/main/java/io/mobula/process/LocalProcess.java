@@ -19,6 +19,8 @@ import io.mobula.core.process.ProcessEffects;
 import io.mobula.executor.BodyInvoker;
 import io.mobula.executor.BodyWatch;
 import io.mobula.executor.Runner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -48,6 +50,8 @@ public final class LocalProcess implements AutoCloseable {
     private final HeapLimit heap = new HeapLimit();
     private final StreamWindows streamWindows = new StreamWindows();
     private final RefNumbers numbers = new RefNumbers();
+    private final AtomicReference<CompletableFuture<Void>> nextDeaths =
+            new AtomicReference<>(new CompletableFuture<>());
 
     public LocalProcess(
             ProcessCore.Settings settings,
@@ -115,6 +119,13 @@ public final class LocalProcess implements AutoCloseable {
             case ControlEvent.EarlierDeaths earlier -> effects.hosted.diedEarlier(earlier.processes());
             case ControlEvent.HeardUpTo _, ControlEvent.Settled _ -> {}
         }
+        if (event instanceof ControlEvent.Died || event instanceof ControlEvent.EarlierDeaths)
+            nextDeaths.getAndSet(new CompletableFuture<>()).complete(null);
+    }
+
+    /** Completes when this process has heard of further deaths. Dependent stages must not block. */
+    public CompletableFuture<Void> nextDeaths() {
+        return nextDeaths.get();
     }
 
     /** Confirms all future deaths, if this process is sure to owe nothing for them (REF-8). Call it only when nothing can be sent to other processes any more. */
