@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, afterEach, before, describe, test, type TestContext } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
 import { Cluster } from './cluster';
-import { launchChromium, loaded, longestPauseMillis, newVisitor } from './visitor';
+import { launchChromium, loaded, longestPauseMillis, newVisitor, WAIT_LIMIT_MILLIS } from './visitor';
 
 const MARKUP = '<img src=x onerror=alert(1)>';
 
@@ -113,27 +113,68 @@ describe('the dashboard in Chromium', () => {
     await page.getByRole('table', { name: 'Requests' }).getByText('Cancel run').waitFor();
   });
 
-  test('a list of ended runs loads only when the feed has events', async () => {
-    await page.goto('/jobs'); // The page of the run would report its deletion as an error.
+  /** Moves the clock of the tab on, until it sends nothing but the long poll for ten seconds. */
+  async function becomesQuiet(tab: Page) {
+    const requests: string[] = [];
+    tab.on('request', (request) => /run-changes|icon\.svg/.test(request.url()) || requests.push(request.url()));
+    // The first cursor, or a run of an earlier test, may still cause a load.
+    for (let tries = 0, before = -1; before !== requests.length; tries++) {
+      assert.ok(tries < 12, `The page polls: ${requests.join(' ')}`);
+      before = requests.length;
+      await tab.clock.runFor(10_000);
+      await tab.evaluate(() => fetch('/icon.svg').then((answer) => answer.text()));
+    }
+  }
+
+  async function followingTab(path: string): Promise<Page> {
     const { page: tab } = await newVisitor(browser, cluster.url);
     await tab.clock.install();
-    const following = tab.waitForRequest(/run-events.*after=/);
-    await tab.goto('/runs?state=cancelled');
+    // The jumps of the clock must not end the long poll as too late.
+    await tab.addInitScript(() => void (AbortSignal.timeout = () => new AbortController().signal));
+    const following = tab.waitForRequest(/run-changes.*after=/);
+    await tab.goto(path);
+    await following;
+    await loaded(tab);
+    return tab;
+  }
+
+  test('a list with a waiting run loads only when a run changes', async () => {
+    await page.goto('/jobs'); // The page of the run would report its deletion as an error.
+    const tab = await followingTab('/runs');
     const row = tab.getByRole('link', { name: 'retries-1' });
     await row.waitFor();
-    await following;
-    let loads = 0;
-    tab.on('request', (request) => (loads += /\/runs\?/.test(request.url()) ? 1 : 0));
-    // Another run may have an event meanwhile, so one quiet period is enough.
-    for (let tries = 0, before = -1; before !== loads; tries++) {
-      assert.ok(tries < 4, 'the list is polled');
-      before = loads;
-      await tab.clock.runFor(3000);
-      await tab.evaluate(() => fetch('/api/v1/session').then((answer) => answer.text()));
-    }
+    await tab.getByText('waits for signal approve').last().waitFor();
+    await becomesQuiet(tab);
     cluster.mobula('runs', 'delete', 'retries-1');
     await row.waitFor({ state: 'detached' });
     await tab.close();
+  });
+
+  test('the page of a waiting run sends only the long poll, and its times count up', async () => {
+    const tab = await followingTab('/runs/waits-1?tab=steps');
+    const time = tab.getByRole('table', { name: 'Steps' }).getByRole('row', { name: /Waiting/ });
+    await time.waitFor();
+    await becomesQuiet(tab);
+    await tab.clock.setSystemTime(Date.now() + 5.5 * 3_600_000);
+    await time.getByText(/^5 h/).waitFor();
+    await tab.close();
+  });
+
+  test('eight windows share one long poll, which another takes over', async () => {
+    const windows = await browser.newContext({ baseURL: cluster.url });
+    windows.setDefaultTimeout(WAIT_LIMIT_MILLIS);
+    for (let count = 0; count < 8; count++) {
+      const tab = await windows.newPage();
+      await tab.goto('/runs?workflow=waits');
+      await tab.getByRole('link', { name: 'waits-2' }).waitFor();
+      const { held = [], pending = [] } = await tab.evaluate(() => navigator.locks.query());
+      assert.deepEqual([held.length, pending.length], [1, count]);
+    }
+    const [first, ...others] = windows.pages();
+    await first?.close();
+    cluster.mobula('runs', 'delete', 'waits-2');
+    for (const tab of others) await tab.getByRole('link', { name: 'waits-2' }).waitFor({ state: 'detached' });
+    await windows.close();
   });
 
   test("the list of actors leaves out Mobula's own until they are asked for", async () => {

@@ -4,7 +4,7 @@ import { Poller, retryMillis } from '../src/api/poller';
 
 /** A started poller whose requests, clock and visibility the test controls. It stops polling at the value `last`. */
 function start(context: TestContext) {
-  context.mock.timers.enable({ apis: ['setTimeout'] });
+  context.mock.timers.enable({ apis: ['setTimeout', 'Date'] });
   const requests: { resolve: (value: string) => void; reject: (error: Error) => void }[] = [];
   const seen: string[] = [];
   const tab = { hidden: false };
@@ -51,6 +51,34 @@ test('polling recovers after a failure and ends at a final value', async (contex
   await answer('last');
   pass(60_000);
   assert.deepEqual([seen, requests.length], [['error: down', 'last'], 2]);
+});
+
+test('many changes cause one load, after the pause', async (context) => {
+  const { poller, requests, answer, pass } = start(context);
+  await answer('last');
+  poller.refreshIf(() => false, 1000);
+  pass(60_000);
+  poller.refreshIf(() => true, 1000);
+  pass(1);
+  await answer('last');
+  assert.equal(requests.length, 2);
+  for (let change = 0; change < 9; change++) {
+    poller.refreshIf(() => true, 1000);
+    pass(100);
+  }
+  assert.equal(requests.length, 2);
+  pass(100);
+  await answer('last');
+  pass(60_000);
+  assert.equal(requests.length, 3);
+});
+
+test('a change during a request is tested against its answer', async (context) => {
+  const { poller, requests, answer, pass } = start(context);
+  poller.refreshIf((value) => value === 'last', 1000);
+  await answer('last');
+  pass(1000);
+  assert.equal(requests.length, 2);
 });
 
 test('an answer after the stop is ignored', async (context) => {

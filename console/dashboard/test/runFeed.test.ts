@@ -1,40 +1,55 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { followFeed } from '../src/api/runFeed';
+import type { Schemas } from '../src/api/client';
+import { concernsList, concernsRun, followFeed, type RunChanges } from '../src/api/runFeed';
+
+type Part = Schemas['RunChanges'];
+
+const QUIET: Part = { all: false, runs: [], progress: [], next: '' };
 
 /** A follower whose answers the test gives. `answer` returns the number of changes, and the next request's cursor. */
 function start(context: TestContext) {
   context.mock.timers.enable({ apis: ['setTimeout'] });
-  const quiet = { events: [] as string[], next: 0, more: false, gap: false };
-  const requests: { after?: number; resolve: (part: typeof quiet) => void; reject: (error: Error) => void }[] = [];
+  const requests: { after?: string; resolve: (part: Part) => void; reject: (error: Error) => void }[] = [];
   let changes = 0;
   followFeed({
     read: (after) => new Promise((resolve, reject) => requests.push({ after, resolve, reject })),
-    isHidden: () => false,
-    onChange: () => changes++,
+    onChanges: () => changes++,
   });
-  return async function answer(part: Partial<typeof quiet> | Error) {
+  return async function answer(part: Partial<Part> | Error) {
     if (part instanceof Error) requests.at(-1)?.reject(part);
-    else requests.at(-1)?.resolve({ ...quiet, ...part });
+    else requests.at(-1)?.resolve({ ...QUIET, ...part });
     await new Promise(setImmediate);
     context.mock.timers.tick(5_000);
     return [changes, requests.at(-1)?.after];
   };
 }
 
-test('the first cursor, events and gaps are changes, and an empty answer is none', async (context) => {
+test('an empty answer moves the cursor, and is no change', async (context) => {
   const answer = start(context);
-  assert.deepEqual(await answer({ next: 5 }), [1, 5]);
-  assert.deepEqual(await answer({ next: 6 }), [1, 6]);
-  assert.deepEqual(await answer({ next: 7, events: ['a'] }), [2, 7]);
-  assert.deepEqual(await answer({ next: 8, gap: true }), [3, 8]);
+  assert.deepEqual(await answer({ next: '5', all: true }), [1, '5']);
+  assert.deepEqual(await answer({ next: '6' }), [1, '6']);
+  assert.deepEqual(await answer({ next: '7', progress: ['a-1'] }), [2, '7']);
 });
 
-test('a reconnect, and skipped events, count as a change once there is a new cursor', async (context) => {
+test('the first failure is a change, and the follower takes a new cursor', async (context) => {
   const answer = start(context);
-  await answer({ next: 5 });
-  assert.deepEqual(await answer(new Error('down')), [1, undefined]);
-  assert.deepEqual(await answer({ next: 9 }), [2, 9]);
-  assert.deepEqual(await answer({ next: 10, events: ['a'], more: true }), [3, undefined]);
-  assert.deepEqual(await answer({ next: 20 }), [4, 20]);
+  await answer({ next: '5', all: true });
+  assert.deepEqual(await answer(new Error('down')), [2, undefined]);
+  assert.deepEqual(await answer(new Error('down')), [2, undefined]);
+  assert.deepEqual(await answer({ next: '9', all: true }), [3, '9']);
+});
+
+test('changes concern their own runs, and the lists that may have or do show them', () => {
+  const child = { id: 'sweep.s-1', kind: 'sweep', workflow: 'sweep.s', parent: 'a-1' } as const;
+  const changes: RunChanges = { all: false, runs: [child], progress: ['b-1'] };
+  assert.deepEqual(
+    ['sweep.s-1', 'b-1', 'a-1'].map((id) => concernsRun(changes, id)),
+    [true, true, false],
+  );
+  assert.deepEqual(
+    [{}, { parent: 'a-1' }, { parent: 'b-1' }, { kind: 'training' }].map((filter) => concernsList(changes, filter)),
+    [true, true, false, false],
+  );
+  assert.ok(concernsList(changes, { workflow: 'b' }, [{ id: 'b-1' }]));
 });

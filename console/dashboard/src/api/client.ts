@@ -9,7 +9,7 @@ export type Schemas = components['schemas'];
 /** The time of the server's last answer, while it does not answer. */
 export const silentSince = createStore<number | undefined>(undefined);
 
-/** Counts logouts, and answers that asked for a login. After each, the page asks again who the user is. */
+/** Counts logouts, reconnects, and answers that asked for a login. After each, the page asks again who the user is. */
 export const sessionChanges = createStore(0);
 
 export function sessionChanged(): void {
@@ -29,6 +29,7 @@ async function send(request: Request): Promise<Response> {
     throw new ApiError(0, 'The server does not answer.');
   }
   lastAnswer = Date.now();
+  if (silentSince.get() !== undefined) sessionChanged();
   silentSince.set(undefined);
   if (response.ok) return response;
   if (response.status === 401 && !request.url.endsWith('/session')) sessionChanged();

@@ -1,4 +1,5 @@
-import { api, body, type Schemas } from './client';
+import { api, body } from './client';
+import { concernsList, concernsRun, type ListFilter, type RunChanges } from './runFeed';
 import type { paths } from './schema';
 import { usePoll, type Polled, type PollOptions } from './usePoll';
 
@@ -21,30 +22,56 @@ export function get<P extends GetPath>(path: P, params: Params<P>, signal?: Abor
   return body(untyped(path, { params, signal }));
 }
 
-/** Whether only an event of the feed can change the run. The feed does not carry the progress of steps and trials. */
-export function isAtRest({ state }: Schemas['Run']): boolean {
-  return state !== 'running' && state !== 'cancelling';
-}
+/** For an answer that no change of a single run concerns. */
+const never = () => false;
 
-/** The paths that follow the feed of run events. Each has the condition on which an answer needs no polling. */
-const FOLLOWED: { [P in GetPath]?: (answer: Answer<P>) => boolean } = {
-  '/api/v1/run-counts': () => true,
-  '/api/v1/runs': ({ items }) => items.every(isAtRest),
-  '/api/v1/runs/{id}': ({ run }) => isAtRest(run),
-  '/api/v1/sweeps': ({ items }) => items.every(({ run }) => isAtRest(run)),
-  '/api/v1/training': ({ items }) => items.every(({ run }) => isAtRest(run)),
+type Follows<P extends GetPath> = (changes: RunChanges, answer: Answer<P> | undefined, query: ListFilter) => boolean;
+
+const listOf =
+  (kind: string): Follows<'/api/v1/sweeps' | '/api/v1/training'> =>
+  (changes, page) =>
+    concernsList(
+      changes,
+      { kind },
+      page?.items.map(({ run }) => run),
+    );
+
+/** The changes that concern a path. Other paths below a run follow all changes of that run. */
+const FOLLOWED: { [P in GetPath]?: Follows<P> } = {
+  '/api/v1/run-counts': (changes, _, query) => concernsList(changes, query),
+  // The note of a workflow's run says what its steps wait for.
+  '/api/v1/runs': (changes, page, query) =>
+    concernsList(
+      changes,
+      query,
+      page?.items.filter(({ kind }) => kind === 'workflow'),
+    ),
+  '/api/v1/sweeps': listOf('sweep'),
+  '/api/v1/training': listOf('training'),
+  '/api/v1/workflows': never,
+  '/api/v1/runs/{id}/value': never,
+  '/api/v1/runs/{id}/lineage': never,
 };
 
-/** Keeps the answer to a GET request current: `useGet('/api/v1/jobs/{id}', { path: { id } })`. */
+function follows<P extends GetPath>(path: P, params: Params<P>): PollOptions<Answer<P>>['follows'] {
+  const given = params as { path?: { id?: string }; query?: ListFilter };
+  const rule: Follows<P> | undefined = FOLLOWED[path];
+  if (rule) return (changes, answer) => rule(changes, answer, given.query ?? {});
+  const id = /^\/api\/v1\/(runs|sweeps|training)\//.test(path) ? given.path?.id : undefined;
+  return id === undefined ? undefined : (changes) => concernsRun(changes, id);
+}
+
+/**
+ * Keeps the answer to a GET request current: `useGet('/api/v1/jobs/{id}', { path: { id } })`. An answer about runs
+ * loads when they change, and any other is polled.
+ */
 export function useGet<P extends GetPath>(
   path: P,
   params: Params<P>,
   options?: PollOptions<Answer<P>>,
 ): Polled<Answer<P>> {
-  const until = FOLLOWED[path] as ((answer: Answer<P>) => boolean) | undefined;
   return usePoll(path + JSON.stringify(params), (signal) => get(path, params, signal), {
-    followsRuns: until !== undefined,
-    until,
+    follows: follows(path, params),
     ...options,
   });
 }

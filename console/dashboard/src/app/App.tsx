@@ -1,5 +1,5 @@
-import { useState } from 'react';
-import { sessionChanges, silentSince } from '../api/client';
+import { useEffect, useState } from 'react';
+import { sessionChanged, sessionChanges, silentSince } from '../api/client';
 import { useStore } from '../api/store';
 import { get } from '../api/useGet';
 import { usePoll } from '../api/usePoll';
@@ -19,7 +19,11 @@ import './App.css';
 /** Asks who the user is, then shows the login or the page for the URL. */
 export function App() {
   const load = (signal: AbortSignal) => get('/api/v1/session', {}, signal);
-  const latest = usePoll(`session ${useStore(sessionChanges)}`, load, { everyMillis: 10_000 });
+  const latest = usePoll(`session ${useStore(sessionChanges)}`, load, { until: () => true });
+  useEffect(() => {
+    window.addEventListener('focus', sessionChanged); // Another tab may have logged in or out.
+    return () => window.removeEventListener('focus', sessionChanged);
+  }, []);
   const [caller, setCaller] = useState(latest.data);
   if (latest.data && latest.data !== caller) setCaller(latest.data);
   return (

@@ -1,4 +1,5 @@
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type UIEvent } from 'react';
+import type { RunChanges } from '../api/runFeed';
 import { useQueryParam } from '../app/router';
 import { plural } from '../text/format';
 import { Empty } from './Empty';
@@ -15,6 +16,8 @@ interface LogViewerProps {
   /** Identifies the log. When it changes, the viewer starts again. */
   source: string;
   read: ReadLog;
+  /** For the log of a run: whether these changes may have added lines. */
+  follows?: (changes: RunChanges) => boolean;
   /** Passes the search text to `read`. Otherwise the viewer searches the lines that it has. */
   serverSearches?: boolean;
   /** Further controls in the toolbar. */
@@ -26,10 +29,10 @@ interface LogViewerProps {
 const LINE_HEIGHT = 19;
 
 /** A live log with search. It keeps the newest 20,000 lines. Put it in a `Card` with `flush`. */
-export function LogViewer({ source, read, serverSearches, controls, empty, maxHeight = 520 }: LogViewerProps) {
+export function LogViewer({ source, read, follows, serverSearches, controls, empty, maxHeight = 520 }: LogViewerProps) {
   const [search, setSearch] = useQueryParam('find');
   const [following, setFollowing] = useState(true);
-  const log = useLog(source, serverSearches ? search : '', read);
+  const log = useLog(source, serverSearches ? search : '', read, follows);
   const all = log.data?.lines;
   const lines = useMemo(() => {
     const term = serverSearches ? '' : search.toLowerCase();

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Schemas } from '../../api/client';
+import { concernsList } from '../../api/runFeed';
 import { useGet } from '../../api/useGet';
 import { usePoll, type Polled } from '../../api/usePoll';
 import { route, type Area } from '../../app/area';
@@ -26,8 +27,13 @@ function OverviewPage() {
   const cluster = useGet('/api/v1/cluster', {}, onCluster);
   const runs = usePoll('active runs', loadActiveRuns, {
     everyMillis: 3000,
-    followsRuns: true,
-    until: ({ items }) => items.every(({ progress }) => !progress),
+    follows: (changes, shown) =>
+      concernsList(
+        changes,
+        {},
+        shown?.items.flatMap(({ run, progress }) => (progress ? [run] : [])),
+      ),
+    until: ({ items }) => !items.some(({ progress }) => progress?.provisional),
   });
   const jobs = useGet('/api/v1/jobs', { query: { state: 'RUNNING', limit: MAX_SHOWN } }, onCluster);
   const failedRuns = useGet('/api/v1/runs', { query: { state: ['failed'], limit: MAX_SHOWN } });

@@ -18,7 +18,7 @@ const auditColumns: Column<Schemas['AuditEntry']>[] = [
 export function About({ details }: { details: RunDetails }) {
   const { run, build, registeredBuild } = details;
   const audit = useGet('/api/v1/audit', { query: { subject: run.id, limit: 50 } }, { everyMillis: 5000 });
-  const others = useGet('/api/v1/runs', { query: { workflow: run.workflow, limit: 10 } }, { everyMillis: 5000 });
+  const others = useGet('/api/v1/runs', { query: { workflow: run.workflow, limit: 10 } });
   const exportLink = useSession().may('runner') && (
     <a
       className="button small"

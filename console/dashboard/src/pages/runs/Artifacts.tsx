@@ -4,7 +4,7 @@ import { useGet } from '../../api/useGet';
 import { Link, path } from '../../app/router';
 import { Code, Dialog, Empty, Loaded, PagedTable, Table, Tag, type Column } from '../../components';
 import { formatBytes } from '../../text/format';
-import { hasEnded, type Run } from './run';
+import type { Run } from './run';
 
 type Artifact = Schemas['RunArtifact'];
 
@@ -35,7 +35,7 @@ export function Artifacts({ run }: { run: Run }) {
           sources,
         ]}
         onRowClick={setOpen}
-        everyMillis={hasEnded(run.state) ? 60_000 : 10_000}
+        everyMillis={5000}
         empty={
           <Empty title="No artifacts">Files and models that steps save in an ArtifactStore are listed here.</Empty>
         }
@@ -46,11 +46,10 @@ export function Artifacts({ run }: { run: Run }) {
 }
 
 function Lineage({ id, artifact, onClose }: { id: string; artifact: Artifact; onClose: () => void }) {
-  const lineage = useGet(
-    '/api/v1/runs/{id}/lineage',
-    { path: { id }, query: { name: artifact.name, step: artifact.step, limit: 1000 } },
-    { until: () => true },
-  );
+  const lineage = useGet('/api/v1/runs/{id}/lineage', {
+    path: { id },
+    query: { name: artifact.name, step: artifact.step, limit: 1000 },
+  });
   const origin: Column<Artifact> = {
     header: 'Saved by',
     cell: ({ run, step = '' }) =>

@@ -1,9 +1,9 @@
 import { useId, useState } from 'react';
 import type { Schemas } from '../../api/client';
-import { get } from '../../api/useGet';
+import { get, useGet } from '../../api/useGet';
 import { Empty, Section, toneOf } from '../../components';
 import { formatCount } from '../../text/format';
-import { describeCounts, mostUrgent, sum, useRunPart, type Run } from './run';
+import { describeCounts, mostUrgent, sum, type Run } from './run';
 import { openStep, openSteps } from './StepLink';
 
 type Node = Schemas['RunGraph']['nodes'][number];
@@ -14,7 +14,7 @@ const MOST_NODES = 5000;
 export function Graph({ run }: { run: Run }) {
   const [mostNodes, setMostNodes] = useState<number>();
   const path = { id: run.id };
-  const polled = useRunPart(run, '/api/v1/runs/{id}/graph', { path, query: { mostNodes } });
+  const polled = useGet('/api/v1/runs/{id}/graph', { path, query: { mostNodes } }, { keepPrevious: true });
   const arrow = useId();
 
   async function open({ name, states }: Node) {

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Schemas } from '../../api/client';
 import type { Polled } from '../../api/usePoll';
-import { Empty, Section, StateBar, Table, type Column } from '../../components';
+import { Empty, Section, StateBar, Table, useNow, type Column } from '../../components';
 import { formatCount, formatDuration, plural } from '../../text/format';
 import { barParts, hasEnded, STEP_STATES, sum } from './run';
 import { openSteps } from './StepLink';
@@ -37,12 +37,19 @@ const columns: Column<OfName>[] = [
   { header: 'Mean time', cell: (row) => formatDuration(row.meanMillis), numeric: true, wideOnly: true },
 ];
 
-const remaining: Column<OfName> = {
-  header: 'Time left',
-  cell: (row) =>
-    row.remainingMillis === undefined ? undefined : `about ${formatDuration(Math.max(1000, row.remainingMillis))}`,
-  numeric: true,
-};
+/** The estimate assumes the rate so far, so it grows while no step ends. */
+function TimeLeft({
+  row: { states, expected, remainingMillis = 0 },
+  receivedAt,
+}: {
+  row: OfName;
+  receivedAt?: number;
+}) {
+  const now = useNow();
+  const ended = sum(states, hasEnded);
+  const growth = (Math.max(0, now - (receivedAt ?? now)) * (expected - ended)) / ended;
+  return `about ${formatDuration(Math.max(1000, remainingMillis + growth))}`;
+}
 
 /** The steps that have begun, counted by name and state. */
 export function Progress({ progress }: { progress: Polled<Schemas['RunProgress']> }) {
@@ -55,6 +62,12 @@ export function Progress({ progress }: { progress: Polled<Schemas['RunProgress']
       {showsAll ? 'Hide' : 'Show'} {finished} finished
     </button>
   );
+  const remaining: Column<OfName> = {
+    header: 'Time left',
+    cell: (row) =>
+      row.remainingMillis === undefined ? undefined : <TimeLeft row={row} receivedAt={progress.receivedAt} />,
+    numeric: true,
+  };
   const cut = nameCount > names.length ? `; the first ${formatCount(names.length)} names are listed` : '';
   const hint = steps > 0 && `${plural(steps, 'step')} begun, ${formatCount(sum(states, hasEnded))} ended${cut}`;
   return (

@@ -1,13 +1,14 @@
+import { concernsRun } from '../../api/runFeed';
 import { get } from '../../api/useGet';
 import { Empty, LogViewer, type ReadLog } from '../../components';
 import type { RunDetails } from './run';
 
 /** The output and the exceptions of all steps, or of one. */
 export function RunLog({ details: { run, retries }, step }: { details: RunDetails; step?: string }) {
-  const read: ReadLog = async ({ offset, waitMillis }, signal) => {
+  const read: ReadLog = async ({ offset }, signal) => {
     const part = await get(
       '/api/v1/runs/{id}/logs',
-      { path: { id: run.id }, query: { step, offset: Number(offset ?? 0), waitMillis } },
+      { path: { id: run.id }, query: { step, offset: Number(offset ?? 0) } },
       signal,
     );
     const tones = { output: undefined, failure: 'bad', notice: 'idle' } as const;
@@ -19,12 +20,14 @@ export function RunLog({ details: { run, retries }, step }: { details: RunDetail
       })),
       nextOffset: String(part.nextOffset),
       ended: part.ended,
+      more: part.more,
     };
   };
   return (
     <LogViewer
       source={JSON.stringify([run.id, retries, step])}
       read={read}
+      follows={(changes) => concernsRun(changes, run.id)}
       maxHeight={step ? 320 : undefined}
       empty={<Empty title="Nothing was printed" />}
     />

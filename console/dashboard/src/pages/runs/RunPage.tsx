@@ -1,3 +1,4 @@
+import { useGet } from '../../api/useGet';
 import { useQueryParam } from '../../app/router';
 import { Card, Tabs } from '../../components';
 import { About } from './About';
@@ -6,7 +7,7 @@ import { Children } from './Children';
 import { Graph } from './Graph';
 import { Notices } from './Notices';
 import { Progress } from './Progress';
-import { hasEnded, useRunPart, type RunDetails } from './run';
+import { hasEnded, type RunDetails } from './run';
 import { RunFrame } from './RunFrame';
 import { RunLog } from './RunLog';
 import { StartButton } from './StartButton';
@@ -26,7 +27,7 @@ export function RunPage({ id }: { id: string }) {
 function Sections({ details }: { details: RunDetails }) {
   const { run } = details;
   const params = { path: { id: run.id } };
-  const progress = useRunPart(run, '/api/v1/runs/{id}/progress', params);
+  const progress = useGet('/api/v1/runs/{id}/progress', params, { until: ({ provisional }) => !provisional });
   const [step, setStep] = useQueryParam('step');
   const hasSteps = run.kind === 'workflow' || !!progress.data?.steps;
   return (

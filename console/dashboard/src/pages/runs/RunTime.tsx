@@ -1,8 +1,9 @@
+import type { Schemas } from '../../api/client';
 import { Elapsed } from '../../components';
 import { formatDuration } from '../../text/format';
 import { hasEnded, type Run } from './run';
 
-/** The duration of a run. It counts up until the run's end, without a request. */
-export function RunTime({ run }: { run: Run }) {
-  return hasEnded(run.state) ? formatDuration(run.durationMillis) : <Elapsed from={run.startedAt} />;
+/** The duration of a run or a step. It counts up until the end, without a request. */
+export function RunTime({ of }: { of: Run | Schemas['Step'] }) {
+  return hasEnded(of.state) ? formatDuration(of.durationMillis) : <Elapsed from={of.startedAt} />;
 }

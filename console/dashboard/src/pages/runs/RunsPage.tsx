@@ -18,7 +18,7 @@ export const runColumns: Column<Run>[] = [
   { header: 'State', cell: (run) => <StateBadge state={run.state} /> },
   { header: 'Key', cell: (run) => run.key && <div className="run-key truncate">{run.key}</div>, wideOnly: true },
   { header: 'Started', cell: (run) => <Ago time={run.startedAt} /> },
-  { header: 'Time', cell: (run) => <RunTime run={run} />, numeric: true, wideOnly: true },
+  { header: 'Time', cell: (run) => <RunTime of={run} />, numeric: true, wideOnly: true },
   { header: 'Note', cell: (run) => run.note ?? '', grow: true, wideOnly: true },
 ];
 

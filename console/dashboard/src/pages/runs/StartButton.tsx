@@ -22,7 +22,7 @@ async function start(form: FormData): Promise<void> {
 
 /** Starts a registered workflow. With `only`, it offers that workflow, and is hidden unless it is registered. */
 export function StartButton({ only }: { only?: string }) {
-  const all = useGet('/api/v1/workflows', { query: { limit: 1000 } }, { everyMillis: 10_000 }).data?.items ?? [];
+  const all = useGet('/api/v1/workflows', { query: { limit: 1000 } }).data?.items ?? [];
   const workflows = all.filter((workflow) => workflow.startable && (!only || workflow.name === only));
   if (only && workflows.length === 0) return null;
   return (

@@ -1,4 +1,5 @@
 import type { Schemas } from '../../api/client';
+import { useGet } from '../../api/useGet';
 import { Ago, Card, Dialog, Facts, Loaded, Notice, StateBadge, Table, type Column } from '../../components';
 import {
   formatBytes,
@@ -11,9 +12,10 @@ import {
   toMillis,
 } from '../../text/format';
 import { FailureText } from './Notices';
-import { useRunPart, type RunDetails } from './run';
+import type { RunDetails } from './run';
 import { RetryFromButton, RunNowButton } from './RunActions';
 import { RunLog } from './RunLog';
+import { RunTime } from './RunTime';
 import { openStep } from './StepLink';
 import { Value } from './Value';
 import { formatResources } from '../cluster/resources';
@@ -62,7 +64,7 @@ function usageFacts(attempt: Attempt | undefined) {
 /** One step with its failure, result, inputs, attempts and log. */
 export function StepPanel({ details, path, onClose }: { details: RunDetails; path: string; onClose: () => void }) {
   const { run, actions } = details;
-  const polled = useRunPart(run, '/api/v1/runs/{id}/step', { path: { id: run.id }, query: { path } });
+  const polled = useGet('/api/v1/runs/{id}/step', { path: { id: run.id }, query: { path } });
   return (
     <Dialog title={path} onClose={onClose} side>
       <Loaded of={polled}>
@@ -88,7 +90,7 @@ export function StepPanel({ details, path, onClose }: { details: RunDetails; pat
                 facts={{
                   Kind: formatWord(step.kind),
                   Began: formatDateTime(step.startedAt),
-                  Time: formatDuration(step.durationMillis),
+                  Time: <RunTime of={step} />,
                   Attempt: isTask && formatShare(step.attempts, step.attemptLimit),
                   Node: step.node,
                   [step.state === 'retrying' ? 'Next attempt' : 'Ends']: step.dueAt && <Ago time={step.dueAt} />,

@@ -1,7 +1,8 @@
 import type { Schemas } from '../../api/client';
 import { Empty, PagedTable, StateBadge, type Column } from '../../components';
-import { formatBytes, formatClock, formatDuration, formatShare } from '../../text/format';
-import { hasEnded, STEP_STATES, type Run } from './run';
+import { formatBytes, formatClock, formatShare } from '../../text/format';
+import { STEP_STATES, type Run } from './run';
+import { RunTime } from './RunTime';
 import { openStep } from './StepLink';
 
 const columns: Column<Schemas['Step']>[] = [
@@ -9,7 +10,7 @@ const columns: Column<Schemas['Step']>[] = [
   { header: 'State', cell: (step) => <StateBadge state={step.state} /> },
   { header: 'Attempts', cell: (step) => formatShare(step.attempts, step.attemptLimit), numeric: true, wideOnly: true },
   { header: 'Began', cell: (step) => formatClock(step.startedAt), wideOnly: true },
-  { header: 'Time', cell: (step) => formatDuration(step.durationMillis), numeric: true },
+  { header: 'Time', cell: (step) => <RunTime of={step} />, numeric: true },
   { header: 'Node', cell: (step) => step.node, wideOnly: true },
   { header: 'Result', cell: (step) => formatBytes(step.resultBytes), numeric: true, wideOnly: true },
   { header: 'Note', cell: (step) => (step.state === 'running' ? '' : (step.note ?? '')), grow: true, wideOnly: true },
@@ -28,7 +29,6 @@ export function StepTable({ run, names }: { run: Run; names: string[] }) {
       ]}
       columns={columns}
       onRowClick={(step) => openStep(step.path)}
-      everyMillis={hasEnded(run.state) ? 10_000 : 2000}
       empty={<Empty title="No step has begun" />}
     />
   );

@@ -1,9 +1,11 @@
 import { useState } from 'react';
 import type { Schemas } from '../../api/client';
+import { useGet } from '../../api/useGet';
 import { useQueryParam } from '../../app/router';
-import { Card, Empty, Icon, Loaded, Pager, useWidth, VirtualList } from '../../components';
+import { Card, Empty, Icon, Loaded, Pager, useNow, useWidth, VirtualList } from '../../components';
 import { formatCount, formatDateTime, formatDuration, formatNumber, plural } from '../../text/format';
-import { useRunPart, type RunDetails } from './run';
+import { grow } from './growth';
+import type { RunDetails } from './run';
 import { openStep } from './StepLink';
 import { ticks } from './ticks';
 
@@ -26,7 +28,7 @@ export function Timeline({ details: { run, retries } }: { details: RunDetails })
   const list = `${retry} ${name}`;
   const cursors = paging.list === list ? paging.cursors : [];
   const query = { retry, name: name || undefined, limit: PAGE_ROWS, cursor: cursors.at(-1) };
-  const polled = useRunPart(run, '/api/v1/runs/{id}/timeline', { path: { id: run.id }, query });
+  const polled = useGet('/api/v1/runs/{id}/timeline', { path: { id: run.id }, query }, { keepPrevious: true });
   return (
     <Card flush>
       <div className="toolbar row">
@@ -64,7 +66,7 @@ export function Timeline({ details: { run, retries } }: { details: RunDetails })
             <Empty title="No step has begun" />
           ) : (
             <>
-              <Chart key={list + cursors.length} timeline={page} onUnfold={setName} />
+              <Chart key={list + cursors.length} timeline={page} receivedAt={polled.receivedAt} onUnfold={setName} />
               <Pager
                 page={page}
                 skipped={cursors.length * PAGE_ROWS}
@@ -79,13 +81,15 @@ export function Timeline({ details: { run, retries } }: { details: RunDetails })
   );
 }
 
-function Chart({
-  timeline: { items, lengthMillis, breaks },
-  onUnfold,
-}: {
+interface ChartProps {
   timeline: Schemas['RunTimeline'];
+  receivedAt?: number;
   onUnfold: (name: string) => void;
-}) {
+}
+
+function Chart({ timeline, receivedAt, onUnfold }: ChartProps) {
+  const now = useNow();
+  const { items, lengthMillis, breaks } = grow(timeline, now - (receivedAt ?? now));
   const [axis, width] = useWidth();
   const marks = ticks(lengthMillis, breaks, Math.floor(width / TICK_PIXELS));
   const percent = (millis: number) => `${(100 * millis) / lengthMillis}%`;
@@ -114,7 +118,7 @@ function Chart({
           {breaks.map((pause) => (
             <i key={pause.fromMillis} className="timeline-break" style={place(pause)} />
           ))}
-          {item.load && <Load row={item} load={item.load} />}
+          {item.load && <Load row={item} load={item.load} growth={lengthMillis / timeline.lengthMillis} />}
           {item.spans?.map((span, position) => (
             <i
               key={position}
@@ -154,16 +158,23 @@ function Chart({
   );
 }
 
-/** The number of steps in each phase over time, stacked. Failures are marks above them. */
-function Load({ row, load }: { row: Row; load: NonNullable<Row['load']> }) {
+/**
+ * The number of steps in each phase over time, stacked. Failures are marks above them. The open steps fill the part
+ * by which the axis has grown.
+ */
+function Load({ row, load, growth }: { row: Row; load: NonNullable<Row['load']>; growth: number }) {
+  const parts = load.failed.length;
   const stacked = (count: number) =>
-    load.failed.map((_, part) => phases.slice(0, count).reduce((total, phase) => total + (load[phase][part] ?? 0), 0));
+    Array.from({ length: parts + 1 }, (_, part) =>
+      phases.slice(0, count).reduce((total, phase) => total + (load[phase][part] ?? load.open[phase] ?? 0), 0),
+    );
   const peak = Math.max(...stacked(phases.length));
   // Even a few running steps among thousands of queued ones stay visible.
   const height = (amount: number) => (amount > 0 ? Math.max(0.15, amount / peak) : 0);
-  const outline = (heights: number[]) => `M0 1${heights.map((amount) => `V${1 - height(amount)}h1`).join('')}V1z`;
+  const outline = (heights: number[]) =>
+    `M0 1${heights.map((amount) => `V${1 - height(amount)}`).join('h1')}H${parts * growth}V1z`;
   return (
-    <svg viewBox={`0 0 ${load.failed.length} 1`} preserveAspectRatio="none">
+    <svg viewBox={`0 0 ${parts * growth} 1`} preserveAspectRatio="none">
       <title>{`${plural(row.steps, 'step')}, up to ${formatNumber(Math.ceil(peak))} at once. Click to list them.`}</title>
       {phases
         .map((phase, index) => <path key={phase} className={`phase-${phase}`} d={outline(stacked(index + 1))} />)

@@ -5,7 +5,7 @@ import { formatBytes } from '../../text/format';
 
 /** The preview of an input or a result, with a link to all of it. */
 export function Value({ id, query }: { id: string; query: { of?: 'input'; step?: string } }) {
-  const preview = useGet('/api/v1/runs/{id}/value', { path: { id }, query }, { until: () => true });
+  const preview = useGet('/api/v1/runs/{id}/value', { path: { id }, query });
   return (
     <Loaded of={preview}>
       {({ type, sizeBytes, complete, json }) =>

@@ -1,6 +1,4 @@
 import type { Schemas } from '../../api/client';
-import { get, type Answer, type GetPath, type Params } from '../../api/useGet';
-import { usePoll, type Polled } from '../../api/usePoll';
 import { path } from '../../app/paths';
 import type { BarPart } from '../../components';
 import { formatCount } from '../../text/format';
@@ -76,21 +74,6 @@ export function describeCounts(counts: StepCounts): string {
   const some = counts[state] ?? 0;
   if (all === 1) return state;
   return some === all || all >= 1000 ? `${formatCount(some)} ${state}` : `${some} of ${all} ${state}`;
-}
-
-/** Polls a part of a run while the run lives. After its end it loads once, and again when the run is retried. */
-export function useRunPart<P extends GetPath>(
-  run: Run,
-  route: P,
-  params: Params<P>,
-  enabled = true,
-): Polled<Answer<P>> {
-  const key = JSON.stringify([route, params, run.state, run.since]);
-  return usePoll(key, (signal) => get(route, params, signal), {
-    until: () => hasEnded(run.state),
-    keepPrevious: true,
-    enabled,
-  });
 }
 
 /** Checks the text of a form's field. The text itself is sent, so that large numbers keep their digits. */

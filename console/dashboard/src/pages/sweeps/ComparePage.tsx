@@ -1,4 +1,5 @@
 import type { Schemas } from '../../api/client';
+import { concernsRun } from '../../api/runFeed';
 import { get } from '../../api/useGet';
 import { usePoll } from '../../api/usePoll';
 import { Link, path, useQueryParam } from '../../app/router';
@@ -29,6 +30,7 @@ export function ComparePage() {
   const ids = [...new Set(text.split(',').filter(Boolean))].slice(0, MOST_COMPARED);
   const all = usePoll(`compare ${text}`, (signal) => Promise.all(ids.map((id) => load(id, signal))), {
     everyMillis: 5000,
+    follows: (changes) => ids.some((id) => concernsRun(changes, id)),
   });
   return (
     <Page title="Compare" parents={[{ label: 'Sweeps', to: '/sweeps' }]}>

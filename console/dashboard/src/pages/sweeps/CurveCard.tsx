@@ -25,17 +25,16 @@ function kindOf(status: Schemas['TrialStatus']) {
 interface CurveCardProps {
   sweep: Schemas['Sweep'];
   filters: TrialFilters;
-  everyMillis: number;
   onPick: (trial: string) => void;
 }
 
 /** The learning curves of the best and the running trials of the selection. */
-export function CurveCard({ sweep, filters, everyMillis, onPick }: CurveCardProps) {
+export function CurveCard({ sweep, filters, onPick }: CurveCardProps) {
   const [metric, setMetric] = useQueryParam('metric', sweep.objective);
   const polled = useGet(
     '/api/v1/sweeps/{id}/curves',
     { path: { id: sweep.id }, query: { metric, ...filters } },
-    { everyMillis, keepPrevious: true },
+    { keepPrevious: true },
   );
   const { data } = polled;
   const best = sweep.best?.id;

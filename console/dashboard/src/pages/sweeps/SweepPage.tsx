@@ -9,7 +9,7 @@ import { RunFrame } from '../runs/RunFrame';
 import { CurveCard } from './CurveCard';
 import { ImportanceCard } from './ImportanceCard';
 import { ParameterCard } from './ParameterCard';
-import { OptionCard, RunNote, usePace } from './recordedRun';
+import { OptionCard, RunNote } from './recordedRun';
 import { TrialDialog, TrialTable, type TrialFilters } from './TrialTable';
 import { useWhere } from './useWhere';
 import { formatValue } from './values';
@@ -39,17 +39,16 @@ export function SweepPage({ id }: { id: string }) {
 }
 
 function LoadedSweep({ run }: { run: Run }) {
-  const everyMillis = usePace(run);
-  const sweep = useGet('/api/v1/sweeps/{id}', { path: { id: run.id } }, { everyMillis });
+  const sweep = useGet('/api/v1/sweeps/{id}', { path: { id: run.id } });
   return (
     <>
       <RunNote run={run} />
-      <Loaded of={sweep}>{(data) => <SweepParts sweep={data} everyMillis={everyMillis} />}</Loaded>
+      <Loaded of={sweep}>{(data) => <SweepParts sweep={data} />}</Loaded>
     </>
   );
 }
 
-function SweepParts({ sweep, everyMillis }: { sweep: Schemas['Sweep']; everyMillis: number }) {
+function SweepParts({ sweep }: { sweep: Schemas['Sweep'] }) {
   const where = useWhere();
   const [status] = useQueryParam('status');
   const [text] = useQueryParam('text');
@@ -60,7 +59,7 @@ function SweepParts({ sweep, everyMillis }: { sweep: Schemas['Sweep']; everyMill
     text: text || undefined,
   };
   const { id, best, firstFailure } = sweep;
-  const slowly = Math.max(everyMillis, sweep.endedTrials > 500 ? 8000 : 3000);
+  const slowly = sweep.endedTrials > 500 ? 8000 : 3000;
   return (
     <>
       {firstFailure && (
@@ -98,11 +97,11 @@ function SweepParts({ sweep, everyMillis }: { sweep: Schemas['Sweep']; everyMill
         </Stat>
       </Stats>
       <div className="main-and-side">
-        <CurveCard sweep={sweep} filters={filters} everyMillis={everyMillis} onPick={openTrial} />
+        <CurveCard sweep={sweep} filters={filters} onPick={openTrial} />
         <ImportanceCard sweep={sweep} everyMillis={slowly} />
       </div>
       <ParameterCard id={id} everyMillis={slowly} where={where} />
-      <TrialTable sweep={sweep} filters={filters} everyMillis={everyMillis} onPick={openTrial} />
+      <TrialTable sweep={sweep} filters={filters} onPick={openTrial} />
       <OptionCard of={sweep} />
       {trial && (
         <TrialDialog sweep={sweep} trial={trial} onClose={() => setQuery({ trial: undefined, find: undefined })} />

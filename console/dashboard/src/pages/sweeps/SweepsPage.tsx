@@ -43,7 +43,7 @@ export function SweepsPage() {
           },
           { header: 'Best', wideOnly: true, cell: ({ metrics }) => formatLine(metrics) || undefined },
           { header: 'Started', wideOnly: true, cell: ({ run }) => <Ago time={run.startedAt} /> },
-          { header: 'Time', numeric: true, wideOnly: true, cell: ({ run }) => <RunTime run={run} /> },
+          { header: 'Time', numeric: true, wideOnly: true, cell: ({ run }) => <RunTime of={run} /> },
           {
             header: 'Compare',
             numeric: true,

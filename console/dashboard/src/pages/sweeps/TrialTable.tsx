@@ -82,11 +82,10 @@ function columnsOf(sweep: Schemas['Sweep']): Column<Trial>[] {
 interface TrialTableProps {
   sweep: Schemas['Sweep'];
   filters: TrialFilters;
-  everyMillis: number;
   onPick: (trial: string) => void;
 }
 
-export function TrialTable({ sweep, filters, everyMillis, onPick }: TrialTableProps) {
+export function TrialTable({ sweep, filters, onPick }: TrialTableProps) {
   const [sort, setSort] = useQueryParam('sort');
   return (
     <PagedTable
@@ -108,7 +107,6 @@ export function TrialTable({ sweep, filters, everyMillis, onPick }: TrialTablePr
       rowKey={(trial) => trial.id}
       onRowClick={(trial) => onPick(trial.id)}
       pageSize={15}
-      everyMillis={everyMillis}
       empty={
         <Empty title={filters.where.length > 0 ? 'No trial is in the selected ranges' : 'No trial has started yet'} />
       }

@@ -1,6 +1,6 @@
 // Parts that the pages of sweeps and of training runs share.
-import { Card, Facts, Notice, useNow } from '../../components';
-import { formatWord, toMillis } from '../../text/format';
+import { Card, Facts, Notice } from '../../components';
+import { formatWord } from '../../text/format';
 import { RUN_STATES, type Run } from '../runs/run';
 import { formatValue, type NamedValues } from './values';
 import { Link, path } from '../../app/router';
@@ -9,13 +9,6 @@ export const listFilters = [
   { name: 'text' as const, label: 'Search by name' },
   { name: 'state' as const, label: 'State', choices: RUN_STATES },
 ];
-
-/** The pause between polls of a run's progress. The last progress may be written just after the run's end. */
-export function usePace(run: Run): number {
-  const now = useNow();
-  const isQuiet = run.state !== 'running' && run.state !== 'cancelling' && now - toMillis(run.since) > 10_000;
-  return isQuiet ? 60_000 : 2000;
-}
 
 /** Why the run has failed or does not move. */
 export function RunNote({ run: { state, note } }: { run: Run }) {

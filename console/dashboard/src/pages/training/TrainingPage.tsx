@@ -6,7 +6,7 @@ import { FailureText } from '../runs/Notices';
 import type { Run } from '../runs/run';
 import { RunFrame } from '../runs/RunFrame';
 import { needsLogScale } from '../sweeps/axes';
-import { OptionCard, RunNote, usePace } from '../sweeps/recordedRun';
+import { OptionCard, RunNote } from '../sweeps/recordedRun';
 import { ScaleButton, useScale } from '../sweeps/scale';
 import { formatValue } from '../sweeps/values';
 import { RankCard, stepMillis } from './RankCard';
@@ -23,8 +23,7 @@ export function TrainingPage({ id }: { id: string }) {
 
 function LoadedTraining({ run }: { run: Run }) {
   const { id } = run;
-  const everyMillis = usePace(run);
-  const training = useGet('/api/v1/training/{id}', { path: { id } }, { everyMillis });
+  const training = useGet('/api/v1/training/{id}', { path: { id } });
   return (
     <>
       <RunNote run={run} />
@@ -32,7 +31,7 @@ function LoadedTraining({ run }: { run: Run }) {
         {(data) => (
           <>
             <Summary training={data} />
-            <MetricCards id={id} everyMillis={everyMillis} />
+            <MetricCards id={id} />
             <RankCard ranks={data.ranks} />
             <div className="columns">
               <AttemptCard attempts={data.attempts} />
@@ -94,8 +93,8 @@ function countsSteps({ steps, values }: Schemas['Curve']): boolean {
   return values.length > 2 && offsets.size === 1 && (offsets.has(0) || offsets.has(-1));
 }
 
-function MetricCards({ id, everyMillis }: { id: string; everyMillis: number }) {
-  const curves = useGet('/api/v1/training/{id}/curves', { path: { id }, query: { points: 600 } }, { everyMillis });
+function MetricCards({ id }: { id: string }) {
+  const curves = useGet('/api/v1/training/{id}/curves', { path: { id }, query: { points: 600 } });
   return (
     <Loaded of={curves}>
       {(data) => (

@@ -27,7 +27,7 @@ export function TrainingRunsPage() {
             cell: ({ metrics }) => formatLine(metrics) || undefined,
           },
           { header: 'Started', wideOnly: true, cell: ({ run }) => <Ago time={run.startedAt} /> },
-          { header: 'Time', numeric: true, wideOnly: true, cell: ({ run }) => <RunTime run={run} /> },
+          { header: 'Time', numeric: true, wideOnly: true, cell: ({ run }) => <RunTime of={run} /> },
         ]}
         empty={
           <Empty title="No training runs" command="mobula demo">

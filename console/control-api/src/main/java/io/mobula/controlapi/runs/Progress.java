@@ -28,7 +28,8 @@ record Progress(
         List<OfName> names,
         int nameCount,
         List<Wait> waits,
-        Optional<FailureJson> firstFailure) {
+        Optional<FailureJson> firstFailure,
+        boolean provisional) {
     private static final int MOST_NAMES = 1_000;
     private static final int MOST_WAITS = 100;
     /** A body is announced when it has run for about 300 ms, so a step that is queued for less than this may be running. */
@@ -93,8 +94,19 @@ record Progress(
                         times.getOrDefault(entry.getKey(), new Times()),
                         nowMillis))
                 .toList();
+        boolean provisional = run.rows().stream().anyMatch(row -> isJustQueued(row.view(), nowMillis));
         return new Progress(
-                sum(states), Texts.byWord(states), names, byName.size(), waits(run, nowMillis), firstFailure);
+                sum(states),
+                Texts.byWord(states),
+                names,
+                byName.size(),
+                waits(run, nowMillis),
+                firstFailure,
+                provisional);
+    }
+
+    private static boolean isJustQueued(StepView step, long nowMillis) {
+        return step.state() == State.QUEUED && nowMillis - step.sinceMillis() < SURELY_QUEUED_MILLIS;
     }
 
     static Optional<Row> firstFailed(StepSnapshot run) {
@@ -167,7 +179,7 @@ record Progress(
         var waits = new LinkedHashMap<List<String>, Wait>();
         for (Row row : run.rows()) {
             StepView step = row.view();
-            boolean isQueued = step.state() == State.QUEUED && nowMillis - step.sinceMillis() >= SURELY_QUEUED_MILLIS;
+            boolean isQueued = step.state() == State.QUEUED && !isJustQueued(step, nowMillis);
             if (!isQueued && step.state() != State.WAITING && step.state() != State.RETRYING) continue;
             Wait wait = wait(row);
             waits.merge(List.of(wait.awaited(), wait.name()), wait, Wait::and);

@@ -1,24 +1,23 @@
 package io.mobula.controlapi.runs;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.log.RunFeed;
+import io.mobula.run.log.Streams;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 
 /** Answers one request for the feed of run events. */
-record RunEvents(RunFeed feed) {
+record RunEvents(RunReader reader, RunFeed feed) {
     private static final int MAX_EVENTS = 1_000;
-    /** The pause between two reads, while only runs of other workflows change. */
-    private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private static final long NO_JOURNAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    RunEvents(RunReader reader) {
+        this(reader, new RunFeed(reader.client().storage().journal()));
+    }
 
     record EventJson(String run, String workflow, String state, Instant since, boolean deleted) {
         static EventJson of(RunFeed.Event event) {
@@ -46,16 +45,8 @@ record RunEvents(RunFeed feed) {
             long leftNanos = endNanos - System.nanoTime();
             if (!part.events().isEmpty() || part.gap() || leftNanos <= 0) return part;
             cursor = part.next();
-            // A watch would make a cluster that has no journal create one (JRN-7).
-            if (cursor == Journal.ABSENT) TimeUnit.NANOSECONDS.sleep(Math.min(leftNanos, NO_JOURNAL_NANOS));
-            else awaitChange(cursor, leftNanos);
+            reader.awaitChange(cursor, List.of(Streams.RUN), List.of(), leftNanos);
         }
-    }
-
-    private void awaitChange(long cursor, long leftNanos) throws InterruptedException, ExecutionException {
-        var changed = feed.changed(cursor).copy().completeOnTimeout(null, leftNanos, TimeUnit.NANOSECONDS);
-        TimeUnit.NANOSECONDS.sleep(Math.min(leftNanos, BATCH_NANOS));
-        changed.get();
     }
 
     private Part read(long cursor, Optional<String> workflow) {

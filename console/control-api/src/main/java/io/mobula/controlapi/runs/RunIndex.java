@@ -46,6 +46,7 @@ final class RunIndex {
     private @Nullable List<Row> rows;
 
     private boolean isLoaded;
+    private long unreportedDeletions;
     private long cursor = Journal.ABSENT;
 
     RunIndex(Journal journal, int mostRuns) {
@@ -65,6 +66,10 @@ final class RunIndex {
     synchronized Map<State, Long> countEnds() {
         update();
         return new EnumMap<>(ends);
+    }
+
+    synchronized long unreportedDeletions() {
+        return unreportedDeletions;
     }
 
     private void update() {
@@ -98,6 +103,7 @@ final class RunIndex {
         var deleted = new HashSet<>(byId.keySet());
         feed.journal().monotonic().forEach(Streams.RUN.of(), stream -> deleted.remove(Streams.lastPart(stream)));
         deleted.forEach(this::remove);
+        unreportedDeletions += deleted.size();
     }
 
     /** Shortens the note, and lets all runs share the names of their workflows and programs. */

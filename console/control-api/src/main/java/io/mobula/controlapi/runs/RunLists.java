@@ -169,7 +169,7 @@ final class RunLists {
         return all;
     }
 
-    private RunView view(RunSummary run) {
+    RunView view(RunSummary run) {
         if (run.state().hasEnded()) return new RunView(run, false);
         String owner = AttachedRuns.parent(run)
                 .map(parent -> parent + " " + run.state())
@@ -213,7 +213,7 @@ final class RunLists {
     }
 
     /** A workflow may itself be called {@code train.model}, so the name alone does not decide. */
-    private static String kind(RunSummary run) {
+    static String kind(RunSummary run) {
         String name = run.identity().workflow();
         boolean isSweep = name.startsWith("sweep.");
         if (!isSweep && !name.startsWith("train.")) return "workflow";

@@ -13,7 +13,6 @@ import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RolloutNames;
 import io.mobula.run.log.RunCopy;
-import io.mobula.run.log.RunFeed;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.WorkflowException;
 import java.util.HashMap;
@@ -37,10 +36,8 @@ public final class RunOperations implements Operations {
         var all = new HashMap<String, Handler>();
         all.put("listRuns", request -> Reply.json(new RunLists(reader()).list(request)));
         all.put("countRuns", request -> Reply.json(new RunLists(reader()).counts(request)));
-        all.put(
-                "listRunEvents",
-                request -> Reply.json(
-                        new RunEvents(new RunFeed(reader().client().storage().journal())).read(request)));
+        all.put("listRunEvents", request -> Reply.json(new RunEvents(reader()).read(request)));
+        all.put("listRunChanges", request -> Reply.json(new RunChanges(reader()).read(request)));
         all.put("getRun", request -> Reply.json(new RunLists(reader()).details(request.path("id"))));
         all.put("getRunProgress", request -> Reply.json(steps(request).progress()));
         all.put("listSteps", request -> Reply.json(steps(request).list(request)));
@@ -127,10 +124,13 @@ public final class RunOperations implements Operations {
 
     private RunReader reader() {
         Mobula session = backend.session();
+        RunReader current;
         synchronized (this) {
             if (reader == null || !reader.isOf(session)) reader = new RunReader(session);
-            return reader;
+            current = reader;
         }
+        current.watchLostRuns();
+        return current;
     }
 
     private StepLists steps(ApiRequest request) {

@@ -1,12 +1,14 @@
 package io.mobula.controlapi.runs;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.run.LostRuns;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunEvent;
+import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
@@ -15,10 +17,14 @@ import io.mobula.workflow.Run;
 import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 
 /** Reads the runs of one session, and holds their indexes. Thread safety: any thread. */
 final class RunReader {
@@ -26,6 +32,11 @@ final class RunReader {
     private static final int MOST_INDEXED_RUNS = 1_000;
 
     private static final int MOST_INDEXED_STEPS = 250_000;
+
+    /** The shortest wait for a change, so that changes which concern no follower cost few reads. */
+    private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final long NO_JOURNAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Mobula session;
     private final Workflows workflows;
@@ -35,13 +46,45 @@ final class RunReader {
     /** Guarded by itself. */
     private final LinkedHashMap<String, RunSteps> steps = new LinkedHashMap<>(16, 0.75f, true);
 
+    private final ProgressVersions progressVersions = new ProgressVersions();
+    private volatile boolean watchesLostRuns;
+
     RunReader(Mobula session) {
         this.session = session;
         this.workflows = Workflows.on(session);
         this.client = RunClient.of(session);
         this.store = new RunStore(client.storage().journal().monotonic());
         this.index = new RunIndex(client.storage().journal(), RunIndex.MOST_RUNS);
+    }
+
+    /** Begins to end lost runs, once there is a journal. */
+    void watchLostRuns() {
+        if (watchesLostRuns || isWithoutJournal(new RunFeed(store.journal()).present())) return;
         LostRuns.watch(client.storage());
+        watchesLostRuns = true;
+    }
+
+    /** A cluster has no journal before its first write. A watch would create one, which a viewer must not (JRN-7). */
+    private boolean isWithoutJournal(long cursor) {
+        return cursor == Journal.ABSENT && !client.storage().isEmbedded();
+    }
+
+    /**
+     * Blocks until a transaction after the cursor has changed one of the folders, or one of the programs has ended. It
+     * may return earlier.
+     */
+    void awaitChange(long cursor, List<Streams> folders, Collection<String> programs, long limitNanos)
+            throws InterruptedException, ExecutionException {
+        if (isWithoutJournal(cursor)) {
+            TimeUnit.NANOSECONDS.sleep(Math.min(limitNanos, NO_JOURNAL_NANOS));
+            return;
+        }
+        var events = new ArrayList<CompletableFuture<Void>>();
+        events.add(new CompletableFuture<Void>().completeOnTimeout(null, limitNanos, TimeUnit.NANOSECONDS));
+        for (Streams folder : folders) events.add(store.journal().changedIn(folder.of(), cursor));
+        for (String program : programs) events.add(client.storage().whenEnded(program));
+        TimeUnit.NANOSECONDS.sleep(Math.min(limitNanos, BATCH_NANOS));
+        CompletableFuture.anyOf(events.toArray(CompletableFuture<?>[]::new)).get();
     }
 
     boolean isOf(Mobula other) {
@@ -63,6 +106,15 @@ final class RunReader {
 
     Map<RunSummary.State, Long> countEnds() {
         return index.countEnds();
+    }
+
+    /** The number of runs that were deleted without an entry in the feed, as far as {@link #all} has noticed. */
+    long unreportedDeletions() {
+        return index.unreportedDeletions();
+    }
+
+    ProgressVersions progressVersions() {
+        return progressVersions;
     }
 
     RunView run(String id) {

@@ -29,15 +29,19 @@ final class Timeline {
             Instant startedAt,
             long lengthMillis,
             List<TimeAxis.Break> breaks,
+            Optional<String> ongoing,
             List<Row> items,
             long total,
             Optional<String> nextCursor) {}
 
     record Row(String title, int steps, Optional<List<Span>> spans, Optional<Map<String, Object>> load) {}
 
-    record Span(String phase, long fromMillis, long toMillis, long durationMillis, boolean failed) {}
+    record Span(String phase, long fromMillis, long toMillis, long durationMillis, boolean failed, boolean open) {}
 
     private final int retry;
+    /** Whether the axis ends at the present time. */
+    private final boolean isLive;
+
     private final List<IndexedStep> steps = new ArrayList<>();
     private final TimeAxis axis;
     private long fromMillis = Long.MAX_VALUE;
@@ -51,9 +55,11 @@ final class Timeline {
                 .forEach(this::add);
         run.rows().forEach(row -> add(row.step()));
         if (retry < run.facts().generation()) steps.sort(Comparator.comparingLong(this::firstMillis));
-        if (retry == run.facts().generation() && !run.facts().run().isOrphaned())
-            toMillis = Math.max(
-                    toMillis, run.summary().state().hasEnded() ? run.summary().changedMillis() : nowMillis);
+        boolean isLatest =
+                retry == run.facts().generation() && !run.facts().run().isOrphaned();
+        isLive = isLatest && !run.summary().state().hasEnded();
+        if (isLatest)
+            toMillis = Math.max(toMillis, isLive ? nowMillis : run.summary().changedMillis());
         if (steps.isEmpty()) {
             fromMillis = run.summary().identity().startedMillis();
             toMillis = fromMillis;
@@ -84,9 +90,19 @@ final class Timeline {
                 Instant.ofEpochMilli(timeline.fromMillis),
                 timeline.lengthMillis(),
                 timeline.axis.breaks(),
+                timeline.ongoing(),
                 page.items(),
                 page.total(),
                 page.nextCursor());
+    }
+
+    /** The kind of work with which the axis grows. */
+    private Optional<String> ongoing() {
+        if (!isLive || steps.isEmpty()) return Optional.empty();
+        boolean hasTask = steps.stream()
+                .anyMatch(step -> step.history().kind().runsOnHost()
+                        && !step.attempts().getLast().hasEnded());
+        return Optional.of(hasTask ? "tasks" : "waits");
     }
 
     private void add(IndexedStep step) {
@@ -158,7 +174,7 @@ final class Timeline {
         boolean awaitsRetry = step.history().last() instanceof RunEvent.Failed
                 && !step.history().hasEnded();
         if (awaitsRetry && step.history().began().generation() == retry)
-            spans.add(span("waiting", lastEnd, toMillis, false));
+            spans.add(span("waiting", lastEnd, IndexedStep.NEVER, false));
         return spans;
     }
 
@@ -166,13 +182,20 @@ final class Timeline {
     private Span span(String phase, long beginMillis, long endMillis, boolean failed) {
         long from = Math.clamp(beginMillis, fromMillis, toMillis);
         long to = Math.clamp(endMillis, from, toMillis);
-        return new Span(phase, axis.position(from), axis.position(to), to - from, failed);
+        return new Span(
+                phase,
+                axis.position(from),
+                axis.position(to),
+                to - from,
+                failed,
+                isLive && endMillis == IndexedStep.NEVER);
     }
 
     private Row load(List<IndexedStep> alike) {
         var phases = new HashMap<String, double[]>();
         for (String phase : List.of("queued", "running", "brief", "waiting")) phases.put(phase, new double[PARTS]);
         int[] failed = new int[PARTS];
+        var open = new HashMap<String, Integer>();
         double partMillis = (double) lengthMillis() / PARTS;
         for (IndexedStep step : alike)
             for (Span span : spans(step)) {
@@ -181,9 +204,10 @@ final class Timeline {
                 double[] parts = phases.get(span.phase());
                 for (int part = (int) from; part < Math.min(to, PARTS); part++)
                     parts[part] += Math.min(to, part + 1) - Math.max(from, part);
+                if (span.open()) open.merge(span.phase(), 1, Integer::sum);
                 if (span.failed()) failed[Math.min((int) to, PARTS - 1)]++;
             }
-        var load = new HashMap<String, Object>(Map.of("failed", failed));
+        var load = new HashMap<String, Object>(Map.of("failed", failed, "open", open));
         phases.forEach((phase, parts) -> load.put(
                 phase,
                 Arrays.stream(parts)

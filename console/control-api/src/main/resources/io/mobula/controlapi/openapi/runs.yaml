@@ -80,6 +80,28 @@ paths:
         "200":
           description: The next events, the oldest first.
           content: { application/json: { schema: { $ref: "#/components/schemas/RunEvents" } } }
+  /api/v1/run-changes:
+    get:
+      operationId: listRunChanges
+      tags: [runs]
+      summary: Wait until an answer about runs, sweeps or training runs is outdated
+      description: >-
+        Follows the feed of run events, and the logs of steps, trials and training steps. It says only which runs have changed,
+        so that a view can load them again.
+      x-role: viewer
+      parameters:
+        - name: after
+          in: query
+          description: The `next` of the previous answer. Without it, the answer comes at once and has `all`.
+          schema: { type: string, pattern: "^[0-9]{1,18}-[0-9a-f]{1,16}$" }
+        - name: waitMillis
+          in: query
+          description: How long to wait if nothing has changed.
+          schema: { type: integer, minimum: 0, maximum: 30000, default: 0 }
+      responses:
+        "200":
+          description: The changes since the previous answer.
+          content: { application/json: { schema: { $ref: "#/components/schemas/RunChanges" } } }
   /api/v1/runs/{id}:
     get:
       operationId: getRun
@@ -520,6 +542,31 @@ components:
         next: { type: integer, format: int64 }
         more: { type: boolean, description: Whether further events can be read at once. }
         gap: { type: boolean, description: "Whether `after` is older than the feed. Old ends of runs that were retried or deleted since are then missing." }
+    RunChanges:
+      type: object
+      required: [all, runs, progress, next]
+      properties:
+        all:
+          type: boolean
+          description: >-
+            Whether any answer may be outdated; the lists are then empty. It is set for more than 1,000 changes, for a change of
+            the registered workflows, and when runs have stopped without an event, for example with their embedded program.
+        runs:
+          type: array
+          description: The runs that have started, changed their state or were deleted.
+          items:
+            type: object
+            required: [id, kind, workflow]
+            properties:
+              id: { type: string }
+              kind: { $ref: "#/components/schemas/RunKind" }
+              workflow: { type: string }
+              parent: { type: string }
+        progress:
+          type: array
+          description: The ids of the runs with news of steps, output, trials or metrics.
+          items: { type: string }
+        next: { type: string }
     RunDetails:
       type: object
       required: [run, retries, actions]
@@ -610,7 +657,7 @@ components:
       additionalProperties: { type: integer }
     RunProgress:
       type: object
-      required: [steps, states, names, nameCount, waits]
+      required: [steps, states, names, nameCount, waits, provisional]
       properties:
         steps: { type: integer, description: The number of steps that have begun. }
         states: { $ref: "#/components/schemas/StepCounts" }
@@ -626,6 +673,7 @@ components:
         firstFailure:
           description: The step that failed first and has no further attempt.
           $ref: "#/components/schemas/RunFailure"
+        provisional: { type: boolean, description: "Whether a step was queued within the last second. It joins `waits` after that time, without a change of the run." }
     StepNameProgress:
       type: object
       required: [name, states, expected]
@@ -666,6 +714,10 @@ components:
               fromMillis: { type: integer, format: int64 }
               toMillis: { type: integer, format: int64 }
               durationMillis: { type: integer, format: int64 }
+        ongoing:
+          type: string
+          description: Present if the axis ends at the present time. With `waits`, no task is queued or running.
+          enum: [tasks, waits]
         items: { type: array, items: { $ref: "#/components/schemas/TimelineRow" } }
         total: { $ref: "common.yaml#/components/schemas/Total" }
         nextCursor: { $ref: "common.yaml#/components/schemas/NextCursor" }
@@ -680,7 +732,7 @@ components:
           type: array
           items:
             type: object
-            required: [phase, fromMillis, toMillis, durationMillis, failed]
+            required: [phase, fromMillis, toMillis, durationMillis, failed, open]
             properties:
               phase:
                 type: string
@@ -690,16 +742,18 @@ components:
               toMillis: { type: integer, format: int64 }
               durationMillis: { type: integer, format: int64 }
               failed: { type: boolean, description: Whether the attempt failed at the end of this span. }
+              open: { type: boolean, description: Whether the span is still growing. }
         load:
           type: object
           description: For each of 120 equal parts of the axis, the mean number of steps in a phase and the number of failed attempts.
-          required: [queued, running, brief, waiting, failed]
+          required: [queued, running, brief, waiting, failed, open]
           properties:
             queued: { type: array, items: { type: number } }
             running: { type: array, items: { type: number } }
             brief: { type: array, items: { type: number } }
             waiting: { type: array, items: { type: number } }
             failed: { type: array, items: { type: integer } }
+            open: { type: object, additionalProperties: { type: integer }, description: "For each phase, the number of steps that are in it now." }
     RunGraph:
       type: object
       required: [nodeCount, plainCode, width, height, nodes, edges]

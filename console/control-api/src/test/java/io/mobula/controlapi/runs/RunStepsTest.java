@@ -155,6 +155,30 @@ class RunStepsTest {
     }
 
     @Test
+    void answersSayWhichOfTheirPartsChangeWithTime() {
+        write(began("a", 0, 1, 0), new RunEvent.Running("a", "n", 400), began("b", 0, 1, 500));
+        StepSnapshot run = steps.current(RUNNING);
+        assertEquals(
+                List.of(true, false),
+                List.of(
+                        Progress.of(run, Optional.empty(), 1_499).provisional(),
+                        Progress.of(run, Optional.empty(), 1_500).provisional()));
+        var paging = new Paging(9, Optional.empty());
+        Timeline.Json timeline = Timeline.of(run, 0, Optional.empty(), paging, 600);
+        assertEquals(Optional.of("tasks"), timeline.ongoing());
+        assertEquals(
+                List.of(false, true),
+                timeline.items().getFirst().spans().orElseThrow().stream()
+                        .map(Timeline.Span::open)
+                        .toList());
+        write(succeeded("a", 700), failed("b", OptionalLong.of(9_000), 700));
+        assertEquals(
+                Optional.of("waits"),
+                Timeline.of(steps.current(RUNNING), 0, Optional.empty(), paging, 800)
+                        .ongoing());
+    }
+
+    @Test
     void aboveTheLimitEndedStepsAreOnlyCounted() {
         write(began("open", 0, 1, 0));
         writeItems(50);
