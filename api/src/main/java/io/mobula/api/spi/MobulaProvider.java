@@ -7,6 +7,8 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.StreamBuffer;
 import io.mobula.api.TaskContext;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +68,16 @@ public interface MobulaProvider {
      */
     default Object jobOf(ActorHandle<?> handle) {
         return this;
+    }
+
+    /**
+     * Like {@link ObjectRef#toCompletableFuture}, but the executor completes the future if the value needs no fetching.
+     * That spares the caller a change of threads.
+     *
+     * @param executor must hand the work to another thread without blocking
+     */
+    default <T extends @Nullable Object> CompletableFuture<T> future(ObjectRef<T> ref, Executor executor) {
+        return ref.toCompletableFuture();
     }
 
     /** Lends the CPUs of the task on this thread, if there is one, to other tasks until the returned action is run. */

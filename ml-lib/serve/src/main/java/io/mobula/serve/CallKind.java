@@ -7,12 +7,14 @@ import io.mobula.api.ObjectStream;
 import io.mobula.api.StreamBuffer;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.Providers;
 import io.mobula.serve.Batches.Repeat;
 import io.mobula.serve.routing.StreamRelay;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of calls to a replica. Each kind builds the call from the requests of a {@link io.mobula.serve.core.BatchGroup}, and splits its result into their answers. Requests of equal kinds may share a call. */
@@ -34,15 +36,20 @@ sealed interface CallKind {
         static Sent of(ObjectRef<?> call) {
             return new Sent(call.toCompletableFuture(), call::cancel);
         }
+
+        static Sent of(ObjectRef<?> call, HttpBody first) {
+            return new Sent(Providers.get().future(call, first.writer()), call::cancel);
+        }
     }
 
     /**
      * The body of an HTTP request.
      *
      * @param headerBytes the length of the JSON at the start of an inference request; for other requests the length of the body
+     * @param writer see {@link io.mobula.serve.http.Exchange#writer}
      */
     @SuppressWarnings("ArrayRecordComponent") // bytes are handed over, never compared
-    record HttpBody(int headerBytes, byte[] bytes) {}
+    record HttpBody(int headerBytes, byte[] bytes, Executor writer) {}
 
     /** A call with a single HTTP request. */
     record SingleHttp(String path) implements CallKind {
@@ -52,7 +59,7 @@ sealed interface CallKind {
             String route = path;
             int headerBytes = body.headerBytes();
             byte[] bytes = body.bytes();
-            return Sent.of(replica.call(r -> r.serve(route, headerBytes, bytes)));
+            return Sent.of(replica.call(r -> r.serve(route, headerBytes, bytes)), body);
         }
     }
 
@@ -82,7 +89,7 @@ sealed interface CallKind {
             Repeat allowed = repeat;
             var bodies = new ArrayList<byte[]>(items.size());
             for (Object item : items) bodies.add(((HttpBody) item).bytes());
-            return Sent.of(replica.call(r -> r.serveBatch(route, bodies, allowed)));
+            return Sent.of(replica.call(r -> r.serveBatch(route, bodies, allowed)), (HttpBody) items.getFirst());
         }
 
         @Override

@@ -55,7 +55,7 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
 
     @Override
     public void infer(int headerBytes, Demands demands, Request request, Exchange exchange) {
-        send(INFER, new CallKind.HttpBody(headerBytes, request.body()), demands, request, exchange);
+        send(INFER, new CallKind.HttpBody(headerBytes, request.body(), exchange.writer()), demands, request, exchange);
     }
 
     @Override
@@ -83,7 +83,8 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
         BatchGroup group = route.batched()
                 ? deployment.batched(new CallKind.BatchedHttp(path, deployment.repeat()))
                 : BatchGroup.single(new CallKind.SingleHttp(path));
-        send(group, new CallKind.HttpBody(request.body().length, request.body()), Demands.NONE, request, exchange);
+        var body = new CallKind.HttpBody(request.body().length, request.body(), exchange.writer());
+        send(group, body, Demands.NONE, request, exchange);
     }
 
     private void send(BatchGroup group, Object item, Demands demands, Request http, Exchange exchange) {

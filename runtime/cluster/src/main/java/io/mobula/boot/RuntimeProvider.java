@@ -16,11 +16,14 @@ import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
 import io.mobula.driver.ConnectTarget;
 import io.mobula.session.BlockingWaits;
+import io.mobula.session.CellRef;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.SessionBound;
 import io.mobula.session.host.Sessions;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,6 +101,11 @@ public final class RuntimeProvider implements MobulaProvider {
     @Override
     public Object jobOf(ActorHandle<?> handle) {
         return handle instanceof SessionBound bound ? bound.runtime() : this;
+    }
+
+    @Override
+    public <T extends @Nullable Object> CompletableFuture<T> future(ObjectRef<T> ref, Executor executor) {
+        return ref instanceof CellRef<T> own ? own.future(executor) : ref.toCompletableFuture();
     }
 
     @Override

@@ -25,8 +25,10 @@ import java.io.Serializable;
 import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -205,16 +207,30 @@ public final class CellRef<T extends @Nullable Object>
     /** Completes the future on a thread of the common pool: user code must never run on a thread of the core. */
     @Override
     public CompletableFuture<T> toCompletableFuture() {
+        return future(ForkJoinPool.commonPool());
+    }
+
+    /** Implements {@link io.mobula.api.spi.MobulaProvider#future}. If the executor has ended, the common pool takes its place. */
+    public CompletableFuture<T> future(Executor forInline) {
         var future = new CompletableFuture<T>();
         session.runtime().process().requestOutcome(cell);
-        cell.onEnd(outcome -> ForkJoinPool.commonPool().execute(() -> {
+        cell.onEnd(outcome -> {
+            Runnable completion = () -> complete(future, outcome);
             try {
-                future.complete(value(outcome));
-            } catch (Throwable failure) {
-                future.completeExceptionally(failure);
+                (outcome instanceof Outcome.Inline ? forInline : ForkJoinPool.commonPool()).execute(completion);
+            } catch (RejectedExecutionException ended) {
+                ForkJoinPool.commonPool().execute(completion);
             }
-        }));
+        });
         return future;
+    }
+
+    private void complete(CompletableFuture<T> future, Outcome outcome) {
+        try {
+            future.complete(value(outcome));
+        } catch (Throwable failure) {
+            future.completeExceptionally(failure);
+        }
     }
 
     @Override

@@ -72,7 +72,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.shared = shared;
     }
 
-    private ChannelHandlerContext context() {
+    ChannelHandlerContext context() {
         return Objects.requireNonNull(context);
     }
 

@@ -1,9 +1,17 @@
 package io.mobula.serve.http;
 
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+
 /** Sends the answer to one request. */
 public interface Exchange {
     /** Answers the request, from any thread. Has no effect if it is already answered or the client has disconnected. */
     void answer(Answer answer);
+
+    /** The executor on which {@link #answer} needs no change of threads. Its tasks must not block. */
+    default Executor writer() {
+        return ForkJoinPool.commonPool();
+    }
 
     /** Begins an answer with status 200 whose body follows in parts, from any thread. */
     Chunks stream(String contentType);

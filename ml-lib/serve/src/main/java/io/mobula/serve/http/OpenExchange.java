@@ -1,5 +1,6 @@
 package io.mobula.serve.http;
 
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a request whose answer has not been written yet. */
@@ -40,6 +41,11 @@ final class OpenExchange implements Exchange {
         }
         ended();
         connection.answered(this);
+    }
+
+    @Override
+    public Executor writer() {
+        return connection.context().executor();
     }
 
     @Override
