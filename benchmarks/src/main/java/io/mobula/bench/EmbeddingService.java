@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ final class EmbeddingService {
 
     /** A model's requests take longer than a microbenchmark's, so warm-up and repeats last this many times as long. */
     private static final int TIME_FACTOR = 2;
+
+    /** The example removes its deployment at a signal only once it is in {@code await()}. Otherwise that deployment would answer for the next start. */
+    private static final Duration UNTIL_AWAIT = Duration.ofSeconds(1);
 
     private static final long START_LIMIT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -113,6 +117,7 @@ final class EmbeddingService {
                     double seconds = firstAnswer(program, start);
                     program.lineWith("passages");
                     if (thenLoad) load();
+                    Thread.sleep(UNTIL_AWAIT);
                     return seconds;
                 } finally {
                     program.process().destroy();

@@ -17,7 +17,7 @@ import java.util.Optional;
  * }
  *
  * <p>Deployments run in detached actors of the namespace {@value #NAMESPACE}. {@link #close()} removes the deployments of this object. If {@link #keep()} was called, they keep serving after the program has ended, and another program
- * finds them with {@code Serve.on(mobula)}. If Ctrl-C or SIGTERM ends the program before {@link #keep()} or {@link #await()}, the deployments that this object has added are removed, and those that it has only updated stay.
+ * finds them with {@code Serve.on(mobula)}.
  *
  * <p>Delivery: if a replica is lost, its open requests go to other replicas. {@link Handle} describes the rules, which also hold for HTTP.
  *

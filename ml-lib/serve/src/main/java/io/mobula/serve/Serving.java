@@ -1,10 +1,12 @@
 package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
+import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorDiedException;
+import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.api.error.WaitInterruptedException;
@@ -15,7 +17,6 @@ import io.mobula.serve.http.HttpLimits;
 import io.mobula.serve.replica.ReplicaVariables;
 import io.mobula.serve.routing.ListenHosts;
 import io.mobula.serve.util.Arguments;
-import io.mobula.serve.util.Waits;
 import java.io.Serializable;
 import java.net.URI;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +52,6 @@ final class Serving implements Serve {
     private final Mobula namespace;
     private final ActorHandle<Controller> controller;
     private final String id = UUID.randomUUID().toString();
-    private final SignalGuard signals = new SignalGuard(this::removeAtSignal);
 
     /** Completes with false when {@link #close()} has finished. */
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -90,9 +91,7 @@ final class Serving implements Serve {
                 .maxRestarts(-1)
                 .detached()
                 .getOrStart(Controller.class, () -> new Controller(mobula));
-        var serving = new Serving(mobula, namespace, controller);
-        serving.signals.start(mobula, CLOSE_LIMIT);
-        return serving;
+        return new Serving(mobula, namespace, controller);
     }
 
     @Override
@@ -181,7 +180,6 @@ final class Serving implements Serve {
 
     <A> Handle<A> deploy(Facts facts, Blueprints blueprints, DeployLog progress) {
         progress.stage(() -> "storing its code, files and captured values on the nodes");
-        signals.deploys(facts.name(), this::status);
         ActorHandle<Starter> starter = starter(facts.name(), blueprints);
         long version;
         try {
@@ -257,7 +255,6 @@ final class Serving implements Serve {
         awaitGone(name);
         synchronized (lock) {
             deployed.remove(version);
-            if (!deployed.containsValue(name)) signals.removed(name);
         }
     }
 
@@ -292,7 +289,15 @@ final class Serving implements Serve {
 
     @Override
     public <A> Handle<A> handle(String name, Class<A> type) {
-        RoutedHandle.requireDeployed(status(), name, type);
+        ServeStatus.DeploymentStatus there = status().deployments().stream()
+                .filter(d -> d.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new ServeException(
+                        Code.DEPLOYMENT_UNKNOWN, "No deployment has the name " + name + ". Deploy it first.", null));
+        if (!there.type().equals(type.getName())) {
+            throw new IllegalArgumentException(
+                    "Deployment " + name + " is of class " + there.type() + ", not of " + type.getName());
+        }
         return new RoutedHandle<>(name, controller, mobula, Optional.empty());
     }
 
@@ -311,7 +316,6 @@ final class Serving implements Serve {
         synchronized (lock) {
             deployed.values().removeIf(name::equals);
         }
-        signals.removed(name);
         if (RetriedCalls.get(() -> controller.call(c -> c.remove(name)))) awaitGone(name);
     }
 
@@ -344,7 +348,6 @@ final class Serving implements Serve {
         Router router = Router.shared(controller);
         Duration limit = CLOSE_LIMIT.plus(router.view().table().longestTimeout());
         try (var _ = ShutdownTask.register("serve-close", limit, this::close)) {
-            signals.stop();
             boolean following = true;
             while (following && !ended.isDone()) {
                 Router.View view = router.view();
@@ -353,15 +356,27 @@ final class Serving implements Serve {
                             && Collections.disjoint(
                                     deployed.values(), view.deployments().keySet())) break;
                 }
-                following = Waits.until(router.reached(view.version() + 1).applyToEither(ended, more -> more));
+                following = waitFor(router.reached(view.version() + 1).applyToEither(ended, more -> more));
             }
             boolean closing;
             synchronized (lock) {
                 closing = closed;
             }
             // The caller may close the session next, which the other thread's close() still needs.
-            if (closing) Waits.until(ended);
+            if (closing) waitFor(ended);
             else if (!following) Serve.status(mobula); // throws if the session was lost
+        }
+    }
+
+    @CanIgnoreReturnValue
+    private static boolean waitFor(CompletableFuture<Boolean> event) {
+        try {
+            return event.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new WaitInterruptedException(ErrorCode.WAIT_INTERRUPTED, "Serve.await() was interrupted", e);
+        } catch (ExecutionException impossible) {
+            throw new IllegalStateException(impossible);
         }
     }
 
@@ -370,20 +385,7 @@ final class Serving implements Serve {
         synchronized (lock) {
             kept = true;
         }
-        signals.stop();
         return this;
-    }
-
-    private void removeAtSignal(Set<String> added) {
-        synchronized (lock) {
-            if (kept || ended.isDone()) return;
-            kept = true; // the program may still reach close(), which would also remove what it has only updated
-        }
-        try {
-            remove(added);
-        } catch (MobulaException e) {
-            LOG.warn("Could not remove the deployments {} at the end of the program: {}", added, e.getMessage());
-        }
     }
 
     @Override
@@ -405,7 +407,6 @@ final class Serving implements Serve {
         } catch (MobulaException e) {
             LOG.warn("Could not remove all deployments when closing Serve: {}", e.getMessage());
         } finally {
-            signals.stop();
             Router.leave(controller);
             ended.complete(false);
             if (interrupted) Thread.currentThread().interrupt();
