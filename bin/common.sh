@@ -126,7 +126,11 @@ exec_program() {
       -h | --help) exec_cli run --help ;;
       -cp | -classpath | --class-path) path=${2:-} && shift ;;
       --class-path=*) path=${1#*=} ;;
-      -jar) ;;
+      -jar | --verbose) ;; # a program that fails always prints its stack trace
+      --address | --address=* | --dir | --dir=*)
+        say "mobula: run has no option ${1%%=*}. Set MOBULA_ADDRESS for the cluster, and MOBULA_DIR for the folder with its token."
+        exit 2
+        ;;
       @*)
         ! grep -qsE '(^|[[:space:]])(-cp|-classpath|--class-path)([[:space:]=]|$)' -- "${1#@}" ||
           fail "${1#@} names a class path, which Mobula's own would replace. Give it with -cp instead."

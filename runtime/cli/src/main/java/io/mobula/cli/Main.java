@@ -97,6 +97,8 @@ public final class Main {
                 ? unmatched.getSuggestions()
                 : List.of();
         if (!near.isEmpty()) console.err().println("Did you mean " + String.join(" or ", near) + "?");
+        if (misuse instanceof CommandLine.UnmatchedArgumentException && command.getCommand() instanceof SubmitCommand)
+            console.err().println(SubmitCommand.OTHER_OPTIONS);
         console.err().println("For help, run: " + command.getCommandSpec().qualifiedName() + " --help");
         return MISUSED;
     }

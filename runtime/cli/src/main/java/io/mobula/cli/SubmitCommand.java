@@ -34,6 +34,8 @@ import picocli.CommandLine.Parameters;
                     + " Mobula.connect(). This command prints the program's standard output and standard error, and"
                     + " returns its exit code.",
             "",
+            "Your other files and your standard input are not sent. Name a file by an absolute path that the node has.",
+            "",
             "The program keeps running if this terminal closes. Ctrl-C asks whether to stop the program or to leave it"
                     + " running; in a script without a terminal, Ctrl-C stops it."
         },
@@ -50,6 +52,9 @@ import picocli.CommandLine.Parameters;
                     + " lost, 2 wrong usage, 130 stopped with Ctrl-C."
         })
 final class SubmitCommand extends TargetedCommand {
+    static final String OTHER_OPTIONS =
+            "Put -- before the program's own options. In place of -Xmx and -cp, use --driver-heap and --class-path.";
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
     @Parameters(index = "0", paramLabel = "APP.jar", description = "Jar file of the program.")

@@ -56,6 +56,12 @@ class MainTest extends CommandTests {
     }
 
     @Test
+    void submitSaysWhereTheOptionsOfTheProgramGo() {
+        assertEquals(2, run("submit", "app.jar", "--epochs", "3"));
+        assertTrue(err.toString().contains("Put -- before the program's own options"), err.toString());
+    }
+
+    @Test
     void aMissingCommandIsMisuse() {
         assertEquals(2, run());
         assertEquals(2, run("cluster"));

@@ -22,8 +22,9 @@ record JarStart(String mainClass, List<String> options, boolean runsAlone) {
             Manifest manifest = file.getManifest();
             attributes = manifest == null ? new Attributes() : manifest.getMainAttributes();
         } catch (IOException notAJar) {
-            throw new LaunchFailure("%s cannot be read as a jar (%s). Name a jar, a .java file or a class"
-                    .formatted(jar, notAJar.getMessage()));
+            throw new LaunchFailure(
+                    "%s cannot be read as a jar (%s). Name a jar, a .java file, or a class as in: mobula run -cp FOLDER CLASS"
+                            .formatted(jar, notAJar.getMessage()));
         }
         String main = attributes.getValue(Attributes.Name.MAIN_CLASS);
         if (main == null || main.isBlank())

@@ -83,6 +83,8 @@ public record ProgramJar(String mainClass, List<Path> classPath) {
                             .map(String::strip)
                             .filter(name -> !name.isEmpty());
         } catch (IOException notAJar) {
+            if (jar.toString().endsWith(".java"))
+                throw fileInvalid(jar, "it is a source file, which only `mobula run` starts", notAJar);
             throw fileInvalid(jar, "it is not a jar (" + notAJar.getMessage() + ")", notAJar);
         }
     }

@@ -55,9 +55,9 @@ public final class SessionLifecycle {
     }
 
     static String warning(long unended, String cluster) {
-        return (unended == 1 ? "1 task" : unended + " tasks") + " had not ended when the session with " + cluster
-                + " was closed, and " + (unended == 1 ? "is" : "are")
-                + " cancelled; get() or await() what you need before close()";
+        return (unended == 1 ? "1 task" : unended + " tasks") + " had not ended when the session (" + cluster
+                + ") was closed, and " + (unended == 1 ? "is" : "are")
+                + " cancelled. Unless the program has failed, call get() or await() for what you need before close()";
     }
 
     void close() {

@@ -160,6 +160,14 @@ class RunProcessIT {
         assertEquals(1, ended.code());
     }
 
+    @Test
+    void anOptionForTheClusterIsRefusedWithItsVariable() throws Exception {
+        Ended ended = run("--verbose", "--address=127.0.0.1:1", "thin.jar");
+        assertTrue(
+                ended.lines().getLast().contains("no option --address. Set MOBULA_ADDRESS"), ended.lines()::toString);
+        assertEquals(2, ended.code());
+    }
+
     private static void assertEchoes(String jar, String... facts) throws Exception {
         Ended ended = run("-Dcolour=dark red", jar, "a b", "", "--help");
         var expected = new ArrayList<>(List.of("[a b, , --help] dark red typed", "pid " + ended.pid()));
