@@ -65,16 +65,7 @@ public final class JsonRules {
 
     /** Writes a value that Mobula reads again, such as an artifact. Unlike in an answer, a time keeps the name of its zone. */
     public static ObjectWriter writerForStorage() {
-        return Storage.WRITER;
-    }
-
-    /** Is loaded when the first value is stored. */
-    private static final class Storage {
-        static final ObjectWriter WRITER = JsonMapper.builder()
-                .addModule(RelativePaths.module())
-                .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
-                .build()
-                .writer();
+        return JsonMapper.shared().writer().with(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
     }
 
     /** For text that people and other programs write. */
@@ -104,7 +95,6 @@ public final class JsonRules {
                 // Otherwise a date would drop a time of day, a local time its zone, and 20260301 would count days.
                 .defaultLeniency(false)
                 .annotationIntrospector(AnnotationIntrospector.pair(new YearPatterns(), new Jackson2Annotations()))
-                .addModule(RelativePaths.module())
                 .addModule(new SimpleModule("times").setDeserializerModifier(new MisreadTimes()))
                 .addModule(new SimpleModule()
                         .setDeserializerModifier(new MisreadTexts())

@@ -26,7 +26,7 @@ final class MisreadTexts extends ValueDeserializerModifier {
     private static final long serialVersionUID = 1L;
     private static final Set<Class<?>> OTHER_TYPES =
             Set.of(Boolean.class, double.class, float.class, UUID.class, Path.class);
-    private static final Set<Class<?>> ARRAYS = Set.of(byte[].class, float[].class, double[].class);
+    private static final Set<Class<?>> ARRAYS = Set.of(float[].class, double[].class);
 
     @Override
     public ValueDeserializer<?> modifyDeserializer(
@@ -76,7 +76,7 @@ final class MisreadTexts extends ValueDeserializerModifier {
                 || (value instanceof Float narrow && narrow.isInfinite());
     }
 
-    /** Jackson reads the elements of a primitive array without their deserializer, so this parser also gives it the doubtful ones. */
+    /** Jackson reads the elements of a primitive array without their deserializer, so this parser passes quoted elements to that deserializer. */
     private static final class CheckedElements extends JsonParserDelegate {
         private final JavaType element;
         private final DeserializationContext context;
@@ -90,8 +90,7 @@ final class MisreadTexts extends ValueDeserializerModifier {
         @Override
         public JsonToken nextToken() {
             JsonToken token = super.nextToken();
-            if (token == JsonToken.VALUE_STRING
-                    || (token == JsonToken.VALUE_NUMBER_INT && element.hasRawClass(byte.class) && getByteValue() < 0)) {
+            if (token == JsonToken.VALUE_STRING) {
                 var _ = context.<Object>readValue(delegate, element);
             }
             return token;

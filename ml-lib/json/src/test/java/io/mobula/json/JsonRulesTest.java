@@ -10,11 +10,9 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,8 +50,6 @@ class JsonRulesTest {
             int                     | 3000000000
             byte                    | 200
             java.lang.Byte          | "200"
-            byte[]                  | [1, 200]
-            byte[]                  | ["200"]
             double[]                | ["1e400"]
             float[]                 | [1, "1e39"]
             java.lang.Number        | "0x1.8p1"
@@ -212,7 +208,7 @@ class JsonRulesTest {
             assertEquals(12, rules.binder(int.class).read("\"12\""));
             assertEquals(0.1, rules.binder(Number.class).read("\"0.1\""));
             assertEquals(Duration.ofMillis(1_500), rules.binder(Duration.class).read("1.5"));
-            for (String bytes : List.of("[127, -56]", "[\"127\", \"-56\"]", "\"f8g=\""))
+            for (String bytes : List.of("[127, -56]", "[127, 200]", "[\"127\", \"-56\"]", "\"f8g=\""))
                 assertArrayEquals(new byte[] {127, -56}, (byte[])
                         rules.binder(byte[].class).read(bytes));
             assertArrayEquals(new double[] {1, 0.5, Double.NaN}, (double[])
@@ -249,29 +245,11 @@ class JsonRulesTest {
     }
 
     @Test
-    void aWrongElementOfAPrimitiveArrayIsNamed() {
+    void halfOfASurrogatePairComesBackAsItWasWritten() {
+        String text = "a\ud83d b\ude00 \ud83d";
         assertEquals(
-                "the field \"[1]\" is out of range: it must be from -128 to 127",
-                JsonErrors.ofValue(assertThrows(
-                        JacksonException.class, () -> RUNS.binder(byte[].class).read("[1, 200]"))));
-    }
-
-    record Paths(Path path, File file, String text) {}
-
-    @ParameterizedTest
-    @ValueSource(strings = {"data/a b.csv", "../a%20b", "/data/a:b.csv"})
-    void pathsAndHalfOfASurrogatePairComeBackAsTheyWereWritten(String path) {
-        var value = new Paths(Path.of(path), new File(path), "a\ud83d b\ude00 \ud83d");
-        assertEquals(
-                value,
-                ARTIFACTS.binder(Paths.class).read(JsonRules.writerForStorage().writeValueAsBytes(value)));
-        assertEquals(value, ROUTES.binder(Paths.class).read(ROUTES.write(value)));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "a ", "file:/a"})
-    void aRelativePathThatWouldBeMisreadIsNotWritten(String path) {
-        assertThrows(JacksonException.class, () -> JsonRules.writerForStorage().writeValueAsBytes(Path.of(path)));
+                text,
+                ARTIFACTS.binder(String.class).read(JsonRules.writerForStorage().writeValueAsBytes(text)));
     }
 
     @Test
