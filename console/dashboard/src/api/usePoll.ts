@@ -24,7 +24,7 @@ export interface PollOptions<T> {
   enabled?: boolean;
   /** Keeps the data of the previous key on screen until the new data arrives. */
   keepPrevious?: boolean;
-  /** Replaces polling: loads when this says that the changes of runs concern the value, or when all has changed. */
+  /** Replaces polling: loads when this says that the changes of runs concern the value, or when `all` is set. */
   follows?: (changes: RunChanges, value: T | undefined) => boolean;
 }
 

@@ -50,8 +50,8 @@ public final class LostRuns {
     }
 
     /**
-     * Ends lost runs on another thread, until the session closes. Further calls do nothing. A cluster that has no journal
-     * creates one (JRN-7).
+     * Ends lost runs on another thread, until the session closes. Further calls do nothing. On a cluster without a journal,
+     * this call creates one (JRN-7).
      */
     public static void watch(RunStorage storage) {
         if (!WATCHED.add(storage)) return;

@@ -84,7 +84,7 @@ record RunChanges(RunReader reader) {
                 : new Part(false, runs, progress, next.text());
     }
 
-    /** A command shows before its effect only in the note of a run whose embedded program has ended. */
+    /** Embedded storage also watches commands, because the note of a stopped run shows its pending command. */
     private List<Streams> folders() {
         return reader.client().storage().isEmbedded()
                 ? List.of(Streams.RUN, Streams.WORKFLOW, Streams.EVENTS, Streams.PROGRESS, Streams.COMMANDS)

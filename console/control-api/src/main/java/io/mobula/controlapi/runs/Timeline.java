@@ -96,7 +96,7 @@ final class Timeline {
                 page.nextCursor());
     }
 
-    /** The kind of work with which the axis grows. */
+    /** Whether tasks, or only waits, are still open at the end of the axis. */
     private Optional<String> ongoing() {
         if (!isLive || steps.isEmpty()) return Optional.empty();
         boolean hasTask = steps.stream()

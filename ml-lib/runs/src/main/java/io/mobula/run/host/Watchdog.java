@@ -2,13 +2,13 @@ package io.mobula.run.host;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.mobula.api.spi.AtomicFile;
 import io.mobula.api.spi.ProcessTrees;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -155,7 +155,7 @@ final class Watchdog {
                         + Objects.requireNonNullElse(errors, "the watchdog was killed")
                         + ". Check that mkfifo is installed, or set java.io.tmpdir to a folder on a local disk");
         }
-        Files.move(sparePipe, pipe, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.rename(sparePipe, pipe);
     }
 
     /** Keeps a pipe for the next command. No process may have it open. */
@@ -165,7 +165,7 @@ final class Watchdog {
             if (Files.readAttributes(pipe, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
                             .isOther()
                     && Files.isReadable(pipe)
-                    && Files.isWritable(pipe)) Files.move(pipe, sparePipe, StandardCopyOption.ATOMIC_MOVE);
+                    && Files.isWritable(pipe)) AtomicFile.rename(pipe, sparePipe);
         } catch (IOException deleted) {
             // The outcome of the command does not depend on it.
         }

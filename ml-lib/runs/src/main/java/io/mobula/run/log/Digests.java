@@ -9,7 +9,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** SHA-256 and its HMAC, which every JDK has. */
 public final class Digests {
-    /** Is only copied, because the search among the providers takes longer than the hash of a key. */
+    /** A prototype to clone, because a lookup of the provider takes longer than hashing a key. */
     private static final MessageDigest UNUSED = fromProviders();
 
     private Digests() {}

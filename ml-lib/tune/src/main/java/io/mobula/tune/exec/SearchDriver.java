@@ -59,7 +59,7 @@ public final class SearchDriver<C, M> {
         return Optional.of(new Event.SearchEnded(System.nanoTime()));
     }
 
-    /** Whether the goal, the patience or a budget has ended the sweep, which has finished. */
+    /** Whether the goal, the patience or a budget has ended the sweep. Call it only after the end. */
     boolean hasReachedLimit() {
         return switch (records.state().finished().orElseThrow()) {
             case GOAL_MET, TIME_SPENT, REPORTS_SPENT -> true;

@@ -122,7 +122,7 @@ public final class SweepHistory<C, M> {
                 && started.stream().allMatch(trial -> trial.last.status().isFailure());
     }
 
-    /** Whether all trials have finished, or the limits that this program has too have ended the sweep. */
+    /** Whether all trials have finished, or a limit has ended the sweep and this program sets the same limits. */
     public boolean isComplete() {
         return allFinished()
                 || data.get(REACHED_LIMITS)
