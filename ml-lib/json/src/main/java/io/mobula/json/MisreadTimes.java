@@ -28,7 +28,7 @@ final class MisreadTimes extends ValueDeserializerModifier {
             Set.of(Instant.class, OffsetDateTime.class, ZonedDateTime.class, LocalTime.class, Duration.class);
     private static final Pattern DATE_AND_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT.*");
     private static final Pattern DIGITS_OF_DATE = Pattern.compile("\\d{4}|\\d{6}|\\d{8}");
-    private static final Pattern POSITIVE_NUMBER = Pattern.compile("\\d+(\\.\\d*)?([eE][-+]?\\d+)?");
+    private static final Pattern NUMBER = Pattern.compile("[-+]?\\d+(\\.\\d*)?([eE][-+]?\\d+)?");
     private static final Pattern DECIMAL_OF_19_DIGITS = Pattern.compile("-?\\d{19,}\\.\\d*");
     private static final BigDecimal TOO_MANY_SECONDS = BigDecimal.TWO.pow(63);
 
@@ -45,7 +45,7 @@ final class MisreadTimes extends ValueDeserializerModifier {
         Object time = usual.deserialize(json, context);
         boolean isMisread = time instanceof LocalTime
                 ? DATE_AND_TIME.matcher(given).matches()
-                : (isAfterYear5000(given)
+                : (isMillenniaAway(given)
                                 || (isText && DIGITS_OF_DATE.matcher(given).matches()))
                         && wasReadAsSeconds(given, time);
         if (isMisread) throw context.weirdStringException(given, usual.handledType(), "it would become " + time);
@@ -59,8 +59,8 @@ final class MisreadTimes extends ValueDeserializerModifier {
         return DECIMAL_OF_19_DIGITS.matcher(given).matches();
     }
 
-    private static boolean isAfterYear5000(String given) {
-        return POSITIVE_NUMBER.matcher(given).matches() && Double.parseDouble(given) >= 1e11;
+    private static boolean isMillenniaAway(String given) {
+        return NUMBER.matcher(given).matches() && Math.abs(Double.parseDouble(given)) >= 1e11;
     }
 
     /** False if the field declares a pattern, or another unit. */

@@ -56,6 +56,7 @@ class JsonRulesTest {
             java.time.Duration      | 1e30
             java.time.Duration      | -9223372036854775809.5
             java.time.Instant       | 1e30
+            java.time.Instant       | -1772366400000
             java.time.Instant       | 1.7723664e12
             java.time.Instant       | "-18446744073709551617.0"
             java.lang.Integer       | ""

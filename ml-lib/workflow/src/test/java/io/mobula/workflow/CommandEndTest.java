@@ -72,9 +72,8 @@ class CommandEndTest {
     @Test
     void aProgramThatDeletesOrReplacesItsPipeDoesNotHarmTheNextCommand() throws Exception {
         assertEquals("first\n", shell("rm ../pipe; echo first").call().text());
-        assertEquals(
-                "second\n",
-                shell("rm ../pipe; echo old >../pipe; echo second").call().text());
+        var replaced = assertThrows(IOException.class, shell("rm ../pipe; echo lost >../pipe")::call);
+        assertTrue(replaced.getMessage().contains("has replaced its standard output"), replaced::getMessage);
         assertEquals("third\n", shell("echo third").call().text());
     }
 

@@ -132,7 +132,7 @@ public final class FoundSweep<C, M> implements WatchedSweep<C, M> {
         String cause = saved.last.cause();
         if (!status.hasEnded() && sweep.hasEnded()) {
             status = TrialStatus.CANCELLED;
-            cause = "the sweep was stopped";
+            cause = "the sweep ended before this trial did";
         } else if (status == TrialStatus.RUNNING && sweep == State.PAUSED) status = TrialStatus.PAUSED;
         OptionalDouble value = saved.scores.isEmpty()
                 ? OptionalDouble.empty()

@@ -112,6 +112,10 @@ public final class CommandRun {
                 System.err.println(
                         "Ended the processes that " + program + " left running. Wait for them if they must finish");
             checkWritten(copy);
+            if (pipe.filter(Files::isRegularFile).isPresent())
+                throw new IOException(
+                        program + " has replaced its standard output by a file. Give it the name of a file"
+                                + " instead of /dev/stdout");
             pipe.ifPresent(group::reusePipe);
             if (process.exitValue() != 0)
                 throw new IOException(
