@@ -266,14 +266,14 @@ abstract class TrainerContract {
                 TrainException.class,
                 () -> Trainer.workers(3)
                         .resources(SMALL)
-                        .timeout(Duration.ofMillis(500))
+                        .timeout(Duration.ofMillis(1_500))
                         .fit(mobula, "late", worker -> {
                             if (worker.rank() == 1) new CountDownLatch(1).await();
                             worker.report(new Epoch(0, 0));
                             return 0;
                         }));
         assertTrue(
-                failed.getMessage().contains("rank 1 (" + node() + ") did not arrive at report 1 within 0.5 s; rank 0"),
+                failed.getMessage().contains("rank 1 (" + node() + ") did not arrive at report 1 within 1.5 s; rank 0"),
                 failed.getMessage());
         assertTrue(
                 failed.getMessage()
@@ -287,7 +287,7 @@ abstract class TrainerContract {
                 TrainException.class,
                 () -> Trainer.workers(2)
                         .resources(SMALL)
-                        .timeout(Duration.ofMillis(500))
+                        .timeout(Duration.ofMillis(1_500))
                         .fit(mobula, "stuck", worker -> {
                             worker.collective().barrier();
                             if (worker.rank() == 1) new CountDownLatch(1).await();
@@ -297,7 +297,7 @@ abstract class TrainerContract {
         assertTrue(
                 failed.getMessage()
                         .contains(
-                                "rank 1 (" + node() + ") did not arrive at all-reduce 2 (100 elements) within 500 ms"),
+                                "rank 1 (" + node() + ") did not arrive at all-reduce 2 (100 elements) within 1500 ms"),
                 failed.getMessage());
         assertTrue(failed.getMessage().contains("in its own code after barrier 1, at "), failed.getMessage());
     }

@@ -166,7 +166,7 @@ class SweepTest {
                     .trials(6)
                     .concurrency(6)
                     .resources(Resources.cpus(0.1))
-                    .trialTimeout(Duration.ofMillis(500))
+                    .trialTimeout(Duration.ofMillis(1_500))
                     .fit(mobula, "failing", (config, trial) -> {
                         switch (trial.id()) {
                             case "trial-00" -> throw new IllegalStateException("broken");

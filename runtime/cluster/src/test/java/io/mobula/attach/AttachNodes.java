@@ -102,6 +102,7 @@ final class AttachNodes implements AutoCloseable {
         final Listener listener;
         final CountDownLatch stopped = new CountDownLatch(1);
         private final Sessions sessions;
+        private final Map<ProcessId, Integer> spokenFor = new TreeMap<>(); // guarded by speakers
         private volatile List<ClusterView.Node> others = List.of();
 
         /** The largest quota of a job that starts on this node. */
@@ -204,7 +205,8 @@ final class AttachNodes implements AutoCloseable {
         @Override
         public void confirm(ProcessId process, long index) {
             synchronized (speakers) {
-                speakers.computeIfAbsent(process, _ -> new HashSet<>()).add(this);
+                Set<Node> speaking = speakers.computeIfAbsent(process, _ -> new HashSet<>());
+                if (speaking.add(this)) spokenFor.merge(process, 1, Integer::sum);
                 log.confirm(process, index);
             }
         }
@@ -215,6 +217,13 @@ final class AttachNodes implements AutoCloseable {
                 Set<Node> left = speakers.getOrDefault(driver, new HashSet<>());
                 left.remove(this);
                 if (left.isEmpty()) log.release(driver);
+            }
+        }
+
+        /** How often this node has begun to speak for the driver. That may last too briefly to be seen. */
+        int timesSpokenFor(ProcessId driver) {
+            synchronized (speakers) {
+                return spokenFor.getOrDefault(driver, 0);
             }
         }
 

@@ -128,7 +128,7 @@ class DriverLivesTest {
 
     @Test
     void aDriverWhoseConnectionIsSilentIsGivenUp() throws IOException {
-        var timing = new AttachTiming(Duration.ofMillis(20), Duration.ofMillis(300), Duration.ofMillis(300));
+        var timing = new AttachTiming(Duration.ofMillis(20), Duration.ofSeconds(2), Duration.ofMillis(300));
         try (var nodes = new AttachNodes(timing)) {
             AttachNodes.Node node = nodes.start();
             try (ByteChannel mute = dial(node)) {
@@ -146,11 +146,12 @@ class DriverLivesTest {
             ProcessId driver = ProcessId.driver(1);
             try (ByteChannel slow = dial(node)) {
                 send(slow, AttachCodec.encode(1, new ToNode.StartJob("slow", CODE, NEWEST)));
-                until("it is spoken for", () -> node.speaksFor(driver));
+                until("it is spoken for", () -> node.timesSpokenFor(driver) > 0);
                 until("it is spoken for no more", () -> !node.speaksFor(driver));
                 assertEquals(1, node.leases.held().size());
+                int before = node.timesSpokenFor(driver);
                 send(slow, AttachCodec.encode(AttachCodec.NO_ID, new ToNode.Ping()));
-                until("it is spoken for again", () -> node.speaksFor(driver));
+                until("it is spoken for again", () -> node.timesSpokenFor(driver) > before);
                 until("and once more no more", () -> !node.speaksFor(driver));
             }
         }

@@ -235,18 +235,19 @@ class BulkPeerTest {
         Path classes = Files.createDirectories(dir.resolve("classes"));
         Files.write(classes.resolve("data.bin"), bytes(1, 1_000));
         ShippedCode code = ShippedCode.of(List.of(classes));
+        var rule = new SilenceRule(Duration.ofMillis(100), Duration.ofSeconds(1));
         BlobSource slow = hash -> {
-            LockSupport.parkNanos(QUICK.lostAfter().multipliedBy(3).toNanos());
+            LockSupport.parkNanos(rule.lostAfter().multipliedBy(2).toNanos());
             return code.find(hash);
         };
-        asker = new BulkPeer(Samples.NODE, host(none), (_, reason) -> down.add(reason), LONG, QUICK);
+        asker = new BulkPeer(Samples.NODE, host(none), (_, reason) -> down.add(reason), LONG, rule);
         server = new BulkPeer(
-                ProcessId.driver(1), new ServedData(none, slow, Optional.empty()), (_, _) -> {}, LONG, QUICK);
+                ProcessId.driver(1), new ServedData(none, slow, Optional.empty()), (_, _) -> {}, LONG, rule);
         try (var network = connectOver(server)) {
             asker.fetch(code.manifest().entries().getFirst(), new ByteArrayOutputStream());
             assertEquals(1, network.connections());
+            assertEquals(List.of(), List.copyOf(down)); // before the network closes, which breaks the connection
         }
-        assertEquals(0, down.size());
     }
 
     private SilentNetwork connectOver(BulkPeer accepting) throws IOException {

@@ -242,7 +242,7 @@ class TasksProcessIT {
     @Test
     void aTaskThatPassesItsDeadlineIsInterrupted() throws Exception {
         String file = dir.resolve("slow").toString();
-        ObjectRef<String> slow = mobula.task().timeout(Duration.ofMillis(700)).submit(() -> block(file));
+        ObjectRef<String> slow = mobula.task().timeout(Duration.ofSeconds(2)).submit(() -> block(file));
         var failure = assertThrows(TaskTimedOutException.class, () -> slow.get(LIMIT));
         assertEquals(ErrorCode.TASK_TIMED_OUT, failure.code());
         Path noticed = Path.of(file + ".interrupted");

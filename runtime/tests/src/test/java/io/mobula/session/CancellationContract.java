@@ -195,23 +195,27 @@ interface CancellationContract extends ContractBase {
 
     @Test
     default void aTimeoutEndsTheTaskForItsUser() throws Exception {
+        // On a busy machine, the time may be up before the body begins.
+        for (long millis = 100; !timesOutWhileItRuns(Duration.ofMillis(millis)); millis *= 2)
+            assertTrue(millis < 10_000, "the body never began");
+    }
+
+    private boolean timesOutWhileItRuns(Duration timeout) throws InterruptedException {
         Gate gate = gate();
-        ObjectRef<Void> ref = mobula().task()
-                .name("slow")
-                .timeout(Duration.ofMillis(100))
-                .submit(() -> {
-                    gate.mark("begun");
-                    try {
-                        gate.until("never");
-                    } catch (InterruptedException interrupted) {
-                        gate.mark("interrupted");
-                        throw interrupted;
-                    }
-                });
-        gate.until("begun");
+        ObjectRef<Void> ref = mobula().task().name("slow").timeout(timeout).submit(() -> {
+            gate.mark("begun");
+            try {
+                gate.until("never");
+            } catch (InterruptedException interrupted) {
+                gate.mark("interrupted");
+                throw interrupted;
+            }
+        });
         var failure = failure(TaskTimedOutException.class, ErrorCode.TASK_TIMED_OUT, ref);
         assertTrue(failure.getMessage().contains("slow"), failure.getMessage());
+        if (!gate.isMarked("begun")) return false;
         gate.until("interrupted");
+        return true;
     }
 
     @Test

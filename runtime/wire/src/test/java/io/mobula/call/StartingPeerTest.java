@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Executors that the cluster names before they listen. */
 class StartingPeerTest {
     private static final SilenceRule QUICK = new SilenceRule(Duration.ofMillis(50), Duration.ofMillis(400));
+    private static final SilenceRule PATIENT = new SilenceRule(QUICK.pingAfter(), Duration.ofSeconds(10));
     private static final ProcessId NODE = ProcessId.node(1, 1);
     private static final ProcessId EXECUTOR = new ProcessId(ProcessId.Kind.NODE, 1, 1, 1);
 
@@ -42,14 +43,14 @@ class StartingPeerTest {
         }
     }
 
-    private Sessions driver(PeerAddresses addresses) {
+    private Sessions driver(PeerAddresses addresses, SilenceRule rule) {
         return new Sessions(
                 TestPlane.dialer(TestPlane.DRIVER),
                 addresses,
                 new RecordingHandler(),
                 () -> false,
                 SessionLimits.DEFAULT,
-                QUICK);
+                rule);
     }
 
     private static Address.Tcp closedPort() {
@@ -60,7 +61,7 @@ class StartingPeerTest {
     void anExecutorGetsTimeToStartAndANodeIsReportedSoon() throws Exception {
         Address closed = closedPort();
         long began = System.nanoTime();
-        try (Sessions driver = driver(_ -> Optional.of(closed))) {
+        try (Sessions driver = driver(_ -> Optional.of(closed), QUICK)) {
             driver.sessionTo(EXECUTOR).send(number(1));
             driver.sessionTo(NODE).send(number(1));
             until("both are reported", () -> reports.size() == 2);
@@ -75,7 +76,7 @@ class StartingPeerTest {
         ProcessId other = ProcessId.node(2, 1);
         TestPlane.OnFrame echo = (session, _) -> session.send(number(1));
         Sessions executor = new Sessions(
-                TestPlane.dialer(EXECUTOR), _ -> Optional.empty(), echo, () -> false, SessionLimits.DEFAULT, QUICK);
+                TestPlane.dialer(EXECUTOR), _ -> Optional.empty(), echo, () -> false, SessionLimits.DEFAULT, PATIENT);
         Sessions nobody = new Sessions(
                 TestPlane.dialer(other), _ -> Optional.empty(), TestPlane.ignore(), () -> false, SessionLimits.DEFAULT);
         Listener listener = TestPlane.listen(executor, new Gate.Verdict.Admitted(EXECUTOR), Optional.empty());
@@ -111,7 +112,7 @@ class StartingPeerTest {
                 listener;
                 network;
                 between;
-                Sessions driver = driver(addresses)) {
+                Sessions driver = driver(addresses, PATIENT)) {
             Session session = driver.sessionTo(EXECUTOR);
             session.send(number(1));
             assertTrue(session.await(() -> answers.get() == 1, deadline()));

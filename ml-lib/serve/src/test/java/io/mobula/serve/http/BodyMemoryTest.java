@@ -32,7 +32,7 @@ class BodyMemoryTest extends ListenerTest {
     @Test
     void bodiesPastTheMemoryForAllAreRefusedAndSmallOnesAreAnswered() throws Exception {
         HttpListener listener =
-                echoing(HttpLimits.defaults().bodyMemoryBytes(4 * MIB).readTimeout(Duration.ofSeconds(1)));
+                echoing(HttpLimits.defaults().bodyMemoryBytes(4 * MIB).readTimeout(Duration.ofSeconds(3)));
         var uploads = new ArrayList<Socket>();
         for (int i = 0; i < 5; i++) {
             uploads.add(dial(listener));

@@ -96,6 +96,8 @@ class CollectiveFailureTest {
                 return true;
             } finally {
                 bothGone.countDown();
+                // If rank 0 left first, a late rank 2 would fail for that reason.
+                assertTrue(bothGone.await(30, TimeUnit.SECONDS));
             }
         });
         CollectiveException seen = failure(ends.get(2));
