@@ -38,6 +38,7 @@
     <version.bouncycastle>1.86</version.bouncycastle>
     <version.config>1.4.5</version.config>
     <version.djl>0.36.0</version.djl>
+    <version.duckdb>2.0.0.1</version.duckdb>
     <version.errorprone>2.52.0</version.errorprone>
     <version.jackson>3.1.7</version.jackson>
     <version.japicmp>0.26.1</version.japicmp>
@@ -51,6 +52,7 @@
     <version.lincheck>3.7</version.lincheck>
     <version.logback>1.6.6</version.logback>
     <version.nullaway>0.14.4</version.nullaway>
+    <version.onnxruntime>1.26.0</version.onnxruntime>
     <version.opentelemetry>1.68.0</version.opentelemetry>
     <version.otlp>1.10.0-alpha</version.otlp>
     <version.pcollections>5.0.0</version.pcollections>
@@ -103,7 +105,6 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <!-- Used only in the tests of one example. -->
         <groupId>org.apache.arrow</groupId>
         <artifactId>arrow-vector</artifactId>
         <version>${version.arrow}</version>

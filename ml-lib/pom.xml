@@ -26,6 +26,8 @@
     <module>s3</module>
     <module>xgboost</module>
     <module>djl</module>
+    <module>onnx</module>
+    <module>data</module>
   </modules>
 
   <properties>

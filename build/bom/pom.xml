@@ -63,6 +63,16 @@
         <artifactId>mobula-djl</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.mobula</groupId>
+        <artifactId>mobula-onnx</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.mobula</groupId>
+        <artifactId>mobula-data</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <!-- The parts of mobula-ml. -->
       <dependency>
         <groupId>io.mobula</groupId>
