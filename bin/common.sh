@@ -5,6 +5,9 @@ dist=$root/dist
 # The Maven modules whose jars are part of the product.
 modules=(api cluster-config runtime/{bytecode,core,sim,wire,store,control,session,cli,cluster,kryo}
   ml-lib/{json,yaml,runs,workflow,triggers,workflow-files,tune,train,serve,all} console/control-api examples)
+# The modules that programs bring with them. `mobula --with` adds their jars, which are then in `module_jars`.
+optional_modules=(data s3 xgboost onnx djl)
+module_jars=()
 jvm_flags=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 # Flags for the short lives of commands and programs. The JVM maps its cache without correcting addresses, and does not wait 0.3 s at its end for threads that read sockets.
 short_flags=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:UserThreadWaitAttemptsAtExit=0)
@@ -43,6 +46,42 @@ use_jdk() {
 
 # Builds Mobula in a clone. An archive made by bin/package has all jars and no build script.
 build_if_checkout() { [[ ! -x $root/bin/build-dist ]] || "$root/bin/build-dist" "$@"; }
+
+# build_with_libraries TITLE MODULE: builds a module, and writes the class path of its libraries to its target/libraries.txt.
+build_with_libraries() {
+  local log=$root/$2/target/build.log begun
+  begun=$(now_ms)
+  say "Building $1 (once, until a source changes) ..."
+  mkdir -p "${log%/*}"
+  if ! "$root/mvnw" -B -f "$root/pom.xml" -Pmodels -pl "$2" -am -Dmaven.test.skip=true \
+    package dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=target/libraries.txt >"$log" 2>&1; then
+    grep -E '^\[(ERROR\]|WARNING\] .*\.java:)' "$log" | head -n 20 >&2 || tail -n 20 "$log" >&2
+    fail "The build failed. The complete log is in $log"
+  fi
+  say "Built in $(seconds $(($(now_ms) - begun)))."
+}
+
+# check_modules NAME...: ends with a message unless each is an optional module.
+check_modules() {
+  local name
+  for name in "${@:-}"; do
+    [[ $name == *' '* || " ${optional_modules[*]} " != *" $name "* ]] || continue
+    say "mobula: --with needs names of modules, separated by commas, and '$name' is none. These exist: ${optional_modules[*]}"
+    exit 2
+  done
+}
+
+# use_modules NAME...: sets `module_jars` to the jars of these optional modules. In a clone, it first builds them.
+use_modules() {
+  local LC_ALL=C name jar
+  for name; do
+    [[ ! -x $root/bin/build-module ]] || LC_ALL='' "$root/bin/build-module" "$name" || exit
+    [[ -d $dist/modules/$name ]] || fail "This archive was made without the module $name. Make one with: mobula package --with $name"
+    for jar in "$dist/modules/$name"/*.jar; do
+      [[ "${module_jars[*]:-} " == *"/${jar##*/} "* ]] || module_jars+=("$jar")
+    done
+  done
+}
 
 # Sets `jars` to all jars, and `client_jars` to the first of them: those that programs and most commands need. A JVM opens each of its jars at the start.
 # An AOT cache fits every class path that begins with its own, so the order is fixed. The jars of the control API come last, because DriverCommand leaves them out.
@@ -107,6 +146,10 @@ exec_cli() {
     *) list_client_jars ;;
   esac
   local IFS=:
+  if ((${#module_jars[@]} > 0)); then
+    if [[ $1 == submit ]]; then set -- submit --class-path "${module_jars[*]}" "${@:2}"; else jars+=("${module_jars[@]}"); fi
+    flags=(-XX:+UseSerialGC) # Without a cluster, the command runs the steps of a workflow itself.
+  fi
   local cli=("$java" "${jvm_flags[@]}" "${short_flags[@]}" ${aot[@]+"${aot[@]}"} "${flags[@]}" -cp "${jars[*]}" io.mobula.cli.Main "$@")
   [[ ${1:-} != node ]] || exec_node "${cli[@]}"
   exec "${cli[@]}"
@@ -127,6 +170,10 @@ exec_program() {
       -cp | -classpath | --class-path) path=${2:-} && shift ;;
       --class-path=*) path=${1#*=} ;;
       -jar | --verbose) ;; # a program that fails always prints its stack trace
+      --with | --with=*)
+        say "mobula: Put --with before the command, as in: mobula --with data run Report.java"
+        exit 2
+        ;;
       --address | --address=* | --dir | --dir=*)
         say "mobula: run has no option ${1%%=*}. Set MOBULA_ADDRESS for the cluster, and MOBULA_DIR for the folder with its token."
         exit 2
@@ -152,6 +199,7 @@ exec_program() {
   elif [[ -z $path && -f ${1//.//}.class ]]; then
     path=.
   fi
+  ((${#module_jars[@]} == 0)) || path=${path:+$path:}$(joined_by : "${module_jars[@]}")
 
   set_program_flags
   local own=("${jvm_flags[@]}" "${program_flags[@]}") chosen="${options[*]:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"

@@ -25,6 +25,8 @@ import picocli.CommandLine.Spec;
             "",
             "`mobula demo` shows tasks, tuning, training and serving on a small cluster. In a clone of the source code there are also `mobula example`, `bench`, `install`, `package`, `test` and `verify`; run each with --help.",
             "",
+            "`mobula --with MODULES COMMAND` adds optional modules to a program or a workflow file: data, s3, xgboost, onnx or djl, separated by commas.",
+            "",
             "Exit codes: 0 success, 1 failure, 2 wrong usage, 130 ended by Ctrl-C. `mobula run` and `submit` return the exit code of the program."
         },
         synopsisSubcommandLabel = "COMMAND",
