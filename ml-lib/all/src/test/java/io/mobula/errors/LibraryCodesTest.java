@@ -8,6 +8,7 @@ import io.mobula.train.TrainException;
 import io.mobula.train.checkpoint.CheckpointException;
 import io.mobula.train.collective.CollectiveException;
 import io.mobula.train.data.DataException;
+import io.mobula.train.feature.EncoderException;
 import io.mobula.trigger.TriggerException;
 import io.mobula.tune.SweepException;
 import io.mobula.workflow.WorkflowException;
@@ -39,6 +40,7 @@ class LibraryCodesTest {
         known.add(new Row(TrainException.CODE, TrainException.class.getSimpleName()));
         add(known, "CHECKPOINT_", CheckpointException.Reason.values(), CheckpointException.class);
         add(known, "DATA_", DataException.Reason.values(), DataException.class);
+        add(known, "", EncoderException.Code.values(), EncoderException.class);
         add(known, "COLLECTIVE_", CollectiveException.Reason.values(), CollectiveException.class);
         add(known, "", ServeException.Code.values(), ServeException.class);
         add(known, "", WorkflowException.Code.values(), WorkflowException.class);

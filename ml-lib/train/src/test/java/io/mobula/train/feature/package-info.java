@@ -1,0 +1,4 @@
+@NullMarked
+package io.mobula.train.feature;
+
+import org.jspecify.annotations.NullMarked;
