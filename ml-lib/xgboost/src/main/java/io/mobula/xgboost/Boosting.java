@@ -3,6 +3,7 @@ package io.mobula.xgboost;
 import io.mobula.api.resource.Resources;
 import io.mobula.train.MemoryBudget;
 import io.mobula.train.Worker;
+import io.mobula.train.feature.EncodedData;
 import io.mobula.tune.Trial;
 import io.mobula.tune.TrialStopped;
 import io.mobula.xgboost.BoostingException.Code;
@@ -125,6 +126,25 @@ public final class Boosting {
         } catch (XGBoostError e) {
             throw failed(e);
         }
+    }
+
+    /**
+     * Trains together with the other ranks on encoded rows, with the names of their features and their categories. Pass
+     * all rows: each rank fetches only its own share.
+     */
+    public Model train(Worker worker, EncodedData training, EncodedData validation)
+            throws IOException, InterruptedException {
+        return train(worker, share(training, worker), share(validation, worker));
+    }
+
+    private static Rows share(EncodedData data, Worker worker) {
+        return NamedRows.of(data.share(worker.rank(), worker.size()), data.encoder());
+    }
+
+    /** Trains in a trial on encoded rows, with the names of their features and their categories. */
+    public Model train(Trial<Round> trial, EncodedData training, EncodedData validation)
+            throws IOException, InterruptedException {
+        return train(trial, Rows.of(training), Rows.of(validation));
     }
 
     /** After a round without a checkpoint, the next one starts during the report. */

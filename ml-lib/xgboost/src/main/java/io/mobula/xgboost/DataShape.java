@@ -56,6 +56,10 @@ record DataShape(long trainingRows, long validationRows, long features, long val
         return badData(difference + ". All rows need the same columns; for sparse rows, give DMatrix their number.");
     }
 
+    static BoostingException otherEncoder(String difference) {
+        return badData(difference + ". Fit one encoder, and encode all rows with it.");
+    }
+
     private static BoostingException badData(String message) {
         return new BoostingException(Code.XGBOOST_BAD_DATA, message);
     }

@@ -148,6 +148,8 @@ final class GrowingModel {
     private byte[] save(NativeBooster model) throws XGBoostError {
         model.setAttribute(BEST, best.encode());
         model.setAttribute(TRAINED, Integer.toString(trained));
+        if (kind.encoder().isPresent())
+            model.setAttribute(ModelKind.ENCODER, kind.encoder().get());
         return model.toBytes();
     }
 }

@@ -34,6 +34,7 @@ record MemoryNeed(MatrixSize training, MatrixSize validation, Configuration conf
 
     private static double tableBytes(List<Rows> rows, Function<Table, MatrixSize> size) {
         return rows.stream()
+                .map(each -> each instanceof NamedRows named ? named.table() : each)
                 .mapToDouble(
                         each -> each instanceof Table table ? size.apply(table).bytes() : 0)
                 .sum();

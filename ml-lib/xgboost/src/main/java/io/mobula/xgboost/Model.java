@@ -59,7 +59,7 @@ public final class Model {
      * <p>Failure: {@link BoostingException} if the rows have more or fewer features than the model, or features with
      * other names.
      *
-     * <p>Cost: each call loads the model. A service should {@link #open} it once.
+     * <p>Cost: each call loads the model. A service should use a {@link Predictor}, or {@link #open} it once.
      */
     public float[][] predict(Rows rows) {
         NativeLibrary.load();
@@ -68,7 +68,10 @@ public final class Model {
             DMatrix matrix = rows.toMatrix();
             try {
                 if (matrix.rowNum() == 0) return new float[0][];
-                checkFeatures(ModelKind.of(booster), matrix);
+                ModelKind kind = ModelKind.of(booster);
+                checkFeatures(kind, matrix);
+                if (kind.hasOtherEncoder(NamedRows.encoderHash(rows)))
+                    throw DataShape.otherEncoder("The rows have another encoder than the model's training rows");
                 return booster.predict(matrix);
             } finally {
                 matrix.dispose();
@@ -88,7 +91,7 @@ public final class Model {
         }
     }
 
-    private static BoostingException unreadable(XGBoostError error) {
+    static BoostingException unreadable(XGBoostError error) {
         return NativeLibrary.failure(Code.XGBOOST_FAILED, "XGBoost could not read the model", error);
     }
 

@@ -12,8 +12,19 @@ import ml.dmlc.xgboost4j.java.XGBoostError;
  *
  * @param names the names of the features; empty if they have none
  * @param dropout whether rounds drop earlier trees; it may differ from that of the checkpoint
+ * @param encoder the hash of the encoder of the training rows, if they had one
  */
-record ModelKind(String booster, String objective, int classes, int features, List<String> names, boolean dropout) {
+record ModelKind(
+        String booster,
+        String objective,
+        int classes,
+        int features,
+        List<String> names,
+        boolean dropout,
+        Optional<String> encoder) {
+    /** The attribute of a model that holds the hash of its encoder. */
+    static final String ENCODER = "mobula_encoder";
+
     static ModelKind of(NativeBooster model) throws XGBoostError {
         Configuration configuration = model.configuration();
         int features = (int) configuration.number("num_feature");
@@ -23,7 +34,13 @@ record ModelKind(String booster, String objective, int classes, int features, Li
                 (int) configuration.number("num_class"),
                 features,
                 model.featureNames(features),
-                configuration.number("rate_drop") != 0 || configuration.number("one_drop") != 0);
+                configuration.number("rate_drop") != 0 || configuration.number("one_drop") != 0,
+                model.attribute(ENCODER));
+    }
+
+    /** Rows without an encoder match all models. */
+    boolean hasOtherEncoder(Optional<String> hash) {
+        return encoder.isPresent() && hash.isPresent() && !encoder.equals(hash);
     }
 
     /** Whether the first rounds are still the model that they once were. Dropout and the linear booster change them. */
@@ -40,6 +57,7 @@ record ModelKind(String booster, String objective, int classes, int features, Li
         if (classes != wanted.classes) found.add("num_class " + classes + " instead of " + wanted.classes);
         if (features != wanted.features) found.add(features + " features instead of " + wanted.features);
         otherName(names, wanted.names).ifPresent(found::add);
+        if (hasOtherEncoder(wanted.encoder)) found.add("another encoder");
         return found;
     }
 

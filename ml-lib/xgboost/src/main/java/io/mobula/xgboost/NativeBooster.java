@@ -30,6 +30,7 @@ final class NativeBooster implements AutoCloseable {
             NativeLibrary.function("XGBoosterSlice", ADDRESS, JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS);
     private static final MethodHandle COLUMNS = NativeLibrary.function("XGDMatrixNumCol", ADDRESS, ADDRESS);
     private static final String NAMES = "feature_name";
+    private static final String TYPES = "feature_type";
     private static final int OUTPUT_MARGIN = 1;
 
     private final long handle;
@@ -70,14 +71,23 @@ final class NativeBooster implements AutoCloseable {
     /** Takes the names and types of the features, if the matrix has them. */
     void describeFeatures(DMatrix matrix) throws XGBoostError {
         check(XGBoostJNI.XGBoosterSetStrFeatureInfo(handle, NAMES, matrix.getFeatureNames()));
-        check(XGBoostJNI.XGBoosterSetStrFeatureInfo(handle, "feature_type", matrix.getFeatureTypes()));
+        check(XGBoostJNI.XGBoosterSetStrFeatureInfo(handle, TYPES, matrix.getFeatureTypes()));
     }
 
     /** Empty if the features have no names. */
     List<String> featureNames(int features) throws XGBoostError {
-        var names = new String[features];
-        check(XGBoostJNI.XGBoosterGetStrFeatureInfo(handle, NAMES, names));
-        return Arrays.stream(names).filter(Objects::nonNull).toList();
+        return featureInfo(NAMES, features);
+    }
+
+    /** Empty if the features have no types. */
+    List<String> featureTypes(int features) throws XGBoostError {
+        return featureInfo(TYPES, features);
+    }
+
+    private List<String> featureInfo(String field, int features) throws XGBoostError {
+        var values = new String[features];
+        check(XGBoostJNI.XGBoosterGetStrFeatureInfo(handle, field, values));
+        return Arrays.stream(values).filter(Objects::nonNull).toList();
     }
 
     /** Applies the parameters, and returns all that are in use. */
@@ -144,9 +154,20 @@ final class NativeBooster implements AutoCloseable {
     private float[][] predict(DMatrix matrix, int options) throws XGBoostError {
         var all = new float[1][];
         check(XGBoostJNI.XGBoosterPredict(handle, matrix.getHandle(), options, 0, all));
-        var rows = new float[Math.toIntExact(matrix.rowNum())][];
-        int width = all[0].length / rows.length;
-        Arrays.setAll(rows, row -> Arrays.copyOfRange(all[0], row * width, (row + 1) * width));
+        return cutIntoRows(all[0], Math.toIntExact(matrix.rowNum()));
+    }
+
+    /** Predicts dense rows without a matrix. Several threads may call this method at once. Only trees support it. */
+    float[][] predictInPlace(float[] values, int rows, int features) throws XGBoostError {
+        var all = new float[1][];
+        check(XGBoostJNI.XGBoosterPredictFromDense(handle, values, rows, features, Float.NaN, 0, 0, 0, null, all));
+        return cutIntoRows(all[0], rows);
+    }
+
+    private static float[][] cutIntoRows(float[] all, int count) {
+        var rows = new float[count][];
+        int width = all.length / count;
+        Arrays.setAll(rows, row -> Arrays.copyOfRange(all, row * width, (row + 1) * width));
         return rows;
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.xgboost;
 
+import io.mobula.train.feature.EncodedData;
 import java.io.IOException;
 import ml.dmlc.xgboost4j.java.DMatrix;
 import ml.dmlc.xgboost4j.java.XGBoostError;
@@ -16,4 +17,9 @@ import ml.dmlc.xgboost4j.java.XGBoostError;
 public interface Rows {
     /** Creates a new matrix with its labels. The caller owns it and frees it. */
     DMatrix toMatrix() throws XGBoostError, IOException;
+
+    /** Copies encoded rows, with the names of their features and their categories. */
+    static Rows of(EncodedData data) {
+        return NamedRows.of(data.share(0, 1), data.encoder());
+    }
 }

@@ -22,6 +22,7 @@ final class Training {
     private final MemoryBudget budget;
 
     private final Map<String, List<String>> parameters;
+    private final Optional<String> encoderHash;
     private final DMatrix training;
     private final DMatrix validation;
 
@@ -36,6 +37,10 @@ final class Training {
         this.thread = thread;
         this.budget = budget;
         this.parameters = parameters;
+        this.encoderHash = NamedRows.encoderHash(training);
+        if (encoderHash.isPresent()
+                && !NamedRows.encoderHash(validation).orElse(encoderHash.get()).equals(encoderHash.get()))
+            throw DataShape.otherEncoder("The validation rows have another encoder than the training rows");
         MemoryNeed.checkCopy(List.of(training, validation), MemoryBudget.ofMachine());
         this.training = load(training, Round.TRAINING);
         this.validation = load(validation, Round.VALIDATION);
@@ -79,6 +84,7 @@ final class Training {
         try (var probe = NativeBooster.create(training)) {
             probe.set(parameters);
             probe.describeFeatures(training);
+            if (encoderHash.isPresent()) probe.setAttribute(ModelKind.ENCODER, encoderHash.get());
             Parameters.refuseIneffective(parameters);
             Configuration configuration = probe.configuration();
             Parameters.refuseUnused(parameters.keySet(), configuration);
