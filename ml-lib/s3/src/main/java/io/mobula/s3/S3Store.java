@@ -121,6 +121,16 @@ public final class S3Store extends ArtifactStore {
     }
 
     @Override
+    public String toAddress() {
+        boolean hasDefaultCredentials = server.credentials().equals(DefaultCredentialsProvider.class);
+        return location("") + "?region=" + server.region()
+                + server.endpoint().map(url -> "&endpoint=" + url).orElse("")
+                + (hasDefaultCredentials
+                        ? ""
+                        : "&credentials=" + server.credentials().getName());
+    }
+
+    @Override
     protected String location(String key) {
         return "s3://" + bucket + "/" + prefix + key;
     }

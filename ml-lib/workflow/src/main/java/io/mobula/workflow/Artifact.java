@@ -119,7 +119,7 @@ public final class Artifact<T> {
             try {
                 result = reader.readFrom(new BufferedInputStream(verified));
             } catch (IOException | RuntimeException failure) {
-                if (isDamaged(verified, failure)) throw damaged();
+                if (verified.explains(failure, sha256)) throw damaged();
                 throw failure;
             }
             if (!verified.hasHash(sha256)) throw damaged();
@@ -156,16 +156,6 @@ public final class Artifact<T> {
 
     private WorkflowException damaged() {
         return new WorkflowException(WorkflowException.Code.ARTIFACT_DAMAGED, ArtifactErrors.damaged(this));
-    }
-
-    /** Whether damage explains the failure of a reader. After a failure of the store, the rest cannot be trusted. */
-    private boolean isDamaged(VerifiedInput verified, Exception failure) {
-        try {
-            return !verified.hasFailed() && !verified.hasHash(sha256);
-        } catch (IOException | RuntimeException unreadable) {
-            failure.addSuppressed(unreadable);
-            return false;
-        }
     }
 
     @Override

@@ -1,12 +1,15 @@
 package io.mobula.workflow;
 
 import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.spi.PrintableText;
 import io.mobula.json.JsonRules;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Values;
 import io.mobula.workflow.artifact.VerifiedInput;
+import io.mobula.workflow.folder.StoreKeys;
+import io.mobula.workflow.spi.StoreProvider;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +22,8 @@ import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -51,6 +56,27 @@ public abstract class ArtifactStore {
     }
 
     protected ArtifactStore() {}
+
+    /**
+     * The store at an address: the path of a folder, or {@code s3://bucket/folder?region=NAME}, optionally with
+     * {@code &endpoint=URL} and {@code &credentials=CLASS}. S3 needs {@code mobula-s3}.
+     */
+    public static ArtifactStore at(String address) {
+        if (!address.contains("://")) return folder(Path.of(address));
+        ClassLoader program = Thread.currentThread().getContextClassLoader();
+        return Stream.of(program, ArtifactStore.class.getClassLoader())
+                .flatMap(loader -> ServiceLoader.load(StoreProvider.class, loader).stream())
+                .flatMap(provider -> provider.get().open(address).stream())
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("No module opens stores at "
+                        + PrintableText.of(address.substring(0, address.indexOf("://")))
+                        + "://. For S3, start with `mobula --with s3`, or add io.mobula:mobula-s3 to the program"));
+    }
+
+    /** The text from which {@link #at} makes this store again. It holds no credentials. */
+    public String toAddress() {
+        return location("");
+    }
 
     /** A store in this folder. On a cluster, all machines must have the same shared folder at this path. */
     public static ArtifactStore folder(Path folder) {
@@ -118,6 +144,10 @@ public abstract class ArtifactStore {
     /** The path or URL of a key, for people and other tools. */
     protected abstract String location(String key);
 
+    final StoreKeys keys() {
+        return new KeysOfStore(this);
+    }
+
     private <T> Artifact<T> save(String name, Optional<Class<T>> jsonType, Writer contents) throws IOException {
         StepPaths.checkName(name);
         Artifact<T> artifact;
@@ -150,7 +180,10 @@ public abstract class ArtifactStore {
     /** False also if the store does not answer: then the step runs, and reports the problem itself. */
     static boolean isStored(ArtifactUse saved, Values values) {
         try {
-            var store = (ArtifactStore) Objects.requireNonNull(values.load(saved.store()));
+            Object place = Objects.requireNonNull(values.load(saved.store()));
+            if (place instanceof FolderSnapshot snapshot)
+                return snapshot.index().isComplete();
+            var store = (ArtifactStore) place;
             return store.size(key(saved.sha256())).equals(OptionalLong.of(saved.sizeBytes()));
         } catch (IOException | RuntimeException failure) {
             LOG.warn("Could not check {}, so its step runs again: {}", saved.location(), failure.toString());

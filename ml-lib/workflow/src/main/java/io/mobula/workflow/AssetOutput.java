@@ -51,6 +51,14 @@ public final class AssetOutput {
         return this;
     }
 
+    /** Makes a snapshot the version, so that {@link FolderSnapshot#of} and {@code mobula assets files} find its files. */
+    @CanIgnoreReturnValue
+    public AssetOutput folder(FolderSnapshot snapshot) {
+        ArtifactTracker.find().ifPresent(snapshot::noteSaved);
+        report.accept(snapshot::addTo);
+        return this;
+    }
+
     /** Adds the text of a value, such as a row count. It is cut after 500 characters. */
     @CanIgnoreReturnValue
     public AssetOutput metadata(String key, @Nullable Object value) {

@@ -5,6 +5,7 @@ import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.BodyLoader;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.host.ArtifactTracker;
+import io.mobula.run.host.AssetReports;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Ending;
@@ -44,6 +45,11 @@ record SavedBody(
         ForgottenCalls.checkResult(result);
         if (result instanceof Command.Result output && output.isEmpty())
             ArtifactTracker.find().ifPresent(ArtifactTracker::noteEmptyResult);
+        if (result instanceof FolderSnapshot snapshot)
+            ArtifactTracker.find().ifPresent(step -> {
+                snapshot.noteSaved(step);
+                step.report(AssetReports.RESULT, snapshot::addTo);
+            });
         return result;
     }
 

@@ -64,7 +64,7 @@ public record AssetStore(Journal journal) {
     /** The kept versions with all their checks, the newest first. */
     public List<StoredVersion> versions(String asset) {
         Map<String, List<CheckResult>> checks = checks(checkPrefix(asset));
-        return records(asset).reversed().stream()
+        return records(Streams.ASSET.of(asset)).reversed().stream()
                 .map(record -> withChecks(StoredVersion.read(record), checks))
                 .toList();
     }
@@ -83,14 +83,8 @@ public record AssetStore(Journal journal) {
     /** Drops the oldest versions and their checks, if the asset has too many. */
     public void trim(String asset) {
         for (var stream = overfull(asset); stream.isPresent(); stream = overfull(asset)) {
-            var kept = new ArrayDeque<byte[]>();
-            long keptBytes = 0;
-            for (byte[] record : records(asset).reversed()) {
-                keptBytes += record.length;
-                if (kept.size() == KEPT_VERSIONS || keptBytes > KEPT_BYTES) break;
-                kept.addFirst(record);
-            }
             String name = stream.get().name();
+            List<byte[]> kept = newestRecords(name);
             Transaction change =
                     new Transaction().expect(name, stream.get().version()).delete(name);
             change.setHeader(name, stream.get().header());
@@ -107,13 +101,15 @@ public record AssetStore(Journal journal) {
         }
     }
 
-    /** Deletes all versions and checks. Returns false if the asset had no version. */
+    /** Deletes all versions, checks and pins. Returns false if the asset had no version. */
     public boolean forget(String asset) {
         boolean existed = journal.find(Streams.ASSET.of(asset)).isPresent();
         // The asset goes first, so that a crash cannot leave a version without its failed check.
         List<String> streams = Stream.concat(
                         Stream.of(Streams.ASSET.of(asset)),
-                        journal.listAll(checkPrefix(asset)).stream().map(Journal.Stream::name))
+                        Stream.of(AssetPins.stream(asset, ""), checkPrefix(asset))
+                                .flatMap(prefix -> journal.listAll(prefix).stream())
+                                .map(Journal.Stream::name))
                 .toList();
         for (int from = 0; from < streams.size(); from += DELETES_PER_COMMIT) {
             var change = new Transaction();
@@ -125,13 +121,28 @@ public record AssetStore(Journal journal) {
     }
 
     private Optional<Journal.Stream> overfull(String asset) {
-        return journal.find(Streams.ASSET.of(asset))
-                .filter(stream -> stream.records() > 2 * KEPT_VERSIONS || stream.sizeBytes() > 2L * KEPT_BYTES);
+        return journal.find(Streams.ASSET.of(asset)).filter(AssetStore::isOverfull);
     }
 
-    private List<byte[]> records(String asset) {
+    static boolean isOverfull(Journal.Stream stream) {
+        return stream.records() > 2 * KEPT_VERSIONS || stream.sizeBytes() > 2L * KEPT_BYTES;
+    }
+
+    /** The records of a stream that are within the limits, the oldest first. */
+    List<byte[]> newestRecords(String stream) {
+        var kept = new ArrayDeque<byte[]>();
+        long keptBytes = 0;
+        for (byte[] record : records(stream).reversed()) {
+            keptBytes += record.length;
+            if (kept.size() == KEPT_VERSIONS || keptBytes > KEPT_BYTES) break;
+            kept.addFirst(record);
+        }
+        return List.copyOf(kept);
+    }
+
+    private List<byte[]> records(String stream) {
         var records = new ArrayList<byte[]>();
-        runs().read(Streams.ASSET.of(asset), 0, records::add);
+        runs().read(stream, 0, records::add);
         return records;
     }
 

@@ -53,20 +53,25 @@ public record StoredVersion(
     }
 
     byte[] toBytes() {
-        return new RecordWriter()
-                .text(asset)
+        return writeTo(new RecordWriter()).toBytes();
+    }
+
+    RecordWriter writeTo(RecordWriter out) {
+        return out.text(asset)
                 .text(report.version())
                 .map(report.metadata(), RecordWriter::text)
                 .list(report.checks(), CheckResult::write)
                 .number(recordedMillis)
                 .optional(maxAge.map(Duration::toMillis), RecordWriter::number)
                 .optional(producer, Producer::write)
-                .map(inputs, RecordWriter::text)
-                .toBytes();
+                .map(inputs, RecordWriter::text);
     }
 
     static StoredVersion read(byte[] record) {
-        var in = new RecordReader(record);
+        return read(new RecordReader(record));
+    }
+
+    static StoredVersion read(RecordReader in) {
         return new StoredVersion(
                 in.text(),
                 new AssetReport(in.text(), in.map(RecordReader::text), in.list(CheckResult::read)),

@@ -82,7 +82,9 @@ final class AssetOutputs {
         if (!(end instanceof RunEvent.Succeeded success))
             return declared.check().isPresent() ? recordCheck(declared.check().get(), end) : recordOnly(end);
         for (String asset : reports.byAsset().keySet())
-            if (declared.produces().stream().noneMatch(output -> output.name().equals(asset)))
+            if (!asset.equals(AssetReports.RESULT)
+                    && declared.produces().stream()
+                            .noneMatch(output -> output.name().equals(asset)))
                 return fail("its body reports on asset '" + asset
                         + "', which the step does not declare. Add it with produces(…)");
         if (declared.check().isPresent()) return recordCheck(declared.check().get(), end);

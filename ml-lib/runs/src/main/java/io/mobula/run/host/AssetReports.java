@@ -1,6 +1,7 @@
 package io.mobula.run.host;
 
 import io.mobula.run.asset.AssetReport;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -11,7 +12,15 @@ import java.util.Map;
 public record AssetReports(Map<String, AssetReport> byAsset, boolean isResultEmpty) {
     static final AssetReports NONE = new AssetReports(Map.of(), false);
 
+    /** In place of an asset's name: the version and metadata of the result, for each asset without its own version. */
+    public static final String RESULT = "";
+
     public AssetReport of(String asset) {
-        return byAsset.getOrDefault(asset, AssetReport.EMPTY);
+        AssetReport own = byAsset.getOrDefault(asset, AssetReport.EMPTY);
+        AssetReport result = byAsset.get(RESULT);
+        if (result == null || !own.version().isEmpty()) return own;
+        var metadata = new LinkedHashMap<>(own.metadata());
+        metadata.putAll(result.metadata());
+        return new AssetReport(result.version(), metadata, own.checks());
     }
 }

@@ -33,6 +33,8 @@ public enum Streams {
     ASSET("asset/"),
     /** For each asset, version and name of a check that came after the version: the result as the header. */
     ASSET_CHECK("asset-check/"),
+    /** For each asset and name of a pin: its moves as the records, and the newest one also as the header. */
+    ASSET_PIN("asset-pin/"),
     /** For each cache key: the times as the header, and the value as the only record. */
     CACHE("cache/"),
     /** For each registered workflow: its {@link Registration} as the header and first record, its fingerprint, and last its code. */

@@ -43,9 +43,14 @@ public final class VerifiedInput extends InputStream {
         return count;
     }
 
-    /** Whether the latest read has thrown an exception. */
-    public boolean hasFailed() {
-        return failed;
+    /** Whether damage explains the failure of a reader. After a failure of the source, the rest cannot be trusted. */
+    public boolean explains(Exception failure, String sha256) {
+        try {
+            return !failed && !hasHash(sha256);
+        } catch (IOException | RuntimeException unreadable) {
+            failure.addSuppressed(unreadable);
+            return false;
+        }
     }
 
     /** Reads the rest, and compares the hash. Call it once. */

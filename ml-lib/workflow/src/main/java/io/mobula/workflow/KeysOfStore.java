@@ -1,0 +1,46 @@
+package io.mobula.workflow;
+
+import io.mobula.workflow.folder.StoreKeys;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Gives the internal packages access to the protected methods of a store. */
+record KeysOfStore(ArtifactStore store) implements StoreKeys {
+    @Override
+    public Path newPartialFile() throws IOException {
+        return store.newPartialFile();
+    }
+
+    @Override
+    public void put(String key, Path file) throws IOException {
+        store.put(key, file);
+    }
+
+    @Override
+    public Optional<InputStream> get(String key) throws IOException {
+        return store.get(key);
+    }
+
+    @Override
+    public OptionalLong size(String key) throws IOException {
+        return store.size(key);
+    }
+
+    @Override
+    public String location(String key) {
+        return store.location(key);
+    }
+
+    @Override
+    public RuntimeException missing(String message) {
+        return new WorkflowException(WorkflowException.Code.ARTIFACT_MISSING, message);
+    }
+
+    @Override
+    public RuntimeException damaged(String message) {
+        return new WorkflowException(WorkflowException.Code.ARTIFACT_DAMAGED, message);
+    }
+}

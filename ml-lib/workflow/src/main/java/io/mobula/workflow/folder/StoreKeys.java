@@ -1,0 +1,24 @@
+package io.mobula.workflow.folder;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The protected methods of one {@code ArtifactStore}, and its exceptions. */
+public interface StoreKeys {
+    Path newPartialFile() throws IOException;
+
+    void put(String key, Path file) throws IOException;
+
+    Optional<InputStream> get(String key) throws IOException;
+
+    OptionalLong size(String key) throws IOException;
+
+    String location(String key);
+
+    RuntimeException missing(String message);
+
+    RuntimeException damaged(String message);
+}
