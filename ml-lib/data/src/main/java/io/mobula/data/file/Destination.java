@@ -1,0 +1,36 @@
+package io.mobula.data.file;
+
+import io.mobula.data.IfExists;
+import io.mobula.data.sql.Session;
+import java.io.IOException;
+import java.io.Serializable;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The place of one write. Tasks put drafts there, which readers do not see, and the driver commits them. */
+public interface Destination extends Serializable {
+    static Destination of(String location, IfExists ifExists) {
+        return FolderDestination.of(location, ifExists);
+    }
+
+    /** Runs on the driver before any task. Failure: {@code TABLE_OUTPUT_EXISTS}. */
+    void begin() throws IOException;
+
+    /** Runs in a task. The file on this machine into which it writes the draft of this name. */
+    Path draftFile(Session session, String draft) throws IOException;
+
+    /** Runs in the task when the draft's file is complete. */
+    void keep(Path file, String draft) throws IOException;
+
+    /** Runs on the driver. Makes these parts the whole output, and deletes all other drafts. */
+    void commit(List<Part> parts) throws IOException;
+
+    /** Runs on the driver after a failure. Deletes the drafts as far as it can. */
+    void abort();
+
+    /**
+     * @param draft the name that one attempt of a task has chosen
+     * @param name the name in the output
+     */
+    record Part(String draft, String name) {}
+}

@@ -1,0 +1,66 @@
+package io.mobula.data.file;
+
+import io.mobula.data.plan.Job;
+import io.mobula.data.plan.ShardRun;
+import io.mobula.data.plan.Sink;
+import io.mobula.data.plan.Stage;
+import io.mobula.data.sql.Relation;
+import io.mobula.data.sql.Session;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+
+/** Writes a table as one file for each shard that has rows, and commits them together. */
+public final class FileOutput {
+    private FileOutput() {}
+
+    /** Returns the number of rows. */
+    public static long write(Job job, Stage stage, FileFormat format, Destination destination) {
+        format.check(stage.schema());
+        boolean committed = false;
+        try {
+            destination.begin();
+            List<Sink.Output<String>> drafts = job.run("write", stage, new Drafts(format, destination));
+            destination.commit(parts(drafts, format));
+            committed = true;
+            return drafts.stream().mapToLong(Sink.Output::rows).sum();
+        } catch (IOException e) {
+            throw Session.cannotWrite(destination, e);
+        } finally {
+            if (!committed) destination.abort();
+        }
+    }
+
+    /** Whether a write may have made a file of this name. */
+    public static boolean isPart(String name) {
+        return name.matches("part-\\d{5,}\\..+");
+    }
+
+    /** A table without rows keeps one file, for its columns. The names sort in the order of the rows. */
+    private static List<Destination.Part> parts(List<Sink.Output<String>> drafts, FileFormat format) {
+        List<Sink.Output<String>> filled =
+                drafts.stream().filter(draft -> draft.rows() > 0).toList();
+        String name = "part-%0" + Math.max(5, Integer.toString(filled.size()).length()) + "d%s";
+        var parts = new ArrayList<Destination.Part>();
+        for (Sink.Output<String> draft : filled.isEmpty() ? drafts.subList(0, 1) : filled) {
+            parts.add(new Destination.Part(
+                    draft.value(), String.format(Locale.ROOT, name, parts.size(), format.extension())));
+        }
+        return parts;
+    }
+
+    /** Each attempt writes a draft of its own, so one that was given up cannot damage the one that counts. */
+    private record Drafts(FileFormat format, Destination destination) implements Sink<String> {
+        @Override
+        public Output<String> write(ShardRun run, Relation rows) throws IOException {
+            String draft = run.index() + "-" + UUID.randomUUID() + format.extension();
+            Path file = destination.draftFile(run.session(), draft);
+            long count = format.write(run.session(), rows, file);
+            destination.keep(file, draft);
+            return new Output<>(draft, count);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.mobula.data.file;
+
+import io.mobula.api.spi.AtomicFile;
+import io.mobula.data.IfExists;
+import io.mobula.data.TableException;
+import io.mobula.data.sql.Scratch;
+import io.mobula.data.sql.Session;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** A folder that all nodes share. The drafts lie in a hidden folder beside it, and one rename commits them. */
+record FolderDestination(String folder, String work, IfExists ifExists) implements Destination {
+    static FolderDestination of(String location, IfExists ifExists) {
+        Path folder = Path.of(LocalFiles.absolute(location)).normalize();
+        Path work = folder.resolveSibling("." + folder.getFileName() + ".writing-" + UUID.randomUUID());
+        return new FolderDestination(folder.toString(), work.toString(), ifExists);
+    }
+
+    @Override
+    public void begin() throws IOException {
+        checkOutput();
+        Files.createDirectories(Path.of(work));
+    }
+
+    private void checkOutput() throws IOException {
+        Path output = Path.of(folder);
+        if (!Files.exists(output)) return;
+        if (!Files.isDirectory(output))
+            throw exists("is a file, but a table is written as a folder. Choose another path");
+        try (Stream<Path> files = Files.list(output)) {
+            for (Path file : files.toList()) {
+                if (ifExists == IfExists.FAIL)
+                    throw exists("exists already. Choose another folder, or pass IfExists.REPLACE");
+                if (!FileOutput.isPart(String.valueOf(file.getFileName())) || Files.isDirectory(file)) {
+                    throw exists("holds " + file.getFileName() + ", which is not a part of a table. It is not replaced,"
+                            + " because that would delete this file. Choose another folder, or empty this one");
+                }
+            }
+        }
+    }
+
+    private TableException exists(String problem) {
+        return new TableException(
+                TableException.Code.TABLE_OUTPUT_EXISTS, "The output " + folder + " " + problem + ".");
+    }
+
+    @Override
+    public Path draftFile(Session session, String draft) {
+        if (!Files.isDirectory(Path.of(work))) {
+            throw new TableException(
+                    TableException.Code.TABLE_WRITE_FAILED,
+                    "A task cannot find the folder " + work + " that the program has made. Write to a folder that all"
+                            + " nodes share under the same path, or to S3.");
+        }
+        return Path.of(work, draft);
+    }
+
+    @Override
+    public void keep(Path file, String draft) throws IOException {
+        AtomicFile.force(file);
+    }
+
+    @Override
+    public void commit(List<Part> parts) throws IOException {
+        Path complete = Files.createDirectory(Path.of(work, "new"));
+        for (Part part : parts) AtomicFile.rename(Path.of(work, part.draft()), complete.resolve(part.name()));
+        checkOutput();
+        if (Files.exists(Path.of(folder))) AtomicFile.rename(Path.of(folder), Path.of(work, "old"));
+        AtomicFile.moveDurably(complete, Path.of(folder));
+        Scratch.tryToDelete(Path.of(work));
+    }
+
+    @Override
+    public void abort() {
+        Scratch.tryToDelete(Path.of(work));
+    }
+
+    @Override
+    public String toString() {
+        return folder;
+    }
+}

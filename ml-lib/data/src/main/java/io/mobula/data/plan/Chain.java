@@ -1,0 +1,40 @@
+package io.mobula.data.plan;
+
+import io.mobula.data.Schema;
+import io.mobula.data.sql.Relation;
+import io.mobula.data.sql.Session;
+import java.io.IOException;
+import java.io.Serializable;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A shard and the steps that its rows go through. One task runs all of it. */
+public record Chain(Shard shard, Schema shardSchema, List<Link> links) implements Serializable {
+    /** @param index the position of the shard at this step; a later union may give it another one */
+    public record Link(Step step, int index, Schema output) implements Serializable {}
+
+    public static Chain of(Shard shard, Schema schema) {
+        return new Chain(shard, schema, List.of());
+    }
+
+    public Chain then(Step step, int index, Schema output) {
+        return new Chain(
+                shard,
+                shardSchema,
+                Stream.concat(links.stream(), Stream.of(new Link(step, index, output)))
+                        .toList());
+    }
+
+    Optional<Pool> pool() {
+        return links.stream().flatMap(link -> link.step().pool().stream()).findFirst();
+    }
+
+    Relation open(Session session, Optional<Object> actor) throws IOException {
+        var rows = new Relation(shard.open(session), shardSchema);
+        for (Link link : links) {
+            rows = new Relation(link.step().apply(new ShardRun(session, link.index(), actor), rows), link.output());
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,95 @@
+package io.mobula.data.plan;
+
+import io.mobula.api.Mobula;
+import io.mobula.data.sql.Session;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One action on the driver. It opens plans and runs their shards. Closing it cancels the unfinished shards and frees
+ * the stored ones.
+ *
+ * <p>Thread safety: for one thread.
+ */
+public final class Job implements AutoCloseable {
+    private final Mobula mobula;
+    private final Limits limits;
+    private final IdentityHashMap<Plan, Stage> stages = new IdentityHashMap<>();
+    private final Deque<Runnable> cleanups = new ArrayDeque<>();
+    private @Nullable Session session;
+
+    public Job(Mobula mobula, Limits limits) {
+        this.mobula = mobula;
+        this.limits = limits;
+    }
+
+    public Mobula mobula() {
+        return mobula;
+    }
+
+    public Limits limits() {
+        return limits;
+    }
+
+    /** The driver's own database, for planning. */
+    public Session session() {
+        if (session == null) {
+            session = Session.open(limits.memoryBytes());
+            onClose(session::close);
+        }
+        return session;
+    }
+
+    /** Opens each plan once, so a table that is used twice sees the same files both times. */
+    public Stage open(Plan plan) {
+        Stage stage = stages.get(plan);
+        if (stage == null) {
+            stage = plan.open(this);
+            stages.put(plan, stage);
+        }
+        return stage;
+    }
+
+    /**
+     * Runs all shards, and returns their results in order. The results must be small.
+     *
+     * @param label names the work in the progress and in the list of tasks, such as {@code write Parquet}
+     */
+    public <R> List<Sink.Output<R>> run(String label, Stage stage, Sink<R> sink) {
+        var outputs = new ArrayList<Sink.Output<R>>();
+        start(label, stage, sink, ShardTasks.Ahead.UNBOUNDED).forEachRemaining(outputs::add);
+        return outputs;
+    }
+
+    /** Returns the results in order, and runs only a few shards ahead of the reader. The reader may stop early. */
+    public <R> Iterator<Sink.Output<R>> stream(String label, Stage stage, Sink<R> sink) {
+        return start(label, stage, sink, ShardTasks.Ahead.BOUNDED);
+    }
+
+    private <R> ShardTasks<R> start(String label, Stage stage, Sink<R> sink, ShardTasks.Ahead ahead) {
+        var tasks = new ShardTasks<>(this, label, stage.chains(), sink, ahead);
+        onClose(tasks::close);
+        return tasks;
+    }
+
+    /** Runs the cleanup when the action ends, in any way. The last one that was added runs first. */
+    public void onClose(Runnable cleanup) {
+        cleanups.push(cleanup);
+    }
+
+    @Override
+    public void close() {
+        Runnable cleanup = cleanups.poll();
+        if (cleanup == null) return;
+        try {
+            cleanup.run();
+        } finally {
+            close();
+        }
+    }
+}

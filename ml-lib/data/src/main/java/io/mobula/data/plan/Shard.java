@@ -1,0 +1,35 @@
+package io.mobula.data.plan;
+
+import io.mobula.data.TableException;
+import io.mobula.data.sql.Session;
+import java.io.IOException;
+import java.io.Serializable;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The part of a source that one task reads. It travels to the task, and gives the same rows in every attempt. */
+public interface Shard extends Serializable {
+    /** Runs in the task. Returns a {@code SELECT} with exactly the columns and types of the source's schema. */
+    String open(Session session) throws IOException;
+
+    /** The number of rows, if it is known exactly without reading them. */
+    default OptionalLong rows() {
+        return OptionalLong.empty();
+    }
+
+    /**
+     * A text that changes whenever the rows change, such as a file's path, size and time together with the options for
+     * reading it. Without one, an interrupted job computes this shard again.
+     */
+    default Optional<String> version() {
+        return Optional.empty();
+    }
+
+    /** Runs in the task after the rows were read, also if that failed. Throws if the input has changed meanwhile. */
+    default void verify() {}
+
+    /** Adds what the shard knows, such as its file, to a failure of the task. The cause may lie in a later step. */
+    default TableException explain(TableException failure) {
+        return failure;
+    }
+}

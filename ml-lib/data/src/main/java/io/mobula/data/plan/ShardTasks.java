@@ -1,0 +1,111 @@
+package io.mobula.data.plan;
+
+import io.mobula.api.CancelMode;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.error.MobulaException;
+import io.mobula.api.resource.Resources;
+import io.mobula.data.TableException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Runs the shards of one stage, a bounded number at a time, and returns their results in order. */
+final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
+    private static final int SHARDS_PER_CPU = 2;
+    private static final Duration TICK = Duration.ofMillis(250);
+
+    /** Whether finished shards that the reader has not taken count against the bound. */
+    enum Ahead {
+        BOUNDED,
+        UNBOUNDED
+    }
+
+    private final Job job;
+    private final String label;
+    private final List<Chain> chains;
+    private final Sink<R> sink;
+    private final Ahead ahead;
+    private final Map<Pool, Pool.Workers> pools = new HashMap<>();
+    private final Map<ObjectRef<Sink.Output<R>>, Integer> running = new LinkedHashMap<>();
+    private final Map<Integer, ObjectRef<Sink.Output<R>>> finished = new HashMap<>();
+    private int submitted;
+    private int taken;
+
+    ShardTasks(Job job, String label, List<Chain> chains, Sink<R> sink, Ahead ahead) {
+        this.job = job;
+        this.label = label;
+        this.chains = chains;
+        this.sink = sink;
+        this.ahead = ahead;
+    }
+
+    @Override
+    public boolean hasNext() {
+        return taken < chains.size();
+    }
+
+    @Override
+    public Sink.Output<R> next() {
+        if (!hasNext()) throw new NoSuchElementException();
+        while (!finished.containsKey(taken)) {
+            submitMore();
+            for (var ref :
+                    job.mobula().await(List.copyOf(running.keySet()), 1, TICK).ready()) {
+                if (ref.state() != java.util.concurrent.Future.State.SUCCESS) get(ref);
+                finished.put(Objects.requireNonNull(running.remove(ref)), ref);
+            }
+        }
+        ObjectRef<Sink.Output<R>> ref = Objects.requireNonNull(finished.remove(taken++));
+        Sink.Output<R> output = get(ref);
+        ref.release();
+        if (!hasNext()) close();
+        return output;
+    }
+
+    private void submitMore() {
+        while (submitted < chains.size()) {
+            Chain chain = chains.get(submitted);
+            Optional<Pool.Workers> workers =
+                    chain.pool().map(pool -> pools.computeIfAbsent(pool, _ -> pool.start(job.mobula())));
+            int open = running.size() + (ahead == Ahead.BOUNDED ? finished.size() : 0);
+            if (open >= workers.map(Pool.Workers::slots).orElseGet(this::taskSlots)) return;
+            var work = new ShardWork<>(chain, submitted, sink, job.limits().memoryBytes());
+            running.put(
+                    workers.isPresent()
+                            ? workers.get().submit(work)
+                            : job.mobula().task().name(label).submit(() -> work.run(Optional.empty())),
+                    submitted++);
+        }
+    }
+
+    private int taskSlots() {
+        return SHARDS_PER_CPU
+                * Math.max(1, (int) job.mobula().cluster().capacity().amount(Resources.CPU));
+    }
+
+    /** Throws the task's own {@link TableException}, so that callers need not look for it among the causes. */
+    static <T> T get(ObjectRef<T> ref) {
+        try {
+            return ref.get();
+        } catch (MobulaException e) {
+            Optional<TableException> cause = e.cause(TableException.class);
+            if (cause.isEmpty()) throw e;
+            throw new TableException(cause.get().code(), cause.get().detail(), e);
+        }
+    }
+
+    void close() {
+        running.keySet().forEach(ref -> ref.cancel(CancelMode.WITH_CHILDREN));
+        running.clear();
+        finished.values().forEach(ObjectRef::release);
+        finished.clear();
+        pools.values().forEach(Pool.Workers::close);
+        pools.clear();
+    }
+}

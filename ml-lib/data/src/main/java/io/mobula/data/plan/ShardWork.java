@@ -1,0 +1,28 @@
+package io.mobula.data.plan;
+
+import io.mobula.data.TableException;
+import io.mobula.data.sql.Session;
+import java.io.IOException;
+import java.util.Optional;
+
+/** The body of a task: it takes one shard through its steps into a sink. */
+record ShardWork<R>(Chain chain, int index, Sink<R> sink, long memoryBytes) implements Pool.Work<Sink.Output<R>> {
+    @Override
+    public Sink.Output<R> run(Optional<Object> actor) {
+        Sink.Output<R> output;
+        try (Session session = Session.open(memoryBytes)) {
+            output = sink.write(new ShardRun(session, index, actor), chain.open(session, actor));
+        } catch (IOException e) {
+            throw explained(Session.cannotWrite("a file of shard " + index, e));
+        } catch (TableException e) {
+            throw explained(e);
+        }
+        chain.shard().verify();
+        return output;
+    }
+
+    private TableException explained(TableException failure) {
+        chain.shard().verify(); // a changed file is the better explanation
+        return chain.shard().explain(failure);
+    }
+}

@@ -1,0 +1,60 @@
+package io.mobula.data.plan;
+
+import io.mobula.data.Schema;
+import io.mobula.data.sql.Session;
+import io.mobula.data.sql.Sql;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** An opened plan: its columns are known, and its rows are one {@link Chain} for each shard. */
+public final class Stage {
+    private final Schema schema;
+    private final Supplier<List<Chain>> supplier;
+    private @Nullable List<Chain> chains;
+
+    public Stage(Schema schema, Supplier<List<Chain>> chains) {
+        this.schema = schema;
+        this.supplier = chains;
+    }
+
+    public static Stage ofShards(Schema schema, Supplier<List<? extends Shard>> shards) {
+        return new Stage(
+                schema,
+                () -> shards.get().stream()
+                        .map(shard -> Chain.of(shard, schema))
+                        .toList());
+    }
+
+    public Schema schema() {
+        return schema;
+    }
+
+    /** At least one chain, in the order of the rows. The first call runs the shuffles that come before this stage. */
+    public List<Chain> chains() {
+        if (chains == null) {
+            List<Chain> found = supplier.get();
+            chains = found.isEmpty() ? List.of(Chain.of(new Empty(schema), schema)) : found;
+        }
+        return chains;
+    }
+
+    private record Empty(Schema schema) implements Shard {
+        @Override
+        public String open(Session session) {
+            return Sql.empty(schema);
+        }
+
+        @Override
+        public OptionalLong rows() {
+            return OptionalLong.of(0);
+        }
+
+        @Override
+        public Optional<String> version() {
+            return Optional.of("empty");
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.mobula.data.sql;
+
+import io.mobula.data.TableException;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Deque;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.duckdb.DuckDBConnection;
+import org.duckdb.DuckDBDriver;
+
+/** Starts DuckDB instances and keeps the idle ones, because a start costs as much as the work on a small shard. */
+final class Databases {
+    private static final int MAX_IDLE = Runtime.getRuntime().availableProcessors() + 1;
+    private static final Deque<DuckDBConnection> IDLE = new ConcurrentLinkedDeque<>();
+
+    private Databases() {}
+
+    /** An instance that nobody else uses, as the connection that keeps it alive. */
+    static DuckDBConnection take() throws SQLException {
+        DuckDBConnection idle = IDLE.pollFirst();
+        return idle != null ? idle : start();
+    }
+
+    static void giveBack(DuckDBConnection database) throws SQLException {
+        if (IDLE.size() < MAX_IDLE) IDLE.addFirst(database);
+        else database.close();
+    }
+
+    private static DuckDBConnection start() throws SQLException {
+        var settings = new Properties();
+        settings.setProperty("threads", "1");
+        settings.setProperty("autoinstall_known_extensions", "false");
+        settings.setProperty("autoload_known_extensions", "false");
+        settings.setProperty("enable_external_file_cache", "false");
+        settings.setProperty("jdbc_stream_results", "true");
+        try {
+            var database = (DuckDBConnection) new DuckDBDriver().connect("jdbc:duckdb:", settings);
+            try (Statement statement = database.createStatement()) {
+                // Nodes may be in different zones, and must compute the same values.
+                statement.execute("SET GLOBAL TimeZone = 'UTC'; SET GLOBAL Calendar = 'gregorian'");
+            }
+            return database;
+        } catch (LinkageError e) {
+            throw new TableException(
+                    TableException.Code.TABLE_ENGINE_MISSING,
+                    "DuckDB could not be loaded on " + System.getProperty("os.name") + " "
+                            + System.getProperty("os.arch") + ": " + (e.getCause() == null ? e : e.getCause())
+                            + ". It needs a supported platform, and 100 MB in a java.io.tmpdir that may hold programs.",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package io.mobula.data.sql;
+
+import io.mobula.data.Column;
+import io.mobula.data.Schema;
+import io.mobula.data.TableException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A private DuckDB database. It computes on the calling thread alone, has a limit on its memory, downloads nothing, and
+ * stops its queries when the thread that opened it is interrupted.
+ *
+ * <p>Later sessions use the same instance again. So create only {@code TEMP} tables and views, and change settings only
+ * with {@code SET SESSION}.
+ *
+ * <p>Thread safety: for one thread.
+ */
+public final class Session implements AutoCloseable {
+    private static final long INTERRUPT_CHECK_MILLIS = 50;
+    private static final ScheduledThreadPoolExecutor WATCH = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("mobula-table-interrupts").factory());
+
+    private final DuckDBConnection database;
+    private final long memoryBytes;
+    private final Path folder;
+    private final Thread owner = Thread.currentThread();
+    private final List<DuckDBConnection> connections = new CopyOnWriteArrayList<>();
+    private final List<Statement> statements = new CopyOnWriteArrayList<>();
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+    private final ScheduledFuture<?> watch;
+    private volatile @Nullable RuntimeException callbackFailure;
+    private boolean failed;
+    private int names;
+
+    private Session(DuckDBConnection database, long memoryBytes, Path folder) {
+        this.database = database;
+        this.memoryBytes = memoryBytes;
+        this.folder = folder;
+        watch = WATCH.scheduleWithFixedDelay(
+                this::cancelIfInterrupted, INTERRUPT_CHECK_MILLIS, INTERRUPT_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    public static Session open(long memoryBytes) {
+        try {
+            var session = new Session(Databases.take(), memoryBytes, Scratch.create());
+            session.connections.add(session.database.duplicate());
+            session.execute("SET memory_limit = '" + memoryBytes + "B'");
+            return session;
+        } catch (SQLException e) {
+            throw SqlErrors.translate(e, memoryBytes);
+        } catch (IOException e) {
+            throw cannotWrite("a temporary folder", e);
+        }
+    }
+
+    public static TableException cannotWrite(Object what, IOException cause) {
+        return new TableException(
+                TableException.Code.TABLE_WRITE_FAILED,
+                "Could not write " + what + ": " + cause + ". Check the free space and the permissions there.",
+                cause);
+    }
+
+    /** Runs a statement. Returns the number of rows that it has written, or -1 if it writes none. */
+    public long execute(String sql) {
+        return with(statement -> statement.execute(sql) ? -1 : statement.getLargeUpdateCount());
+    }
+
+    /** All rows of a query with a small result, as JDBC's objects. */
+    public List<List<@Nullable Object>> rows(String query) {
+        return with(statement -> {
+            try (ResultSet result = statement.executeQuery(query)) {
+                int width = result.getMetaData().getColumnCount();
+                var rows = new ArrayList<List<@Nullable Object>>();
+                while (result.next()) {
+                    var row = new ArrayList<@Nullable Object>(width);
+                    for (int i = 1; i <= width; i++) row.add(result.getObject(i));
+                    rows.add(row);
+                }
+                return rows;
+            }
+        });
+    }
+
+    /** The result of a query that returns one whole number. */
+    public long number(String query) {
+        return Long.parseLong(String.valueOf(rows(query).getFirst().getFirst()));
+    }
+
+    /** The columns of a query, which is not run. */
+    public Schema describe(String query) {
+        return new Schema(rows("DESCRIBE " + query).stream()
+                .map(row -> new Column(String.valueOf(row.get(0)), String.valueOf(row.get(1))))
+                .toList());
+    }
+
+    /** The connection that runs this session's statements. Temporary tables and Arrow streams belong to it. */
+    public DuckDBConnection connection() {
+        return connections.getLast();
+    }
+
+    /**
+     * Returns a statement of the current connection, and goes on with a new connection. A connection streams one result
+     * at a time, so a step in Java reads its input through this statement and registers its output on the new
+     * {@link #connection}. The session cancels and closes the statement.
+     */
+    public Statement handOver() {
+        try {
+            Statement statement = connection().createStatement();
+            statements.add(statement);
+            connections.add(database.duplicate());
+            return statement;
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+    }
+
+    /** A name for a temporary table or view that this session has not used. It needs no quotes. */
+    public String newName() {
+        return "mobula_" + names++;
+    }
+
+    /** The path for a temporary file, which is deleted with the session. */
+    public Path newFile(String extension) {
+        return folder.resolve(newName() + extension);
+    }
+
+    /** Closes the resource with the session, after the session's statements and connections. */
+    public void closeLater(AutoCloseable resource) {
+        resources.push(resource);
+    }
+
+    /** Records why Java code that DuckDB has called has failed. The running statement then throws this exception. */
+    public void callbackFailed(RuntimeException failure) {
+        if (callbackFailure == null) callbackFailure = failure;
+    }
+
+    /** The exception to throw for an error of this session's database. */
+    public RuntimeException failure(SQLException error) {
+        failed = true;
+        if (owner.isInterrupted()) return new CancellationException("The query was stopped by an interrupt");
+        RuntimeException first = callbackFailure;
+        return first != null ? first : SqlErrors.translate(error, memoryBytes);
+    }
+
+    private interface Use<R> {
+        R of(Statement statement) throws SQLException;
+    }
+
+    private <R> R with(Use<R> use) {
+        try (Statement statement = connection().createStatement()) {
+            statements.add(statement);
+            try {
+                R result = use.of(statement);
+                RuntimeException first = callbackFailure;
+                if (first != null) throw first;
+                return result;
+            } finally {
+                statements.remove(statement);
+            }
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+    }
+
+    private void cancelIfInterrupted() {
+        if (!owner.isInterrupted()) return;
+        for (Statement statement : statements) {
+            try {
+                statement.cancel();
+            } catch (SQLException _) {
+                // The statement has ended meanwhile.
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        watch.cancel(false);
+        var all = new ArrayList<AutoCloseable>(connections.reversed());
+        all.addAll(resources);
+        // Some errors leave an instance unusable.
+        all.add(failed ? database : () -> Databases.giveBack(database));
+        IllegalStateException first = null;
+        for (AutoCloseable resource : all) {
+            try {
+                resource.close();
+            } catch (Exception e) {
+                if (first == null) first = new IllegalStateException("Could not close a DuckDB session", e);
+            }
+        }
+        Scratch.tryToDelete(folder);
+        if (first != null) throw first;
+    }
+}
