@@ -5,8 +5,15 @@ import io.mobula.api.resource.Bytes;
 import io.mobula.data.file.Destination;
 import io.mobula.data.file.FileFormat;
 import io.mobula.data.file.FileOutput;
+import io.mobula.data.operator.Columns;
 import io.mobula.data.operator.Count;
 import io.mobula.data.operator.Expressions;
+import io.mobula.data.operator.Group;
+import io.mobula.data.operator.Join;
+import io.mobula.data.operator.Limit;
+import io.mobula.data.operator.Preview;
+import io.mobula.data.operator.Sort;
+import io.mobula.data.operator.Union;
 import io.mobula.data.parquet.ParquetFormat;
 import io.mobula.data.parquet.ParquetSource;
 import io.mobula.data.plan.Job;
@@ -16,7 +23,10 @@ import io.mobula.data.plan.Source;
 import io.mobula.data.plan.Stage;
 import io.mobula.data.plan.Step;
 import java.io.Serializable;
+import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * A table whose rows are computed in parallel when an action asks for them.
@@ -54,10 +64,27 @@ public final class DataTable implements Serializable {
      * @param pattern a file, a folder, or a path with {@code *}, {@code **} or {@code ?}
      */
     public static DataTable parquet(String pattern) {
-        return from(new ParquetSource(pattern));
+        return parquet(pattern, IfColumnsDiffer.FAIL);
+    }
+
+    public static DataTable parquet(String pattern, IfColumnsDiffer rule) {
+        return from(new ParquetSource(pattern, rule));
     }
 
     // Operators on single rows
+
+    /** Keeps these columns, in this order. The names are plain text, not SQL. */
+    public DataTable select(String... columns) {
+        return then(new Columns.Select(List.of(columns)));
+    }
+
+    public DataTable drop(String... columns) {
+        return then(new Columns.Drop(List.of(columns)));
+    }
+
+    public DataTable rename(String from, String to) {
+        return then(new Columns.Rename(from, to));
+    }
 
     /** Keeps the rows for which a SQL condition is true, such as {@code "delay > 15 AND origin = 'SFO'"}. */
     public DataTable where(String condition) {
@@ -70,6 +97,73 @@ public final class DataTable implements Serializable {
     }
 
     // Operators on the whole table
+
+    /** The first rows. */
+    public DataTable limit(long rows) {
+        return with(input -> Limit.of(input, rows));
+    }
+
+    /** These rows, and then those of the other table. Both must have the same columns and types. */
+    public DataTable union(DataTable other) {
+        return union(other, IfColumnsDiffer.FAIL);
+    }
+
+    public DataTable union(DataTable other, IfColumnsDiffer rule) {
+        return new DataTable(new Union(plan, other.plan, rule), limits.or(other.limits));
+    }
+
+    /** Groups the rows with equal values in these columns. Without columns, all rows are one group. */
+    public GroupedTable groupBy(String... columns) {
+        return new GroupedTable(this, List.of(columns));
+    }
+
+    /** One of each set of equal rows, in no particular order. */
+    public DataTable distinct() {
+        return with(Group::distinct);
+    }
+
+    /** An inner join; see {@link #join(DataTable, JoinType, String...)}. */
+    public DataTable join(DataTable other, String... keys) {
+        return join(other, JoinType.INNER, keys);
+    }
+
+    /**
+     * Pairs the rows that have equal values in the key columns, in no particular order. A null equals nothing. The
+     * result has this table's columns, and then the other's without the keys; only keys may have the same name in both.
+     *
+     * <p>Cost: the other table is stored. If it is small, this one is not, so pass the smaller table.
+     */
+    public DataTable join(DataTable other, JoinType type, String... keys) {
+        if (keys.length == 0) throw new IllegalArgumentException("join needs a key column");
+        return new DataTable(new Join(plan, other.plan, type, List.of(keys)), limits.or(other.limits));
+    }
+
+    /**
+     * Sorts the rows. Equal rows keep their order, and nulls come last.
+     *
+     * @param terms as in SQL's {@code ORDER BY}, such as {@code "delay DESC"} or {@code "lower(name) NULLS FIRST"}
+     */
+    public DataTable sort(String... terms) {
+        if (terms.length == 0) throw new IllegalArgumentException("sort needs a column or an expression");
+        return with(input -> new Sort(input, List.of(terms)));
+    }
+
+    /** Keeps each row with this probability. The same input and seed give the same rows. */
+    public DataTable sample(double share, long seed) {
+        return split(Split.shares(share, 1 - share).seed(seed)).getFirst();
+    }
+
+    /** The same as {@code split(Split.shares(shares))}. */
+    public List<DataTable> split(double... shares) {
+        return split(Split.shares(shares));
+    }
+
+    /** Divides the rows at random into one table for each share. */
+    public List<DataTable> split(Split split) {
+        return IntStream.range(0, split.parts())
+                .mapToObj(part -> with(input -> split.part(input, part, limits)))
+                .toList();
+    }
 
     // Limits
 
@@ -88,6 +182,22 @@ public final class DataTable implements Serializable {
     /** The columns and their types. It reads only as much of the input as it needs to know them. */
     public Schema schema(Mobula mobula) {
         return run(mobula, (_, stage) -> stage.schema());
+    }
+
+    /** The operators in the order in which they run, one on each line. It reads nothing. */
+    public String explain() {
+        return plan.explain();
+    }
+
+    /** Prints the first 10 rows to the standard output. */
+    public void show(Mobula mobula) {
+        show(mobula, 10);
+    }
+
+    public void show(Mobula mobula, int rows) {
+        if (rows < 0) throw new IllegalArgumentException("The number of rows must not be negative: " + rows);
+        String text = limit(rows + 1L).run(mobula, (job, stage) -> Preview.of(job, stage, rows));
+        System.out.print(text);
     }
 
     public long count(Mobula mobula) {
@@ -109,6 +219,10 @@ public final class DataTable implements Serializable {
 
     DataTable then(Step step) {
         return new DataTable(new Plan.Then(plan, step), limits);
+    }
+
+    DataTable with(UnaryOperator<Plan> operator) {
+        return new DataTable(operator.apply(plan), limits);
     }
 
     /** Plans this table, runs the action, and frees what the job has stored or started. */

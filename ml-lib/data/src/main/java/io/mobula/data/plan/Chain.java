@@ -1,5 +1,6 @@
 package io.mobula.data.plan;
 
+import io.mobula.data.Column;
 import io.mobula.data.Schema;
 import io.mobula.data.sql.Relation;
 import io.mobula.data.sql.Session;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** A shard and the steps that its rows go through. One task runs all of it. */
@@ -18,12 +20,23 @@ public record Chain(Shard shard, Schema shardSchema, List<Link> links) implement
         return new Chain(shard, schema, List.of());
     }
 
+    /** For a task whose sink does all the work. */
+    public static Chain withoutRows() {
+        var schema = new Schema(List.of(new Column("nothing", "BOOLEAN")));
+        return of(new Blocks(schema, List.of()), schema);
+    }
+
     public Chain then(Step step, int index, Schema output) {
         return new Chain(
                 shard,
                 shardSchema,
                 Stream.concat(links.stream(), Stream.of(new Link(step, index, output)))
                         .toList());
+    }
+
+    /** The number of rows after the last step, if it is known without reading them. */
+    public OptionalLong rows() {
+        return links.stream().allMatch(link -> link.step().keepsRows()) ? shard.rows() : OptionalLong.empty();
     }
 
     Optional<Pool> pool() {

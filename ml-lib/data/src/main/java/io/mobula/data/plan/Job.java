@@ -1,6 +1,7 @@
 package io.mobula.data.plan;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
 import io.mobula.data.sql.Session;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,23 +60,39 @@ public final class Job implements AutoCloseable {
     /**
      * Runs all shards, and returns their results in order. The results must be small.
      *
-     * @param label names the work in the progress and in the list of tasks, such as {@code write Parquet}
+     * @param label names the work in the progress and in the list of tasks, such as {@code write}
      */
     public <R> List<Sink.Output<R>> run(String label, Stage stage, Sink<R> sink) {
+        return run(label, stage.chains(), _ -> sink);
+    }
+
+    /** The same with a sink of its own for the chain of each position. */
+    public <R> List<Sink.Output<R>> run(String label, List<Chain> chains, IntFunction<Sink<R>> sinks) {
         var outputs = new ArrayList<Sink.Output<R>>();
-        start(label, stage, sink, ShardTasks.Ahead.UNBOUNDED).forEachRemaining(outputs::add);
+        start(label, chains, sinks, ShardTasks.Ahead.UNBOUNDED, Job::take).forEachRemaining(outputs::add);
         return outputs;
     }
 
     /** Returns the results in order, and runs only a few shards ahead of the reader. The reader may stop early. */
     public <R> Iterator<Sink.Output<R>> stream(String label, Stage stage, Sink<R> sink) {
-        return start(label, stage, sink, ShardTasks.Ahead.BOUNDED);
+        return start(label, stage.chains(), _ -> sink, ShardTasks.Ahead.BOUNDED, Job::take);
     }
 
-    private <R> ShardTasks<R> start(String label, Stage stage, Sink<R> sink, ShardTasks.Ahead ahead) {
-        var tasks = new ShardTasks<>(this, label, stage.chains(), sink, ahead);
+    <R> ShardTasks<R> start(
+            String label,
+            List<Chain> chains,
+            IntFunction<Sink<R>> sinks,
+            ShardTasks.Ahead ahead,
+            ShardTasks.Reader<R> reader) {
+        var tasks = new ShardTasks<>(this, label, chains, sinks, ahead, reader);
         onClose(tasks::close);
         return tasks;
+    }
+
+    private static <R> Sink.Output<R> take(Chain chain, ObjectRef<Sink.Output<R>> result) {
+        Sink.Output<R> output = ShardTasks.get(result);
+        result.release();
+        return output;
     }
 
     /** Runs the cleanup when the action ends, in any way. The last one that was added runs first. */
@@ -84,12 +102,14 @@ public final class Job implements AutoCloseable {
 
     @Override
     public void close() {
-        Runnable cleanup = cleanups.poll();
-        if (cleanup == null) return;
-        try {
-            cleanup.run();
-        } finally {
-            close();
+        RuntimeException first = null;
+        while (!cleanups.isEmpty()) {
+            try {
+                cleanups.pop().run();
+            } catch (RuntimeException e) {
+                if (first == null) first = e;
+            }
         }
+        if (first != null) throw first;
     }
 }

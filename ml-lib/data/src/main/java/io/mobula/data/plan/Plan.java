@@ -1,9 +1,7 @@
 package io.mobula.data.plan;
 
-import io.mobula.data.Schema;
 import java.io.Serializable;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** A tree of operators, with sources as its leaves. */
 public interface Plan extends Serializable {
@@ -14,6 +12,18 @@ public interface Plan extends Serializable {
     String describe();
 
     List<Plan> inputs();
+
+    /** Whether the order of the rows follows from the input alone, and not from how it was divided. */
+    default boolean isOrdered() {
+        return inputs().stream().allMatch(Plan::isOrdered);
+    }
+
+    /** The operators in the order in which they run, one on each line. A second input is indented. */
+    default String explain() {
+        var text = new StringBuilder();
+        for (Plan input : inputs()) text.append(input.explain().indent(text.isEmpty() ? 0 : 4));
+        return text.append(describe()).toString();
+    }
 
     record Read(Source source) implements Plan {
         @Override
@@ -37,13 +47,7 @@ public interface Plan extends Serializable {
         @Override
         public Stage open(Job job) {
             Stage stage = job.open(input);
-            Schema schema = step.schema(job.session(), stage.schema());
-            return new Stage(schema, () -> {
-                List<Chain> chains = stage.chains();
-                return IntStream.range(0, chains.size())
-                        .mapToObj(i -> chains.get(i).then(step, i, schema))
-                        .toList();
-            });
+            return stage.then(job, step);
         }
 
         @Override

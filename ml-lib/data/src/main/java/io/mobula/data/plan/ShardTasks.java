@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.function.IntFunction;
 
 /** Runs the shards of one stage, a bounded number at a time, and returns their results in order. */
 final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
@@ -26,23 +28,32 @@ final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
         UNBOUNDED
     }
 
+    /** Turns the ref of a finished shard into the result that the driver keeps. */
+    interface Reader<R> {
+        Sink.Output<R> read(Chain chain, ObjectRef<Sink.Output<R>> result);
+    }
+
     private final Job job;
     private final String label;
     private final List<Chain> chains;
-    private final Sink<R> sink;
+    private final IntFunction<Sink<R>> sinks;
     private final Ahead ahead;
+    private final Reader<R> reader;
+    private final Progress progress;
     private final Map<Pool, Pool.Workers> pools = new HashMap<>();
     private final Map<ObjectRef<Sink.Output<R>>, Integer> running = new LinkedHashMap<>();
-    private final Map<Integer, ObjectRef<Sink.Output<R>>> finished = new HashMap<>();
+    private final Map<Integer, Sink.Output<R>> finished = new HashMap<>();
     private int submitted;
     private int taken;
 
-    ShardTasks(Job job, String label, List<Chain> chains, Sink<R> sink, Ahead ahead) {
+    ShardTasks(Job job, String label, List<Chain> chains, IntFunction<Sink<R>> sinks, Ahead ahead, Reader<R> reader) {
         this.job = job;
         this.label = label;
         this.chains = chains;
-        this.sink = sink;
+        this.sinks = sinks;
         this.ahead = ahead;
+        this.reader = reader;
+        this.progress = Progress.onStandardError(label, chains.size());
     }
 
     @Override
@@ -57,13 +68,15 @@ final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
             submitMore();
             for (var ref :
                     job.mobula().await(List.copyOf(running.keySet()), 1, TICK).ready()) {
-                if (ref.state() != java.util.concurrent.Future.State.SUCCESS) get(ref);
-                finished.put(Objects.requireNonNull(running.remove(ref)), ref);
+                if (ref.state() != Future.State.SUCCESS) get(ref);
+                int index = Objects.requireNonNull(running.remove(ref));
+                Sink.Output<R> output = reader.read(chains.get(index), ref);
+                finished.put(index, output);
+                progress.finished(chains.get(index).shard().rows().orElse(output.rows()));
             }
+            progress.show(System.nanoTime());
         }
-        ObjectRef<Sink.Output<R>> ref = Objects.requireNonNull(finished.remove(taken++));
-        Sink.Output<R> output = get(ref);
-        ref.release();
+        Sink.Output<R> output = Objects.requireNonNull(finished.remove(taken++));
         if (!hasNext()) close();
         return output;
     }
@@ -75,7 +88,8 @@ final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
                     chain.pool().map(pool -> pools.computeIfAbsent(pool, _ -> pool.start(job.mobula())));
             int open = running.size() + (ahead == Ahead.BOUNDED ? finished.size() : 0);
             if (open >= workers.map(Pool.Workers::slots).orElseGet(this::taskSlots)) return;
-            var work = new ShardWork<>(chain, submitted, sink, job.limits().memoryBytes());
+            var work = new ShardWork<>(
+                    chain, submitted, sinks.apply(submitted), job.limits().memoryBytes());
             running.put(
                     workers.isPresent()
                             ? workers.get().submit(work)
@@ -103,7 +117,7 @@ final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
     void close() {
         running.keySet().forEach(ref -> ref.cancel(CancelMode.WITH_CHILDREN));
         running.clear();
-        finished.values().forEach(ObjectRef::release);
+        progress.end(System.nanoTime());
         finished.clear();
         pools.values().forEach(Pool.Workers::close);
         pools.clear();

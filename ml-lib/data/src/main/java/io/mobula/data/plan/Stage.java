@@ -6,7 +6,9 @@ import io.mobula.data.sql.Sql;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** An opened plan: its columns are known, and its rows are one {@link Chain} for each shard. */
@@ -39,6 +41,27 @@ public final class Stage {
             chains = found.isEmpty() ? List.of(Chain.of(new Empty(schema), schema)) : found;
         }
         return chains;
+    }
+
+    /** Checks the step, and appends it to each chain. */
+    public Stage then(Job job, Step step) {
+        Schema output = step.schema(job.session(), schema);
+        return new Stage(output, () -> {
+            // One actor runs a whole chain, so the rows of an earlier pool are stored first.
+            boolean secondPool = step.pool().isPresent()
+                    && chains().stream().anyMatch(chain -> chain.pool().isPresent());
+            Stage input = secondPool ? Blocks.store(job, "map", this).stage(job) : this;
+            return input.thenEach(output, _ -> step).chains();
+        });
+    }
+
+    /** Appends a step of its own to the chain of each position. The steps are not checked. */
+    public Stage thenEach(Schema output, IntFunction<Step> steps) {
+        return new Stage(
+                output,
+                () -> IntStream.range(0, chains().size())
+                        .mapToObj(i -> chains().get(i).then(steps.apply(i), i, output))
+                        .toList());
     }
 
     private record Empty(Schema schema) implements Shard {

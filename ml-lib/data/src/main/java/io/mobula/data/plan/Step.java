@@ -18,6 +18,11 @@ public interface Step extends Serializable {
     /** One line for {@code explain()}, such as {@code where delay > 15}. */
     String describe();
 
+    /** Whether the output has exactly one row for each row of the input. */
+    default boolean keepsRows() {
+        return false;
+    }
+
     /** The actors that must run this step. They then run the shard's whole chain, instead of a task. */
     default Optional<Pool> pool() {
         return Optional.empty();

@@ -1,10 +1,12 @@
 package io.mobula.data.sql;
 
 import io.mobula.data.TableException;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Deque;
 import java.util.Properties;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
@@ -17,7 +19,7 @@ final class Databases {
     private Databases() {}
 
     /** An instance that nobody else uses, as the connection that keeps it alive. */
-    static DuckDBConnection take() throws SQLException {
+    static DuckDBConnection take() throws SQLException, IOException {
         DuckDBConnection idle = IDLE.pollFirst();
         return idle != null ? idle : start();
     }
@@ -27,12 +29,18 @@ final class Databases {
         else database.close();
     }
 
-    private static DuckDBConnection start() throws SQLException {
+    private static DuckDBConnection start() throws SQLException, IOException {
         var settings = new Properties();
         settings.setProperty("threads", "1");
         settings.setProperty("autoinstall_known_extensions", "false");
         settings.setProperty("autoload_known_extensions", "false");
         settings.setProperty("enable_external_file_cache", "false");
+        // DuckDB makes this folder when it first spills.
+        settings.setProperty(
+                "temp_directory",
+                Scratch.root().resolve(UUID.randomUUID().toString()).toString());
+        // The blocks of a shuffle are read once, and compressing them takes longer than writing them.
+        settings.setProperty("force_compression", "uncompressed");
         settings.setProperty("jdbc_stream_results", "true");
         try {
             var database = (DuckDBConnection) new DuckDBDriver().connect("jdbc:duckdb:", settings);

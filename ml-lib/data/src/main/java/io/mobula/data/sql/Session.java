@@ -11,7 +11,9 @@ import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledFuture;
@@ -41,6 +43,7 @@ public final class Session implements AutoCloseable {
     private final List<DuckDBConnection> connections = new CopyOnWriteArrayList<>();
     private final List<Statement> statements = new CopyOnWriteArrayList<>();
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+    private final Map<Path, String> attached = new HashMap<>();
     private final ScheduledFuture<?> watch;
     private volatile @Nullable RuntimeException callbackFailure;
     private boolean failed;
@@ -138,6 +141,20 @@ public final class Session implements AutoCloseable {
         return folder.resolve(newName() + extension);
     }
 
+    /** Attaches a file of DuckDB's own format for reading, until the session ends. Returns the database's name. */
+    public String attach(Path file) {
+        return attached.computeIfAbsent(file, _ -> {
+            String name = newName();
+            execute("ATTACH " + Sql.text(file.toString()) + " AS " + name + " (TYPE duckdb, READ_ONLY)");
+            return name;
+        });
+    }
+
+    public void detach(Path file) {
+        String name = attached.remove(file);
+        if (name != null) execute("DETACH " + name);
+    }
+
     /** Closes the resource with the session, after the session's statements and connections. */
     public void closeLater(AutoCloseable resource) {
         resources.push(resource);
@@ -187,13 +204,20 @@ public final class Session implements AutoCloseable {
         }
     }
 
+    private void giveBack() throws SQLException {
+        try (Statement statement = database.createStatement()) {
+            for (String name : attached.values()) statement.execute("DETACH " + name);
+        }
+        Databases.giveBack(database);
+    }
+
     @Override
     public void close() {
         watch.cancel(false);
         var all = new ArrayList<AutoCloseable>(connections.reversed());
         all.addAll(resources);
         // Some errors leave an instance unusable.
-        all.add(failed ? database : () -> Databases.giveBack(database));
+        all.add(failed || callbackFailure != null ? database : this::giveBack);
         IllegalStateException first = null;
         for (AutoCloseable resource : all) {
             try {

@@ -3,6 +3,7 @@ package io.mobula.data.sql;
 import io.mobula.data.Schema;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Turns names, text and paths into SQL in which they have no other meaning. */
@@ -34,6 +35,27 @@ public final class Sql {
         return schema.columns().stream()
                 .map(column -> "CAST(NULL AS " + column.type() + ") AS " + name(column.name()))
                 .collect(Collectors.joining(", ", "SELECT ", " WHERE false"));
+    }
+
+    /** A name for a helper column that the schema does not have. It needs no quotes. */
+    public static String unusedName(Schema schema, String purpose) {
+        String name = "mobula_" + purpose;
+        return schema.find(name).isEmpty() ? name : unusedName(schema, purpose + "_");
+    }
+
+    /**
+     * An expression that finds the range in which a value lies, by binary search.
+     *
+     * @param bounds literals in ascending order; each is the first value of a range
+     * @param results the result below the first bound, and then one for each bound
+     */
+    public static String search(String value, List<String> bounds, List<String> results) {
+        if (bounds.isEmpty()) return results.getFirst();
+        int middle = bounds.size() / 2;
+        return "CASE WHEN " + value + " < " + bounds.get(middle) + " THEN "
+                + search(value, bounds.subList(0, middle), results.subList(0, middle + 1)) + " ELSE "
+                + search(value, bounds.subList(middle + 1, bounds.size()), results.subList(middle + 1, results.size()))
+                + " END";
     }
 
     private static String withoutNul(String text) {

@@ -20,7 +20,7 @@ final class SqlErrors {
                             + ". Raise the table's taskMemory, or lower its shardSize.",
                     error);
         }
-        if (cause.matches("(?s)(IO Error: Could not write|Out of Memory Error).*")) {
+        if (cause.matches("(?s).*(Could not (write|fsync)|No space left on device|max_temp_directory_size).*")) {
             return new TableException(
                     Code.TABLE_WRITE_FAILED, cause + ". Make room on that disk, then run the action again.", error);
         }

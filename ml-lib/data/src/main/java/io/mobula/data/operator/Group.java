@@ -1,0 +1,56 @@
+package io.mobula.data.operator;
+
+import io.mobula.data.Schema;
+import io.mobula.data.plan.Blocks;
+import io.mobula.data.plan.Job;
+import io.mobula.data.plan.Plan;
+import io.mobula.data.plan.Stage;
+import java.util.List;
+
+/** {@code GROUP BY}. Without keys and aggregates it is {@code DISTINCT}, which groups by all columns. */
+public record Group(Plan input, List<String> keys, List<String> aggregates) implements Plan {
+    public static Group distinct(Plan input) {
+        return new Group(input, List.of(), List.of());
+    }
+
+    @Override
+    public Stage open(Job job) {
+        Stage rows = job.open(input);
+        Schema schema = rows.schema();
+        List<String> names = aggregates.isEmpty()
+                ? schema.names()
+                : keys.stream().map(key -> schema.column(key).name()).toList();
+        Aggregation aggregation = Aggregation.of(job.session(), schema, names, aggregates);
+        return new Stage(aggregation.output(), () -> {
+            Stage stage = rows.then(job, aggregation.onShard());
+            if (stage.chains().size() > 1) stage = gather(job, stage, names);
+            for (Query query : aggregation.onBucket()) stage = stage.then(job, query);
+            return stage.chains();
+        });
+    }
+
+    /** A stage in which all rows with equal keys are in one shard. */
+    static Stage gather(Job job, Stage rows, List<String> keys) {
+        Blocks stored = Blocks.store(job, "group", rows);
+        List<Blocks> buckets =
+                Shuffle.byKeys(job, stored, keys, keys.isEmpty() ? 1 : Shuffle.buckets(job, stored.bytes()));
+        return Stage.ofShards(rows.schema(), () -> buckets);
+    }
+
+    @Override
+    public boolean isOrdered() {
+        return false;
+    }
+
+    @Override
+    public String describe() {
+        if (aggregates.isEmpty()) return "distinct";
+        return (keys.isEmpty() ? "aggregate " : "group by " + String.join(", ", keys) + ": ")
+                + String.join(", ", aggregates);
+    }
+
+    @Override
+    public List<Plan> inputs() {
+        return List.of(input);
+    }
+}

@@ -1,0 +1,70 @@
+package io.mobula.data.parquet;
+
+import io.mobula.data.Schema;
+import io.mobula.data.TableException;
+import io.mobula.data.file.InputFile;
+import io.mobula.data.plan.Shard;
+import io.mobula.data.sql.Session;
+import io.mobula.data.sql.Types;
+import java.io.IOException;
+import java.io.Serializable;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/** A range of rows in one large file, or several small files. */
+record ParquetShard(Schema schema, List<Range> ranges) implements Shard {
+    /** The column through which DuckDB skips row groups. */
+    static final String ROW_NUMBER = "file_row_number";
+
+    /** @param end the row after the last one */
+    record Range(InputFile file, Schema schema, long start, long end, long fileRows) implements Serializable {}
+
+    @Override
+    public String open(Session session) throws IOException {
+        var selects = new ArrayList<String>();
+        for (Range range : ranges) {
+            Path file = range.file().fetch(session);
+            if (range.start() == 0) Checksum.verify(file, range.file().name());
+            String rows = range.end() - range.start() == range.fileRows()
+                    ? ""
+                    : " WHERE " + ROW_NUMBER + " >= " + range.start() + " AND " + ROW_NUMBER + " < " + range.end();
+            selects.add("SELECT " + Types.conform(range.schema(), schema) + Footer.from(file) + rows);
+        }
+        return String.join(" UNION ALL ", selects);
+    }
+
+    @Override
+    public OptionalLong rows() {
+        return OptionalLong.of(
+                ranges.stream().mapToLong(range -> range.end() - range.start()).sum());
+    }
+
+    @Override
+    public Optional<String> version() {
+        return Optional.of(ranges.stream()
+                .map(range ->
+                        range.file().name() + "\0" + range.file().version() + "\0" + range.start() + "-" + range.end())
+                .collect(Collectors.joining("\0", schema + "\0", "")));
+    }
+
+    @Override
+    public void verify() {
+        ranges.forEach(range -> range.file().verify());
+    }
+
+    @Override
+    public TableException explain(TableException failure) {
+        if (failure.code() != TableException.Code.TABLE_QUERY_FAILED) return failure;
+        Range first = ranges.getFirst();
+        String place = ranges.size() == 1
+                ? "rows " + (first.start() + 1) + " to " + first.end() + " of "
+                        + first.file().name()
+                : "the files " + first.file().name() + " to "
+                        + ranges.getLast().file().name();
+        return new TableException(failure.code(), "Could not compute " + place + ": " + failure.detail(), failure);
+    }
+}
