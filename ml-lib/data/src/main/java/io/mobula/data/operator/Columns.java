@@ -16,7 +16,7 @@ public final class Columns {
     private Columns() {}
 
     /** A step whose output has one row for each row of its input, and columns that need no query to be known. */
-    private interface Projection extends SqlStep {
+    public interface Projection extends SqlStep {
         Schema output(Schema input);
 
         @Override

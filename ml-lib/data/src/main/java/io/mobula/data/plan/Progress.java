@@ -47,6 +47,7 @@ final class Progress {
         return new Progress(System.err, style, label, shards, System.nanoTime());
     }
 
+    @SuppressWarnings("SystemConsoleNull") // Java 25 returns null again.
     private static boolean isTerminal() {
         Console console = System.console();
         return console != null && console.isTerminal() && !"dumb".equals(System.getenv("TERM"));
