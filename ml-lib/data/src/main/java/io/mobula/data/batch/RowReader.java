@@ -1,0 +1,123 @@
+package io.mobula.data.batch;
+
+import io.mobula.data.Row;
+import io.mobula.data.Schema;
+import io.mobula.data.TableException;
+import io.mobula.data.arrow.QueryStream;
+import io.mobula.data.sql.Relation;
+import io.mobula.data.sql.Session;
+import io.mobula.data.sql.Sql;
+import io.mobula.data.value.ColumnReader;
+import io.mobula.data.value.Conversion;
+import io.mobula.data.value.Fields;
+import io.mobula.data.value.Mismatch;
+import io.mobula.data.value.RecordShape;
+import java.io.Serializable;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Reads rows as records, as {@link Row}s, or as the values of a table's only column. */
+public final class RowReader<T> {
+    private final Class<T> type;
+    private final Schema schema;
+
+    /** The positions of the columns that the type needs, in its order. */
+    private final int[] positions;
+
+    /** One batch as a Java array for each column, before any conversion. In this form rows travel to the driver. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Columns(Object[] arrays, int rows) implements Serializable {}
+
+    /** Failure: {@code TABLE_BAD_COLUMN} if the schema lacks a column that the type needs. */
+    public RowReader(Class<T> type, Schema schema) {
+        this.type = type;
+        this.schema = schema;
+        if (type.isRecord()) {
+            positions = RecordShape.of(type).names().stream()
+                    .mapToInt(this::position)
+                    .toArray();
+        } else if (type == Row.class || schema.columns().size() == 1) {
+            positions = IntStream.range(0, schema.columns().size()).toArray();
+        } else {
+            throw new TableException(
+                    TableException.Code.TABLE_BAD_COLUMN,
+                    "Cannot read the columns " + schema.names() + " as " + type.getSimpleName()
+                            + ". Use a record or Row, or select one column first.");
+        }
+    }
+
+    private int position(String component) {
+        try {
+            return schema.columns().indexOf(schema.column(component));
+        } catch (TableException e) {
+            throw new TableException(
+                    e.code(),
+                    "Cannot read " + type.getSimpleName() + "." + component + ". " + e.detail()
+                            + " Rename the component or the column.");
+        }
+    }
+
+    /** Runs the query, and hands its rows to the consumer in batches. */
+    public static <T> void batches(Session session, Relation rows, Class<T> type, Consumer<List<T>> consumer) {
+        var reader = new RowReader<>(type, rows.schema());
+        Slices slices = reader.openNeeded(session, rows, Slices.BATCH_ROWS);
+        while (slices.next()) consumer.accept(reader.rows(reader.copy(slices)));
+    }
+
+    /** Starts a query that returns only the columns that the type needs. */
+    Slices openNeeded(Session session, Relation rows, int batchRows) {
+        List<String> needed = names().stream().distinct().toList();
+        String columns = needed.isEmpty() ? "1" : Sql.names(needed);
+        return new Slices(session, "SELECT " + columns + rows.from(), batchRows, QueryStream.Types.LOSSLESS);
+    }
+
+    Columns copy(Slices slices) {
+        List<String> present = slices.type().childNames();
+        List<String> names = names();
+        Object[] arrays = new Object[positions.length];
+        for (int i = 0; i < arrays.length; i++) {
+            int index = present.indexOf(names.get(i));
+            try {
+                arrays[i] = ColumnReader.read(
+                        slices.type().children().get(index), slices.column(index), slices.from(), slices.count());
+            } catch (Mismatch e) {
+                throw explained(e, i);
+            }
+        }
+        return new Columns(arrays, slices.count());
+    }
+
+    @SuppressWarnings("unchecked") // the conversions have checked the type
+    List<T> rows(Columns columns) {
+        Object[] arrays = columns.arrays();
+        if (type == Row.class)
+            return (List<T>) Arrays.asList(Arrays.stream(Fields.rows(names(), arrays, columns.rows()))
+                    .map(Row::of)
+                    .toArray());
+        Object[] converted = new Object[arrays.length];
+        for (int i = 0; i < arrays.length; i++) {
+            try {
+                converted[i] = type.isRecord()
+                        ? RecordShape.of(type).convert(i, arrays[i])
+                        : Conversion.to(Object.class)
+                                .applyToAll(Conversion.to(type).applyToAll(arrays[i]));
+            } catch (Mismatch e) {
+                throw explained(e, i);
+            }
+        }
+        return (List<T>) Arrays.asList(
+                type.isRecord() ? RecordShape.of(type).build(converted, columns.rows()) : (Object[]) converted[0]);
+    }
+
+    private List<String> names() {
+        return Arrays.stream(positions)
+                .mapToObj(i -> schema.columns().get(i).name())
+                .toList();
+    }
+
+    private TableException explained(Mismatch mismatch, int index) {
+        return mismatch.reading(names().get(index), SqlTypes.describe(type, index));
+    }
+}
