@@ -1,7 +1,14 @@
 package io.mobula.data;
 
+import io.mobula.api.Fn;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Bytes;
+import io.mobula.data.batch.BatchFunction;
+import io.mobula.data.batch.DriverRows;
+import io.mobula.data.batch.JavaStep;
+import io.mobula.data.batch.JavaStep.Effect;
+import io.mobula.data.batch.ListSource;
+import io.mobula.data.batch.RowWriter;
 import io.mobula.data.file.Destination;
 import io.mobula.data.file.FileFormat;
 import io.mobula.data.file.FileOutput;
@@ -22,11 +29,15 @@ import io.mobula.data.plan.Plan;
 import io.mobula.data.plan.Source;
 import io.mobula.data.plan.Stage;
 import io.mobula.data.plan.Step;
+import io.mobula.data.pool.PoolPlan;
 import java.io.Serializable;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table whose rows are computed in parallel when an action asks for them.
@@ -47,6 +58,8 @@ import java.util.stream.IntStream;
  */
 public final class DataTable implements Serializable {
     private static final long serialVersionUID = 1L;
+
+    private static final int DEFAULT_MAX_ROWS = 1_000_000;
 
     private final Plan plan;
     private final Limits limits;
@@ -69,6 +82,22 @@ public final class DataTable implements Serializable {
 
     public static DataTable parquet(String pattern, IfColumnsDiffer rule) {
         return from(new ParquetSource(pattern, rule));
+    }
+
+    /** The records of a list, with a column for each component. */
+    public static DataTable of(List<? extends Record> rows) {
+        if (rows.isEmpty()) throw new IllegalArgumentException("An empty list has no columns. Use of(type, rows)");
+        return from(new ListSource(RowWriter.records(rows.getFirst().getClass()), rows));
+    }
+
+    /** Like {@link #of(List)}, for a list that may be empty. */
+    public static <T extends Record> DataTable of(Class<T> type, List<T> rows) {
+        return from(new ListSource(RowWriter.records(type), rows));
+    }
+
+    /** Rows without a record. Each map must have exactly the schema's names. */
+    public static DataTable of(Schema schema, List<? extends Map<String, ?>> rows) {
+        return from(new ListSource(RowWriter.maps(schema), rows));
     }
 
     // Operators on single rows
@@ -94,6 +123,71 @@ public final class DataTable implements Serializable {
     /** Adds a column that a SQL expression computes, or replaces the column of that name. */
     public DataTable withColumn(String name, String expression) {
         return then(new Expressions.WithColumn(name, expression));
+    }
+
+    // Functions in Java
+
+    /**
+     * Replaces each row by the record that a function returns. The function may run again for a row after a fault.
+     *
+     * @param in a record, of which only the components are read; {@link Row}; or the type of the table's only column
+     */
+    public <A, B extends Record> DataTable map(Class<A> in, Class<B> out, Fn<? super A, ? extends B> function) {
+        return then(JavaStep.of(Effect.MAP, in, RowWriter.records(out), new BatchFunction.EachRow<>(function)));
+    }
+
+    /** Like {@link #map(Class, Class, Fn)}, for results without a record. Each must have exactly the schema's names. */
+    public <A> DataTable map(Class<A> in, Schema out, Fn<? super A, ? extends Map<String, ?>> function) {
+        return then(JavaStep.of(Effect.MAP, in, RowWriter.maps(out), new BatchFunction.EachRow<>(function)));
+    }
+
+    /** Replaces each row by any number of records. They are taken one by one, so they need not fit in memory. */
+    public <A, B extends Record> DataTable flatMap(
+            Class<A> in, Class<B> out, Fn<? super A, ? extends Iterable<? extends B>> function) {
+        return then(JavaStep.of(Effect.MAP, in, RowWriter.records(out), new BatchFunction.Flat<>(function)));
+    }
+
+    /** Keeps the rows for which a function is true, with all their columns. {@link #where} is faster. */
+    public <A> DataTable filter(Class<A> in, Fn<? super A, Boolean> condition) {
+        var keep = RowWriter.values("filter", boolean.class);
+        return then(JavaStep.of(Effect.FILTER, in, keep, new BatchFunction.EachRow<>(condition)));
+    }
+
+    /** Adds a column that a function computes, or replaces the column of that name. */
+    public <A, V> DataTable withColumn(
+            String name, Class<A> in, Class<V> type, Fn<? super A, ? extends @Nullable V> function) {
+        return then(JavaStep.of(Effect.ADD, in, RowWriter.values(name, type), new BatchFunction.EachRow<>(function)));
+    }
+
+    /** Adds the components of a function's result as columns, or replaces the columns of those names. */
+    public <A, B extends Record> DataTable withColumns(Class<A> in, Class<B> out, Fn<? super A, ? extends B> function) {
+        return then(JavaStep.of(Effect.ADD, in, RowWriter.records(out), new BatchFunction.EachRow<>(function)));
+    }
+
+    /** Adds columns on a pool of actors. The function returns one record for each row of its batch, in order. */
+    public <M, A, B extends Record> DataTable withColumns(
+            Class<A> in, Class<B> out, Actors<M> actors, Actors.Function<M, A, B> function) {
+        return onActors(Effect.ADD, in, out, actors, function);
+    }
+
+    /** Replaces each batch of at most {@code batchSize} rows by any number of records. */
+    public <A, B extends Record> DataTable mapBatches(
+            Class<A> in, Class<B> out, int batchSize, Fn<List<A>, ? extends List<? extends B>> function) {
+        return then(
+                new JavaStep<>(Effect.MAP, in, RowWriter.records(out), batchSize, new BatchFunction.Whole<>(function)));
+    }
+
+    /** Replaces each batch by any number of records, on a pool of actors that each hold a model. */
+    public <M, A, B extends Record> DataTable mapBatches(
+            Class<A> in, Class<B> out, Actors<M> actors, Actors.Function<M, A, B> function) {
+        return onActors(Effect.MAP, in, out, actors, function);
+    }
+
+    private <M, A, B> DataTable onActors(
+            Effect effect, Class<A> in, Class<B> out, Actors<M> actors, Actors.Function<M, A, B> function) {
+        var step = new JavaStep<>(
+                effect, in, RowWriter.records(out), actors.batchSize(), new BatchFunction.WithModel<>(function));
+        return with(input -> new PoolPlan(input, step, actors.pool()));
     }
 
     // Operators on the whole table
@@ -211,6 +305,27 @@ public final class DataTable implements Serializable {
 
     public long writeParquet(Mobula mobula, String folder, IfExists ifExists) {
         return write(mobula, new ParquetFormat(), folder, ifExists);
+    }
+
+    /** All rows, as records or {@link Row}s. Failure: {@code TABLE_TOO_MANY_ROWS} above 1,000,000 rows. */
+    public <T> List<T> toList(Mobula mobula, Class<T> type) {
+        return toList(mobula, type, DEFAULT_MAX_ROWS);
+    }
+
+    /** All rows. Failure: {@code TABLE_TOO_MANY_ROWS} if there are more than {@code maxRows}. */
+    public <T> List<T> toList(Mobula mobula, Class<T> type, int maxRows) {
+        return run(mobula, (job, stage) -> DriverRows.list(job, stage, type, maxRows));
+    }
+
+    /** The rows in order, computed only a few shards ahead of the reader. Close the stream after use. */
+    public <T> Stream<T> stream(Mobula mobula, Class<T> type) {
+        var job = new Job(mobula, limits);
+        try {
+            return DriverRows.stream(job, job.open(plan), type);
+        } catch (RuntimeException | Error e) {
+            job.close();
+            throw e;
+        }
     }
 
     static DataTable from(Source source) {

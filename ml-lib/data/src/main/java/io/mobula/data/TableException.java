@@ -28,6 +28,14 @@ public final class TableException extends CodedException {
         TABLE_QUERY_FAILED,
         /** A task needs more memory than its limit. */
         TABLE_OUT_OF_MEMORY,
+        /** A value does not fit its Java type or its column exactly, or a function has returned no valid row. */
+        TABLE_BAD_VALUE,
+        /** A function has thrown a checked exception or an error, which is the cause. */
+        TABLE_FUNCTION_FAILED,
+        /** The table has more rows than {@code toList} accepts. */
+        TABLE_TOO_MANY_ROWS,
+        /** The nodes cannot hold all actors of a pool. */
+        TABLE_POOL_TOO_LARGE,
         /** The output exists already. */
         TABLE_OUTPUT_EXISTS,
         /** The output or a temporary file could not be written, for example because the disk is full. */

@@ -1,6 +1,7 @@
 package io.mobula.data.batch;
 
 import io.mobula.data.Schema;
+import io.mobula.data.TableException;
 import io.mobula.data.arrow.ArrowType;
 import io.mobula.data.arrow.JavaStream;
 import io.mobula.data.arrow.QueryStream;
@@ -30,7 +31,7 @@ final class JavaRows {
         ArrowType type = ArrowType.struct(IntStream.range(0, columns.size())
                 .mapToObj(i -> columns.get(i).named("c" + i))
                 .toList());
-        var stream = new JavaStream(type, producer, session::callbackFailed);
+        var stream = new JavaStream(type, producer, failure -> session.callbackFailed(unchecked(failure)));
         session.closeLater(stream);
         String view = session.newName();
         try {
@@ -39,6 +40,15 @@ final class JavaRows {
             throw session.failure(e);
         }
         return view;
+    }
+
+    private static RuntimeException unchecked(Throwable failure) {
+        return failure instanceof RuntimeException same
+                ? same
+                : new TableException(
+                        TableException.Code.TABLE_FUNCTION_FAILED,
+                        "A function of the table has thrown " + failure,
+                        failure);
     }
 
     /** Selects the view's columns at these positions, with the schema's names and types. Arrow lacks some, such as enums. */

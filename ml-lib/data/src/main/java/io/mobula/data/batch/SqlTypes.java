@@ -103,6 +103,6 @@ final class SqlTypes {
         if (simple != null) return simple;
         throw new IllegalArgumentException("No SQL type stands for " + plain.getSimpleName()
                 + (enclosing.isEmpty() ? "" : " in " + enclosing.getLast().getSimpleName())
-                + ". docs/table-functions.md lists the types that a column can have");
+                + ". Use a number, text, time, UUID, enum, array, List, Map or record");
     }
 }

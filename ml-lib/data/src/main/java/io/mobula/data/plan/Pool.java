@@ -15,8 +15,11 @@ public interface Pool extends Serializable {
         /** The most shards that may be submitted and unfinished. */
         int slots();
 
-        /** Returns at once. One actor calls {@code work.run} with its object, and again if it dies meanwhile. */
+        /** Returns at once. One actor calls {@code work.run} with its object. */
         <R> ObjectRef<R> submit(Work<R> work);
+
+        /** Whether a call has failed because its actor died, and the shard should be submitted again. */
+        boolean recovers(ObjectRef<?> call);
 
         @Override
         void close();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.Future;
 import java.util.function.IntFunction;
 
@@ -40,9 +41,14 @@ final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
     private final Ahead ahead;
     private final Reader<R> reader;
     private final Progress progress;
-    private final Map<Pool, Pool.Workers> pools = new HashMap<>();
     private final Map<ObjectRef<Sink.Output<R>>, Integer> running = new LinkedHashMap<>();
     private final Map<Integer, Sink.Output<R>> finished = new HashMap<>();
+
+    /** The shards whose actor has died. */
+    private final TreeSet<Integer> repeats = new TreeSet<>();
+
+    private Optional<Pool> pool = Optional.empty();
+    private Optional<Pool.Workers> workers = Optional.empty();
     private int submitted;
     private int taken;
 
@@ -68,8 +74,12 @@ final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
             submitMore();
             for (var ref :
                     job.mobula().await(List.copyOf(running.keySet()), 1, TICK).ready()) {
-                if (ref.state() != Future.State.SUCCESS) get(ref);
                 int index = Objects.requireNonNull(running.remove(ref));
+                if (ref.state() != Future.State.SUCCESS) {
+                    if (workers.isEmpty() || !workers.get().recovers(ref)) get(ref);
+                    repeats.add(index);
+                    continue;
+                }
                 Sink.Output<R> output = reader.read(chains.get(index), ref);
                 finished.put(index, output);
                 progress.finished(chains.get(index).shard().rows().orElse(output.rows()));
@@ -82,20 +92,34 @@ final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
     }
 
     private void submitMore() {
-        while (submitted < chains.size()) {
-            Chain chain = chains.get(submitted);
-            Optional<Pool.Workers> workers =
-                    chain.pool().map(pool -> pools.computeIfAbsent(pool, _ -> pool.start(job.mobula())));
-            int open = running.size() + (ahead == Ahead.BOUNDED ? finished.size() : 0);
+        while (!repeats.isEmpty() || submitted < chains.size()) {
+            int index = repeats.isEmpty() ? submitted : repeats.first();
+            Chain chain = chains.get(index);
+            // A pool may hold every CPU, so it never runs beside tasks or another pool.
+            if (!chain.pool().equals(pool)) {
+                if (!running.isEmpty()) return;
+                closePool();
+                pool = chain.pool();
+                workers = pool.map(actors -> actors.start(job.mobula()));
+            }
+            int open = running.size() + (ahead == Ahead.BOUNDED && repeats.isEmpty() ? finished.size() : 0);
             if (open >= workers.map(Pool.Workers::slots).orElseGet(this::taskSlots)) return;
             var work = new ShardWork<>(
-                    chain, submitted, sinks.apply(submitted), job.limits().memoryBytes());
+                    chain, index, sinks.apply(index), job.limits().memoryBytes());
             running.put(
                     workers.isPresent()
                             ? workers.get().submit(work)
                             : job.mobula().task().name(label).submit(() -> work.run(Optional.empty())),
-                    submitted++);
+                    index);
+            if (!repeats.remove(index)) submitted++;
         }
+    }
+
+    private void closePool() {
+        Optional<Pool.Workers> open = workers;
+        pool = Optional.empty();
+        workers = Optional.empty();
+        open.ifPresent(Pool.Workers::close);
     }
 
     private int taskSlots() {
@@ -119,7 +143,6 @@ final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
         running.clear();
         progress.end(System.nanoTime());
         finished.clear();
-        pools.values().forEach(Pool.Workers::close);
-        pools.clear();
+        closePool();
     }
 }

@@ -45,6 +45,7 @@ public final class Session implements AutoCloseable {
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private final Map<Path, String> attached = new HashMap<>();
     private final ScheduledFuture<?> watch;
+    private final Deque<AutoCloseable> results = new ArrayDeque<>();
     private volatile @Nullable RuntimeException callbackFailure;
     private boolean failed;
     private int names;
@@ -160,6 +161,11 @@ public final class Session implements AutoCloseable {
         resources.push(resource);
     }
 
+    /** Closes an open result with the session, while its connection is still open. */
+    public void closeFirst(AutoCloseable result) {
+        results.push(result);
+    }
+
     /** Records why Java code that DuckDB has called has failed. The running statement then throws this exception. */
     public void callbackFailed(RuntimeException failure) {
         if (callbackFailure == null) callbackFailure = failure;
@@ -215,6 +221,7 @@ public final class Session implements AutoCloseable {
     public void close() {
         watch.cancel(false);
         var all = new ArrayList<AutoCloseable>(connections.reversed());
+        all.addAll(0, results);
         all.addAll(resources);
         // Some errors leave an instance unusable.
         all.add(failed || callbackFailure != null ? database : this::giveBack);

@@ -16,12 +16,12 @@ public final class Fields extends AbstractMap<String, @Nullable Object> implemen
     @Serial
     private static final long serialVersionUID = 1L;
 
-    private final LinkedHashMap<String, Integer> positions;
+    private final Map<String, Integer> positions;
 
     @SuppressWarnings("serial") // the values of columns
     private final @Nullable Object[] values;
 
-    private Fields(LinkedHashMap<String, Integer> positions, @Nullable Object[] values) {
+    private Fields(Map<String, Integer> positions, @Nullable Object[] values) {
         this.positions = positions;
         this.values = values;
     }

@@ -90,7 +90,7 @@ final class Times {
     }
 
     static void putInterval(Duration duration, long[] target, int position) {
-        if (duration.getNano() % 1_000 != 0) throw tooFine(duration);
+        if (duration.toNanosPart() % 1_000 != 0) throw tooFine(duration);
         long days = duration.toDays();
         if (days != (int) days) throw outOfRange(duration);
         target[position] = days << Integer.SIZE;

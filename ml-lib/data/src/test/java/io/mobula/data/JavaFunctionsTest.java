@@ -1,0 +1,116 @@
+package io.mobula.data;
+
+import static io.mobula.data.TableException.Code.TABLE_BAD_COLUMN;
+import static io.mobula.data.TableException.Code.TABLE_BAD_VALUE;
+import static io.mobula.data.TableException.Code.TABLE_POOL_TOO_LARGE;
+import static io.mobula.data.TableException.Code.TABLE_QUERY_FAILED;
+import static io.mobula.data.TableException.Code.TABLE_TOO_MANY_ROWS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.error.CodedException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class JavaFunctionsTest extends TableFixture {
+    private static final int ROWS = 20_000;
+
+    record Id(long id) {}
+
+    record Twice(long twice) {}
+
+    record Mixed(
+            boolean flag,
+            String text,
+            @Decimal(precision = 9, scale = 2) BigDecimal price,
+            LocalDate day,
+            Instant at,
+            Duration took,
+            TimeUnit unit,
+            UUID key,
+            List<Float> embedding,
+            Map<String, Integer> counts,
+            Id nested) {}
+
+    static final class Doubler {
+        List<Twice> apply(List<Id> batch) {
+            return batch.stream().map(row -> new Twice(2 * row.id())).toList();
+        }
+    }
+
+    private DataTable ids() {
+        return DataTable.parquet(
+                parquet("ids.parquet", "SELECT range AS id, [range, NULL] AS list FROM range(" + ROWS + ")"));
+    }
+
+    @Test
+    void recordsComeBackUnchanged() {
+        var rows = List.of(new Mixed(
+                true,
+                "größe 🦈",
+                new BigDecimal("-19.99"),
+                LocalDate.of(1969, 12, 31),
+                Instant.parse("1969-12-31T23:59:59.000001Z"),
+                Duration.ofHours(-50),
+                TimeUnit.DAYS,
+                UUID.fromString("f0000000-0000-4000-8000-000000000001"),
+                List.of(0.1f, -2f),
+                Map.of("a", 1),
+                new Id(7)));
+        assertEquals(rows, DataTable.of(rows).toList(mobula, Mixed.class));
+    }
+
+    @Test
+    void chainedFunctionsGiveTheRowsOfPlainSql() {
+        ids().filter(Id.class, row -> row.id() % 3 == 0)
+                .withColumns(Id.class, Twice.class, row -> new Twice(2 * row.id()))
+                .writeParquet(mobula, path("out"));
+        assertEquals(
+                query("SELECT range, [range, NULL]::VARCHAR, 2 * range FROM range(0, " + ROWS + ", 3)"),
+                query("SELECT id, list::VARCHAR, twice FROM '" + path("out") + "/*.parquet'"));
+    }
+
+    @Test
+    void aPoolKeepsTheOrderOfASingleFile() {
+        var actors = Actors.of(Doubler::new).count(2).cpus(0.5).batchSize(700);
+        assertEquals(
+                LongStream.range(0, ROWS).mapToObj(id -> new Twice(2 * id)).toList(),
+                ids().mapBatches(Id.class, Twice.class, actors, Doubler::apply).toList(mobula, Twice.class));
+    }
+
+    @Test
+    void errorsNameTheirCause() {
+        DataTable ids = ids();
+        assertFails(TABLE_BAD_COLUMN, () -> ids.toList(mobula, Twice.class), "Twice.twice");
+        assertFails(TABLE_BAD_VALUE, () -> ids.withColumn("id", "id / 2").toList(mobula, Id.class), "0.5", "Id.id");
+        assertFails(TABLE_BAD_VALUE, () -> ids.withColumn("id", "nullif(id, 9)").toList(mobula, Id.class), "Use Long");
+        assertFails(
+                TABLE_QUERY_FAILED,
+                () -> ids.withColumn("id", "CASE WHEN id = 19999 THEN error('late') ELSE id END")
+                        .toList(mobula, Id.class),
+                "late");
+        assertFails(TABLE_TOO_MANY_ROWS, () -> ids.toList(mobula, Id.class, ROWS - 1));
+        assertFails(
+                TABLE_POOL_TOO_LARGE,
+                () -> ids.mapBatches(
+                                Id.class, Twice.class, Actors.of(Doubler::new).gpus(999), Doubler::apply)
+                        .count(mobula));
+    }
+
+    @Test
+    void theExceptionOfAFunctionKeepsItsClass() {
+        DataTable failing = ids().map(Id.class, Twice.class, row -> new Twice(1 / row.id()));
+        assertTrue(assertThrows(CodedException.class, () -> failing.count(mobula))
+                .cause(ArithmeticException.class)
+                .isPresent());
+    }
+}
