@@ -201,8 +201,9 @@ public final class FolderSnapshot {
     AssetReport addTo(AssetReport report) {
         String address = store.toAddress();
         if (!AssetTexts.note(address).equals(address))
-            throw new IllegalArgumentException("An asset cannot record the store of " + this
-                    + ": its address has more than 500 characters, or contains a secret. Use a store at another address");
+            throw new IllegalArgumentException(
+                    "An asset cannot record the store of " + this
+                            + ": its address has more than 500 characters, or contains a secret. Use a store at another address");
         return report.withVersion(id)
                 .withMetadata(STORE, address)
                 .withMetadata("folder.files", Long.toString(fileCount))

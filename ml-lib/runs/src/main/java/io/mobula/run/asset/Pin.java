@@ -16,7 +16,8 @@ public record Pin(String name, StoredVersion version, long movedMillis, String n
 
     byte[] toBytes() {
         // The version is last, because it may end with fields that older records lack.
-        return version.writeTo(new RecordWriter().text(name).number(movedMillis).text(note)).toBytes();
+        return version.writeTo(new RecordWriter().text(name).number(movedMillis).text(note))
+                .toBytes();
     }
 
     static Pin read(byte[] record) {
