@@ -51,7 +51,7 @@ public final class AssetOutput {
         return this;
     }
 
-    /** Makes a snapshot the version, so that {@link FolderSnapshot#of} and {@code mobula assets files} find its files. */
+    /** Makes a snapshot the version, so that {@link FolderSnapshot#of} finds its files. */
     @CanIgnoreReturnValue
     public AssetOutput folder(FolderSnapshot snapshot) {
         ArtifactTracker.find().ifPresent(snapshot::noteSaved);

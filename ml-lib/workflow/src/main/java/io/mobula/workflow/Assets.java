@@ -58,6 +58,11 @@ public final class Assets {
                 .toList();
     }
 
+    /** The branch {@code main} of an asset that is a folder, or that becomes one with its first commit. */
+    public VersionedFolder folder(Asset asset, ArtifactStore files) {
+        return new VersionedFolder(client, asset, files, VersionedFolder.MAIN);
+    }
+
     /** Records that data from outside has changed, with a version that no other record has. */
     @CanIgnoreReturnValue
     public AssetVersion record(Asset asset) {
