@@ -30,6 +30,9 @@ import io.mobula.data.plan.Source;
 import io.mobula.data.plan.Stage;
 import io.mobula.data.plan.Step;
 import io.mobula.data.pool.PoolPlan;
+import io.mobula.train.feature.EncodedData;
+import io.mobula.train.feature.FeatureEncoder;
+import io.mobula.train.feature.Features;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
@@ -305,6 +308,20 @@ public final class DataTable implements Serializable {
 
     public long writeParquet(Mobula mobula, String folder, IfExists ifExists) {
         return write(mobula, new ParquetFormat(), folder, ifExists);
+    }
+
+    /** Fits an encoder. It reads the table once for all means and scales, and once for each column of categories. */
+    public FeatureEncoder fitEncoder(Mobula mobula, Features... features) {
+        return Encoding.fit(mobula, this, features);
+    }
+
+    /**
+     * Encodes all rows for training, in order. The column {@code label} must hold numbers or booleans.
+     *
+     * <p>Failure: {@code EncoderException} for a row that the encoder refuses.
+     */
+    public EncodedData encode(Mobula mobula, FeatureEncoder encoder, String label) {
+        return run(mobula, (job, stage) -> Encoding.encode(job, stage, encoder, label));
     }
 
     /** All rows, as records or {@link Row}s. Failure: {@code TABLE_TOO_MANY_ROWS} above 1,000,000 rows. */

@@ -1,0 +1,69 @@
+package io.mobula.data;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.mobula.train.feature.EncodedBlock;
+import io.mobula.train.feature.EncoderException;
+import io.mobula.train.feature.FeatureEncoder;
+import io.mobula.train.feature.Features;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class EncodingTest extends TableFixture {
+    record Flight(String origin, long gate, double distance, boolean late) {}
+
+    private static final List<Flight> FLIGHTS = IntStream.range(0, 300)
+            .mapToObj(i -> new Flight("A" + i / 70, i % 3, i % 11 == 0 ? Double.NaN : i, i % 2 == 0))
+            .toList();
+
+    /** The same rows in two files, with both kinds of missing numbers. */
+    private DataTable flights() {
+        String select = "SELECT 'A' || i // 70 AS origin, i % 3 AS gate, CASE WHEN i % 22 = 0 THEN NULL"
+                + " WHEN i % 11 = 0 THEN 'NaN'::DOUBLE ELSE i END AS distance, i % 2 = 0 AS late FROM ";
+        return DataTable.parquet(parquet("a.parquet", select + "range(100) t(i)"))
+                .union(DataTable.parquet(parquet("b.parquet", select + "range(100, 300) t(i)")));
+    }
+
+    @Test
+    void aTableIsFittedAndEncodedLikeTheListOfItsRows() {
+        Features[] features = {
+            Features.categories("origin").mostFrequent(3),
+            Features.oneHot("gate"),
+            Features.numbers("distance").standardized().missingAsMean()
+        };
+        DataTable table = flights();
+        FeatureEncoder encoder = table.fitEncoder(mobula, features);
+        EncodedBlock encoded = table.encode(mobula, encoder, "late").share(0, 1);
+
+        EncodedBlock expected = EncodedBlock.of(FLIGHTS, FeatureEncoder.fit(FLIGHTS, features), "late");
+        assertEquals(List.of("A0", "A1", "A2"), encoder.categories("origin"));
+        assertArrayEquals(expected.features(), encoded.features(), 1e-6f);
+        assertArrayEquals(expected.labels(), encoded.labels());
+    }
+
+    @Test
+    void wrongColumnsAndValuesAreRefused() {
+        DataTable table = flights();
+        assertFails(
+                TableException.Code.TABLE_BAD_COLUMN,
+                () -> table.fitEncoder(mobula, Features.numbers("origin")),
+                "VARCHAR");
+        FeatureEncoder encoder = table.fitEncoder(mobula, Features.numbers("distance"));
+        assertFails(TableException.Code.TABLE_BAD_COLUMN, () -> table.encode(mobula, encoder, "lat"), "'late'");
+        assertEquals(
+                EncoderException.Code.ENCODER_VALUE_MISSING,
+                assertThrows(EncoderException.class, () -> table.encode(mobula, encoder, "late"))
+                        .code());
+        assertEquals(
+                EncoderException.Code.ENCODER_CANNOT_FIT,
+                assertThrows(
+                                EncoderException.class,
+                                () -> table.where("false")
+                                        .fitEncoder(
+                                                mobula, Features.numbers("gate").standardized()))
+                        .code());
+    }
+}
