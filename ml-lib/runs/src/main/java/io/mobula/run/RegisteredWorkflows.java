@@ -3,6 +3,7 @@ package io.mobula.run;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.JsonChecks;
 import io.mobula.run.exec.JsonInput;
 import io.mobula.run.exec.JsonShape;
@@ -111,6 +112,11 @@ public record RegisteredWorkflows(RunClient client) {
      * @param json valid JSON text
      */
     public Started start(String workflow, String json, Optional<String> key) {
+        return start(workflow, json, key, StoredSlice.WHOLE);
+    }
+
+    /** Starts a run of a part of the graph. If the graph lacks that part, the run fails before its first step. */
+    public Started start(String workflow, String json, Optional<String> key, StoredSlice slice) {
         key.ifPresent(RunClient::checkKey);
         Entry entry = read(client.storage().journal(), workflow);
         Registration registration = entry.registration();
@@ -119,12 +125,19 @@ public record RegisteredWorkflows(RunClient client) {
             Optional<String> known = key.flatMap(text -> client.findKey(workflow, text));
             if (known.isPresent()) {
                 checkSameInput(known.get(), key.get(), json, values);
+                checkSameSlice(known.get(), key.get(), slice);
                 return new Started(known.get(), false);
             }
             checkStartable(registration);
             checkInput(entry, json);
             var start = new RunCommand.Start(
-                    values.save(json, "the input of " + workflow), client.now(), registration.inputType());
+                    values.save(json, "the input of " + workflow),
+                    client.now(),
+                    registration.inputType(),
+                    Optional.empty(),
+                    slice.isWhole()
+                            ? Value.NOTHING
+                            : slice.addTo(StoredCause.NONE).save(values));
             Optional<String> started =
                     client.start(workflow, key.orElse(""), start, entry.code(), registration.program());
             if (started.isPresent()) return new Started(started.get(), true);
@@ -227,6 +240,17 @@ public record RegisteredWorkflows(RunClient client) {
                 throw new Refusal(
                         "Run %s has the key '%s' and another input. Use another key, or delete that run"
                                 .formatted(run, PrintableText.of(key)),
+                        false);
+        }
+    }
+
+    private void checkSameSlice(String run, String key, StoredSlice slice) {
+        for (RunCommand.Start start : client.store().commands(run).ofType(RunCommand.Start.class)) {
+            StoredSlice its = StoredSlice.of(StoredCause.load(start.cause(), values()));
+            if (!its.equals(slice))
+                throw new Refusal(
+                        "Run %s has the key '%s' and another slice: %s. Use another key, or delete that run"
+                                .formatted(run, PrintableText.of(key), its),
                         false);
         }
     }

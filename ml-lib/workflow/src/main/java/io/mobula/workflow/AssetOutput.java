@@ -67,6 +67,14 @@ public final class AssetOutput {
         return this;
     }
 
+    /** Records the first rows of a table, which the dashboard shows. A table that is saved as an asset does this itself. */
+    @CanIgnoreReturnValue
+    public AssetOutput preview(TablePreview table) {
+        String text = table.toText();
+        report.accept(before -> before.withHidden(TablePreview.KEY, text));
+        return this;
+    }
+
     @CanIgnoreReturnValue
     public AssetOutput check(String name, CheckLevel level, boolean passed) {
         return check(new AssetCheck(name, level, passed, ""));

@@ -63,6 +63,13 @@ public final class Assets {
         return new VersionedFolder(client, asset, files, VersionedFolder.MAIN);
     }
 
+    /** The columns and first rows of the newest version; empty if the asset has none, or is not a table. */
+    public Optional<TablePreview> preview(String name) {
+        return store.current(AssetTexts.checkAsset(name))
+                .flatMap(made -> made.report().hidden(TablePreview.KEY))
+                .map(TablePreview::parse);
+    }
+
     /** Records that data from outside has changed, with a version that no other record has. */
     @CanIgnoreReturnValue
     public AssetVersion record(Asset asset) {

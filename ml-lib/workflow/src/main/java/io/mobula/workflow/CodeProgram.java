@@ -43,6 +43,7 @@ record CodeProgram(Serializable function) implements WorkflowProgram {
     @Override
     @SuppressWarnings("unchecked") // the input was saved with the function's type
     public Value run(Scope scope, Value input) {
+        applySlice(scope);
         var code = (Workflow.Durable<@Nullable Object, ?>) function;
         Scope own = codeOf(function).map(SetUse::of).map(scope::inFunction).orElse(scope);
         return scope.save(

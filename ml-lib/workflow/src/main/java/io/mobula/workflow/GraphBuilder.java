@@ -7,6 +7,7 @@ import io.mobula.run.log.Value;
 import io.mobula.workflow.graph.AssetFlow;
 import io.mobula.workflow.graph.GraphNode;
 import io.mobula.workflow.graph.NodeOptions;
+import io.mobula.workflow.graph.SliceGraph;
 import io.mobula.workflow.graph.Subgraph;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ final class GraphBuilder {
     private record Level(String path, List<String> parameters, List<GraphNode> nodes) {}
 
     final AssetFlow assets = new AssetFlow();
+    final SliceGraph links = new SliceGraph();
     final Set<Signal<?>> signals = new LinkedHashSet<>();
     final boolean keepsDecimals;
 
@@ -61,7 +63,8 @@ final class GraphBuilder {
                     + "' has options, but nothing to do. End it with a verb such as run(…)");
         graph.bodies.forEach(UserBody::checkCaptures);
         graph.assets.infer(root);
-        return new GraphProgram(root, new Graph(graph.drawing), graph.assets, graph.facts, List.copyOf(graph.signals));
+        return new GraphProgram(
+                root, new Graph(graph.drawing), graph.assets, graph.links, graph.facts, List.copyOf(graph.signals));
     }
 
     static GraphBuilder current() {
@@ -137,11 +140,13 @@ final class GraphBuilder {
             List<Subgraph> parts,
             Function<NodeCall, Optional<Value>> action) {
         var uses = new ArrayList<>(reads);
-        uses.addAll(options.after());
         options.poolKey().ifPresent(uses::add);
         uses.addAll(options.files());
         options.when().ifPresent(condition -> uses.addAll(UserBody.outs(condition)));
         var ids = new ArrayList<>(uses.stream().map(this::idOf).toList());
+        List<String> after = options.after().stream().map(this::idOf).toList();
+        links.addStep(id(options.name()), List.copyOf(ids), after, parts);
+        ids.addAll(reads.size(), after); // runs have stored this order
         assets.addStep(id(options.name()), List.copyOf(ids), parts);
         parts.forEach(part -> ids.addAll(part.outer()));
         unfinished.remove(options.name());

@@ -1,16 +1,20 @@
 package io.mobula.workflow;
 
+import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.log.Value;
 import io.mobula.workflow.graph.AssetFlow;
 import io.mobula.workflow.graph.GraphExecution;
 import io.mobula.workflow.graph.NodeEnd;
+import io.mobula.workflow.graph.SliceGraph;
+import io.mobula.workflow.graph.SlicePlan;
 import io.mobula.workflow.graph.Subgraph;
 import java.util.List;
 import java.util.Map;
 
 /** Executes a wired graph. If the step that gives its result is skipped, the result is null. */
-record GraphProgram(Subgraph root, Graph graph, AssetFlow assets, GraphFacts facts, List<Signal<?>> signals)
+record GraphProgram(
+        Subgraph root, Graph graph, AssetFlow assets, SliceGraph links, GraphFacts facts, List<Signal<?>> signals)
         implements WorkflowProgram {
     @Override
     public Fingerprint fingerprint() {
@@ -23,7 +27,13 @@ record GraphProgram(Subgraph root, Graph graph, AssetFlow assets, GraphFacts fac
     }
 
     @Override
+    public SlicePlan plan(StoredSlice slice) {
+        return new SlicePlan(slice, links, root, assets);
+    }
+
+    @Override
     public Value run(Scope scope, Value input) {
+        applySlice(scope);
         return GraphExecution.run(scope, root, GraphProgram::noOuterNode, List.of(input))
                 .orElse(Value.NOTHING);
     }

@@ -7,6 +7,7 @@ import io.mobula.api.Task;
 import io.mobula.api.spi.Body;
 import io.mobula.run.exec.LocalSteps;
 import io.mobula.run.exec.Scope;
+import io.mobula.run.exec.TaskAssets;
 import io.mobula.run.exec.TaskStep;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
@@ -170,6 +171,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
         String id = graph.id(options.name());
         if (!assets.produces().isEmpty()) flow.addProducer(id, () -> assets.outputs(body));
         if (!assets.reads().isEmpty()) flow.addReader(id);
+        graph.links.addAssets(id, assets.reads(), assets.check().map(TaskAssets.Check::asset));
         if (!assets.equals(DeclaredAssets.NONE)) GraphBuilder.noteSetting(options, "assets", assets);
         return add(Graph.Kind.TASK, reads, call -> {
             String path = StepPaths.child(call.scope().path(), options.name());

@@ -4,6 +4,7 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Fn;
 import io.mobula.api.spi.Body;
 import io.mobula.run.exec.Blocks;
+import io.mobula.run.exec.LeftOutSteps;
 import io.mobula.run.exec.LocalSteps;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.exec.Scope;
@@ -75,6 +76,7 @@ record NodeCall(Scope scope, Function<String, NodeEnd> ends) {
     Value value(Out<?> out) {
         return ends.apply(id(out))
                 .orThrow()
+                .filter(value -> !LeftOutSteps.isAbsent(value))
                 .orElseThrow(() -> failure("it needs the result of " + id(out) + ", which has none"));
     }
 

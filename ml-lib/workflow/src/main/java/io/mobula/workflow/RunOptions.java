@@ -2,11 +2,13 @@ package io.mobula.workflow;
 
 import io.mobula.api.Fn;
 import io.mobula.api.Priority;
+import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.Blocks;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.TaskOptions;
 import io.mobula.run.log.Value;
+import io.mobula.workflow.graph.SlicePlan;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +89,11 @@ record RunOptions(
         @Override
         public List<Signal<?>> signals() {
             return steps.signals();
+        }
+
+        @Override
+        public SlicePlan plan(StoredSlice slice) {
+            return steps.plan(slice);
         }
 
         @Override

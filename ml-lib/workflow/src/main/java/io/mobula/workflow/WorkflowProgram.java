@@ -1,6 +1,10 @@
 package io.mobula.workflow;
 
+import io.mobula.run.asset.StoredSlice;
+import io.mobula.run.exec.LeftOutSteps;
 import io.mobula.run.exec.RunProgram;
+import io.mobula.run.exec.Scope;
+import io.mobula.workflow.graph.SlicePlan;
 import java.util.List;
 import java.util.Map;
 
@@ -16,5 +20,22 @@ sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphPr
     /** The version of the code of each step that produces an asset, by {@code Producer.codeKey}. Empty for plain code. */
     default Map<String, String> assetCode() {
         return Map.of();
+    }
+
+    /** Throws {@link IllegalArgumentException} if the slice does not fit the workflow. */
+    default SlicePlan plan(StoredSlice slice) {
+        throw new IllegalArgumentException(
+                "Only a graph can run in slices, because the steps of plain code are not known before it runs");
+    }
+
+    /** Chooses the steps that the run leaves out, unless it has done so or this is an inner workflow. */
+    default void applySlice(Scope scope) {
+        if (!scope.path().isEmpty() || LeftOutSteps.of(scope).isChosen()) return;
+        StoredSlice slice = StoredSlice.of(scope.cause());
+        try {
+            if (!slice.isWhole()) plan(slice).apply(scope);
+        } catch (IllegalArgumentException misfit) {
+            throw LeftOutSteps.refusal(String.valueOf(misfit.getMessage()));
+        }
     }
 }

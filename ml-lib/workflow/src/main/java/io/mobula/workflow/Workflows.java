@@ -10,6 +10,7 @@ import io.mobula.api.spi.StaticState;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.UnsavedRuns;
+import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.JsonCheck;
 import io.mobula.run.exec.JsonChecks;
 import io.mobula.run.exec.JsonInput;
@@ -63,12 +64,14 @@ public final class Workflows {
     private final RunClient client;
     private final Optional<Instant> scheduledFor;
     private final Optional<ZoneId> zone;
+    private final StoredSlice slice;
 
     Workflows(RunClient client, Optional<Instant> scheduledFor) {
-        this(client, scheduledFor, Optional.empty());
+        this(client, scheduledFor, Optional.empty(), StoredSlice.WHOLE);
     }
 
-    private Workflows(RunClient client, Optional<Instant> scheduledFor, Optional<ZoneId> zone) {
+    private Workflows(RunClient client, Optional<Instant> scheduledFor, Optional<ZoneId> zone, StoredSlice slice) {
+        this.slice = slice;
         this.zone = zone;
         this.client = client;
         this.scheduledFor = scheduledFor;
@@ -84,13 +87,23 @@ public final class Workflows {
      */
     @CheckReturnValue
     public Workflows scheduledFor(Instant time) {
-        return new Workflows(client, Optional.of(time));
+        return new Workflows(client, Optional.of(time), Optional.empty(), slice);
     }
 
     /** Like {@link #scheduledFor(Instant)}. Workflows read the zone with {@code w.cause().zone()}. */
     @CheckReturnValue
     public Workflows scheduledFor(ZonedDateTime time) {
-        return new Workflows(client, Optional.of(time.toInstant()), Optional.of(time.getZone()));
+        return new Workflows(client, Optional.of(time.toInstant()), Optional.of(time.getZone()), slice);
+    }
+
+    /**
+     * New runs execute only this part of their graph. Their result is null if the step that gives it is left out.
+     *
+     * <p>Failure: a start throws {@code IllegalArgumentException} if the graph lacks a step or an asset of the slice.
+     */
+    @CheckReturnValue
+    public Workflows slice(Slice part) {
+        return new Workflows(client, scheduledFor, zone, part.stored);
     }
 
     /**
@@ -111,7 +124,7 @@ public final class Workflows {
     /**
      * Returns the workflow's run with this key, in whatever state it is, or starts it if there is none.
      *
-     * <p>Failure: {@code RUN_KEY_TAKEN} if that run has another input.
+     * <p>Failure: {@code RUN_KEY_TAKEN} if that run has another input or slice.
      */
     @CanIgnoreReturnValue
     public <I extends @Nullable Object, O extends @Nullable Object> Run<O> startOnce(
@@ -127,6 +140,12 @@ public final class Workflows {
                             WorkflowException.Code.RUN_KEY_TAKEN,
                             "Run %s has the key '%s' and another input. Use another key, or delete that run"
                                     .formatted(known.get(), PrintableText.of(key)));
+                StoredSlice its = StoredSlice.of(StoredCause.load(stored.cause(), values(workflow)));
+                if (!its.equals(slice))
+                    throw new WorkflowException(
+                            WorkflowException.Code.RUN_KEY_TAKEN,
+                            "Run %s has the key '%s' and another slice: %s. Use another key, or delete that run"
+                                    .formatted(known.get(), PrintableText.of(key), its));
                 return run(workflow, known.get()).continued();
             }
             checkInput(workflow, input);
@@ -277,12 +296,16 @@ public final class Workflows {
     }
 
     private RunCommand.Start startCommand(Workflow<?, ?> workflow, @Nullable Object input) {
+        if (!slice.isWhole()) {
+            var _ = workflow.program().plan(slice);
+        }
+        StoredCause cause = slice.addTo(StoredCause.NONE.in(zone));
         return new RunCommand.Start(
                 values(workflow).save(input, "the input of " + workflow),
                 scheduledFor.map(Instant::toEpochMilli).orElseGet(client::now),
                 "",
                 Optional.empty(),
-                zone.isEmpty() ? Value.NOTHING : StoredCause.NONE.in(zone).save(values(workflow)));
+                cause.equals(StoredCause.NONE) ? Value.NOTHING : cause.save(values(workflow)));
     }
 
     private RunCommand.Define define(Workflow<?, ?> workflow) {

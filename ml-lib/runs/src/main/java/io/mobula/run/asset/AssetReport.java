@@ -4,6 +4,7 @@ import io.mobula.api.spi.SecretMask;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,9 @@ public record AssetReport(String version, Map<String, String> metadata, List<Che
 
     private static final int MOST_ENTRIES = 50;
 
+    /** Begins the keys of Mobula's own metadata. The key of a user cannot contain it. */
+    private static final String HIDDEN = "\t";
+
     public AssetReport withVersion(String text) {
         return new AssetReport(
                 AssetTexts.checkName("a version", SecretMask.ofProcess().apply(text)), metadata, checks);
@@ -24,8 +28,30 @@ public record AssetReport(String version, Map<String, String> metadata, List<Che
     public AssetReport withMetadata(String key, String value) {
         var all = new LinkedHashMap<>(metadata);
         all.put(AssetTexts.checkName("a key of metadata", key), AssetTexts.note(value));
-        checkCount(all.size(), "entries of metadata");
+        checkCount(shown(all).size(), "entries of metadata");
         return new AssetReport(version, all, checks);
+    }
+
+    /** Adds metadata for Mobula itself. It is neither cut nor masked, and users do not see it. */
+    public AssetReport withHidden(String key, String text) {
+        var all = new LinkedHashMap<>(metadata);
+        all.put(HIDDEN + key, text);
+        return new AssetReport(version, all, checks);
+    }
+
+    public Optional<String> hidden(String key) {
+        return Optional.ofNullable(metadata.get(HIDDEN + key));
+    }
+
+    /** The metadata without the hidden entries. */
+    public Map<String, String> shownMetadata() {
+        return shown(metadata);
+    }
+
+    private static Map<String, String> shown(Map<String, String> metadata) {
+        var shown = new LinkedHashMap<>(metadata);
+        shown.keySet().removeIf(key -> key.startsWith(HIDDEN));
+        return shown;
     }
 
     public AssetReport withCheck(CheckResult check) {

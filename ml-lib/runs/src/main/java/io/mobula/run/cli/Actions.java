@@ -79,7 +79,7 @@ public final class Actions<A> {
                 parse(line, OptionNames.of(List.of(method)).optionsIn(rest), rest);
         var console = new Console(terminal, parsed.matchedOptionValue(LOCAL, false));
         for (OptionSpec option : parsed.matchedOptionsSet())
-            if (Set.copyOf(option.stringValues()).size() > 1)
+            if (!option.isMultiValue() && Set.copyOf(option.stringValues()).size() > 1)
                 console.warn("Warning: %s takes one value, so only the last counts: '%s'"
                         .formatted(option.longestName(), option.stringValues().getLast()));
         Object[] values = line.getCommandSpec().args().stream()

@@ -48,6 +48,7 @@ public final class LiveRun {
     final Optional<RunTrace> trace;
     final SignalInbox signals;
     final RunAssets assets;
+    final LeftOutSteps leftOut = new LeftOutSteps();
     final TaskCache.OfRun cache = new TaskCache.OfRun();
     final RetryPauses retryPauses = new RetryPauses();
     /** Cancelled when the run ends here in any way. Only this cancels cleanup steps. */
@@ -101,6 +102,7 @@ public final class LiveRun {
         if (trace.isPresent()) trace.get().inherit(step);
         if (step.isOpen() && step.kind().runsOnHost()) attempts.add(attempt(step));
         assets.inherit(step);
+        leftOut.inherit(step);
         if (PoolTicket.holdsSlot(step, program)) {
             String pool = PoolTicket.parse(step.began().step().detail()).countedPool();
             if (services.pools().inherit(pool, attempt(step))) slots.put(attempt(step), pool);

@@ -191,7 +191,9 @@ class ContinuedRunsTest extends FileTests {
         "--retry job-1 --key k, keeps its input",
         "--continue a --retry a, either",
         "--retry a --from b --keep b, either",
-        "--from a, need --retry"
+        "--keep a, needs --retry",
+        "--continue x --from a, keeps its slice",
+        "--from nowhere, cannot begin"
     })
     void wrongArgumentsAreNamed(String line, String expected) {
         assertRefused(expected, () -> run(2, line.split(" ", 0)));

@@ -16,10 +16,12 @@ import io.mobula.workflow.artifact.ArtifactLineage;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -123,10 +125,17 @@ public record RunsActions(Console console, RunsAccess access) {
             @Parameters(paramLabel = "JSON", arity = "0..1", description = "The input of the run.")
                     Optional<String> input,
             @Option(names = "--key", paramLabel = "KEY", description = "Start only one run for this key.")
-                    Optional<String> key) {
+                    Optional<String> key,
+            @Option(names = "--up-to", paramLabel = "ASSET", description = SliceOptions.UP_TO) @Nullable
+                    List<String> upTo,
+            @Option(names = "--from", paramLabel = "STEP", description = SliceOptions.FROM) @Nullable List<String> from,
+            @Option(names = "--only", paramLabel = "ASSET", description = SliceOptions.ONLY) @Nullable
+                    List<String> only,
+            @Option(names = "--missing", description = SliceOptions.MISSING) boolean missing) {
         String json = JsonText.check("input", input.orElse("null"));
         RunClient client = connect().client();
-        RegisteredWorkflows.Started run = new RegisteredWorkflows(client).start(workflow, json, key);
+        RegisteredWorkflows.Started run =
+                new RegisteredWorkflows(client).start(workflow, json, key, SliceOptions.of(upTo, from, only, missing));
         console.terminal().recordChange("startRun", run.id());
         console.print("Run %s %s. %s shows its state."
                 .formatted(

@@ -1,6 +1,7 @@
 package io.mobula.workflow.graph;
 
 import io.mobula.run.exec.FailureGuard;
+import io.mobula.run.exec.LeftOutSteps;
 import io.mobula.run.exec.LocalSteps;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.StepFailure;
@@ -129,6 +130,10 @@ public final class GraphExecution {
                 LocalSteps.skip(progress.scope, path, "its rule " + options.join() + " is not met");
             return Optional.empty();
         }
+        Optional<Value> leftOut = progress.node.kind().isPresent()
+                ? LeftOutSteps.of(scope).skip(progress.scope, path)
+                : progress.absentInput();
+        if (leftOut.isPresent()) return leftOut;
         return progress.node
                 .action()
                 .apply(progress.scope, id -> progress.hides(id) ? NodeEnd.of(scope, Optional.empty()) : end(id));

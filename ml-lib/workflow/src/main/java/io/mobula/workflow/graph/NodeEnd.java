@@ -1,5 +1,6 @@
 package io.mobula.workflow.graph;
 
+import io.mobula.run.exec.LeftOutSteps;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.StepFailure;
 import io.mobula.run.log.Ending;
@@ -29,6 +30,8 @@ public record NodeEnd(Scope scope, Optional<Value> value, Optional<StepFailure> 
 
     /** This end as a body sees it. */
     public Ending asInput(String node) {
+        if (value.filter(LeftOutSteps::isAbsent).isPresent())
+            return new Ending.Failed(new Failure(node, Failure.Reason.CANCELLED, "it is outside the slice of the run"));
         if (value.isPresent()) return new Ending.Succeeded(value.get());
         return new Ending.Failed(
                 failure.map(StepFailure::failure)

@@ -1,9 +1,11 @@
 package io.mobula.workflow.graph;
 
+import io.mobula.run.exec.LeftOutSteps;
 import io.mobula.run.exec.LocalSteps;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.StepFailure;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.log.Value;
 import io.mobula.workflow.Join;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,6 +63,14 @@ final class NodeProgress {
     /** Whether this is a dependency that the rule has not waited for. */
     boolean hides(String id) {
         return node.steps().contains(id) && !seen.containsKey(id);
+    }
+
+    /** Present if a dependency has no result because it is outside the slice. */
+    Optional<Value> absentInput() {
+        return seen.values().stream()
+                .flatMap(end -> end.value().stream())
+                .filter(LeftOutSteps::isAbsent)
+                .findFirst();
     }
 
     /** The end of the node after this failure. A derived value stands for the steps that it reads, and ends as they do. */

@@ -14,6 +14,7 @@ import io.mobula.workflow.Run;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
+import io.mobula.workflow.cli.SliceOptions;
 import io.mobula.workflow.file.body.InputCheck;
 import io.mobula.workflow.file.expression.Data;
 import io.mobula.workflow.file.expression.FileZone;
@@ -45,7 +46,9 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
     private int start() {
         Object input = input();
         Optional<ZonedDateTime> time = time();
-        Workflows workflows = time.map(workflows()::scheduledFor).orElseGet(this::workflows);
+        Workflows timed = time.map(workflows()::scheduledFor).orElseGet(this::workflows);
+        Workflows workflows =
+                SliceOptions.slice(request.slice()).map(timed::slice).orElse(timed);
         Function<Workflow<Object, Object>, Run<Object>> start = workflow -> {
             var optionalInput = (Workflow<@Nullable Object, Object>) workflow; // a file without inputs takes null
             Run<Object> run = request.key()
@@ -66,7 +69,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
         } catch (WorkflowException refusal) {
             if (refusal.code() != WorkflowException.Code.RUN_KEY_TAKEN) throw refusal;
             console.warn(
-                    "Run %s has this key and another input. Use another key for a new run. %s takes up that run with its own input. [RUN_KEY_TAKEN]"
+                    "Run %s has this key and another input or slice. Use another key for a new run. %s takes up that run with its own input. [RUN_KEY_TAKEN]"
                             .formatted(known.get(), hints(known.get()).continueWith(path())));
             return 1;
         }

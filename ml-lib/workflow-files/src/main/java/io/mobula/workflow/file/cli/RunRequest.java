@@ -1,5 +1,7 @@
 package io.mobula.workflow.file.cli;
 
+import io.mobula.run.asset.StoredSlice;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -8,6 +10,7 @@ import java.util.Optional;
  * @param input JSON text
  * @param continued the id after {@code --continue}
  * @param retried the id after {@code --retry}
+ * @param slice the slice of a new run; for a retry, the step to run again
  */
 record RunRequest(
         Optional<String> input,
@@ -15,19 +18,28 @@ record RunRequest(
         Optional<String> scheduledFor,
         Optional<String> continued,
         Optional<String> retried,
-        Optional<String> from,
+        StoredSlice slice,
         Optional<String> kept) {
     RunRequest {
         if (continued.isPresent() && retried.isPresent())
             throw new IllegalArgumentException("run takes either --continue or --retry");
-        if (from.isPresent() && kept.isPresent())
+        if (!slice.from().isEmpty() && kept.isPresent())
             throw new IllegalArgumentException("--retry takes either --from or --keep");
-        if (retried.isEmpty() && (from.isPresent() || kept.isPresent()))
-            throw new IllegalArgumentException("--from and --keep need --retry RUN");
+        if (retried.isEmpty() && kept.isPresent()) throw new IllegalArgumentException("--keep needs --retry RUN");
+        List<String> again =
+                slice.from().stream().limit(retried.isPresent() ? 1 : 0).toList();
+        if ((continued.isPresent() || retried.isPresent())
+                && !slice.equals(new StoredSlice(List.of(), again, List.of(), false)))
+            throw new IllegalArgumentException("A run keeps its slice. --retry takes one --from, and --continue none");
         if ((continued.isPresent() || retried.isPresent())
                 && (input.isPresent() || key.isPresent() || scheduledFor.isPresent()))
             throw new IllegalArgumentException(
                     "A run keeps its input, key and time. Leave them out with --continue and --retry");
+    }
+
+    /** The step that a retry runs again. */
+    Optional<String> from() {
+        return slice.from().stream().findFirst();
     }
 
     /** The run that the user has named. */

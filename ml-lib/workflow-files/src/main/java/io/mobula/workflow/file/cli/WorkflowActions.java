@@ -2,6 +2,7 @@ package io.mobula.workflow.file.cli;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.cli.Console;
+import io.mobula.workflow.cli.SliceOptions;
 import io.mobula.workflow.file.WorkflowFile;
 import io.mobula.workflow.file.WorkflowFileException;
 import io.mobula.workflow.file.loaded.FileJars;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -83,11 +85,14 @@ public record WorkflowActions(Console console, BiFunction<Path, FileJars, Loaded
                     Optional<String> continued,
             @Option(names = "--retry", paramLabel = "RUN", description = "Continue an ended run with this file.")
                     Optional<String> retried,
-            @Option(
-                            names = "--from",
-                            paramLabel = "STEP",
-                            description = "With --retry: run this step again, and those that follow from it.")
-                    Optional<String> from,
+            @Option(names = "--up-to", paramLabel = "ASSET", description = SliceOptions.UP_TO) @Nullable
+                    List<String> upTo,
+            @Option(names = "--from", paramLabel = "STEP", description = SliceOptions.FROM + " With --retry: again.")
+                    @Nullable
+                    List<String> from,
+            @Option(names = "--only", paramLabel = "ASSET", description = SliceOptions.ONLY) @Nullable
+                    List<String> only,
+            @Option(names = "--missing", description = SliceOptions.MISSING) boolean missing,
             @Option(
                             names = "--keep",
                             paramLabel = "STEP",
@@ -96,7 +101,8 @@ public record WorkflowActions(Console console, BiFunction<Path, FileJars, Loaded
             @Option(names = "--local", description = "Run in this process, also if a cluster runs.") boolean local,
             @Option(names = "--show-secrets", description = "Do not mask secrets in the result.")
                     boolean showsSecrets) {
-        var request = new RunRequest(input, key, scheduledFor, continued, retried, from, kept);
+        var request = new RunRequest(
+                input, key, scheduledFor, continued, retried, SliceOptions.of(upTo, from, only, missing), kept);
         var printer = new ResultPrinter(console.terminal(), showsSecrets);
         var place = new Console(console.terminal(), local || !console.terminal().hasCluster());
         return withFiles(List.of(path), files -> new FileRun(place, files.getFirst(), request, printer).execute());

@@ -1,0 +1,77 @@
+package io.mobula.run.asset;
+
+import io.mobula.run.log.StoredCause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The part of a graph that a run executes; the public {@code Slice} explains the components. It is a detail of the run's
+ * cause, so a caller without the workflow's classes can set it.
+ */
+public record StoredSlice(List<String> upTo, List<String> from, List<String> only, boolean isMissingOnly) {
+    public static final StoredSlice WHOLE = new StoredSlice(List.of(), List.of(), List.of(), false);
+
+    private static final String DETAIL = "slice";
+    private static final String UP_TO = "up to ";
+    private static final String FROM = "from ";
+    private static final String ONLY = "only ";
+    private static final String MISSING = "missing";
+
+    public StoredSlice {
+        upTo = sorted(upTo.stream().map(AssetTexts::checkAsset).toList());
+        from = sorted(from.stream()
+                .map(step -> AssetTexts.checkName("the path of a step", step))
+                .toList());
+        only = sorted(only.stream().map(AssetTexts::checkAsset).toList());
+    }
+
+    private static List<String> sorted(List<String> names) {
+        return names.stream().distinct().sorted().toList();
+    }
+
+    /** The steps that make these assets. */
+    public static StoredSlice only(List<String> assets) {
+        return new StoredSlice(List.of(), List.of(), assets, false);
+    }
+
+    public static StoredSlice of(StoredCause cause) {
+        List<String> lines = Optional.ofNullable(cause.details().get(DETAIL))
+                .map(text -> text.lines().toList())
+                .orElse(List.of());
+        return new StoredSlice(after(UP_TO, lines), after(FROM, lines), after(ONLY, lines), lines.contains(MISSING));
+    }
+
+    private static List<String> after(String word, List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.startsWith(word))
+                .map(line -> line.substring(word.length()))
+                .toList();
+    }
+
+    public boolean isWhole() {
+        return equals(WHOLE);
+    }
+
+    public StoredCause addTo(StoredCause cause) {
+        if (isWhole()) return cause;
+        var details = new TreeMap<>(cause.details());
+        details.put(DETAIL, String.join("\n", lines()));
+        return new StoredCause(cause.kind(), cause.source(), cause.files(), details);
+    }
+
+    private List<String> lines() {
+        var lines = new ArrayList<String>();
+        from.forEach(step -> lines.add(FROM + step));
+        upTo.forEach(asset -> lines.add(UP_TO + asset));
+        only.forEach(asset -> lines.add(ONLY + asset));
+        if (isMissingOnly) lines.add(MISSING);
+        return lines;
+    }
+
+    @Override
+    public String toString() {
+        return isWhole() ? "all steps" : String.join(", ", lines());
+    }
+}
