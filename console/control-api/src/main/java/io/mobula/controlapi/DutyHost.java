@@ -7,6 +7,7 @@ import io.mobula.notification.exec.NotificationWorker;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duties;
 import io.mobula.run.duty.Duty;
+import io.mobula.run.refresh.RefreshWorker;
 import io.mobula.trigger.exec.BackfillWorker;
 import io.mobula.trigger.exec.TriggerWorker;
 import io.mobula.workflow.Workflows;
@@ -21,7 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /** Runs triggers, backfills and notifications while the node says that this server is in charge. */
 final class DutyHost implements AutoCloseable {
-    private static final List<Duty> ALL = List.of(TriggerWorker.DUTY, BackfillWorker.DUTY, NotificationWorker.DUTY);
+    private static final List<Duty> ALL =
+            List.of(TriggerWorker.DUTY, BackfillWorker.DUTY, RefreshWorker.DUTY, NotificationWorker.DUTY);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(DutyHost.class);
 

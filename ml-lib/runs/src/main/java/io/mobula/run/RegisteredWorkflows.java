@@ -3,6 +3,8 @@ package io.mobula.run;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.asset.AssetRecipe;
+import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.JsonChecks;
 import io.mobula.run.exec.JsonInput;
@@ -55,7 +57,8 @@ public record RegisteredWorkflows(RunClient client) {
     }
 
     /** Replaces an earlier registration of that name. Runs keep the code with which they were started. */
-    public void register(Registration registration, RunCommand.Define code, Value fingerprint) {
+    public void register(
+            Registration registration, RunCommand.Define code, Value fingerprint, List<AssetRecipe> recipes) {
         String stream = Streams.WORKFLOW.of(registration.workflow());
         // The records repeat the header, so that one read gives a registration with the code that belongs to it.
         var change = new Transaction()
@@ -66,6 +69,7 @@ public record RegisteredWorkflows(RunClient client) {
                 .append(stream, RunCodec.bytes(code))
                 .keep(stream, fingerprint.saved().files());
         code.keptValues().forEach(value -> change.keep(stream, value.saved().files()));
+        RecipeStore.set(change, registration.workflow(), recipes);
         boolean hasWebhook = !client.storage()
                 .journal()
                 .list(Streams.STANDBY.of(registration.workflow(), ""), "")
@@ -77,7 +81,8 @@ public record RegisteredWorkflows(RunClient client) {
     /** Throws {@link Refusal} if no workflow has this name. */
     public void unregister(String workflow) {
         if (find(workflow).isEmpty()) throw unknown(workflow);
-        client.store().commit(new Transaction().delete(Streams.WORKFLOW.of(workflow)));
+        client.store()
+                .commit(new Transaction().delete(Streams.WORKFLOW.of(workflow)).delete(Streams.RECIPES.of(workflow)));
     }
 
     public Optional<Registration> find(String workflow) {

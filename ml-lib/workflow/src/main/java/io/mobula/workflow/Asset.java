@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import io.mobula.api.CheckReturnValue;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.exec.TaskAssets;
+import io.mobula.run.partition.PartitionSet;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable: each method returns a new object.
  */
 @CheckReturnValue
-public final class Asset {
+public sealed class Asset {
     private final String name;
     private final @Nullable Duration maxAge;
     private final boolean isNewEachTime;
@@ -35,6 +36,16 @@ public final class Asset {
         this.maxAge = maxAge;
         this.isNewEachTime = isNewEachTime;
         this.codeVersion = codeVersion;
+    }
+
+    /** A class of its own, because runs have stored assets with exactly the fields above. */
+    private static final class Partitioned extends Asset {
+        private final Partitions partitions;
+
+        Partitioned(Asset plain, Partitions partitions) {
+            super(plain.name, plain.maxAge, plain.isNewEachTime, plain.codeVersion);
+            this.partitions = partitions;
+        }
     }
 
     /** @param name up to 200 printable characters, such as {@code shop.orders} or {@code s3://reports/daily} */
@@ -48,17 +59,36 @@ public final class Asset {
 
     /** The asset is stale when it was last made longer ago than this. Default: no limit. */
     public Asset maxAge(Duration age) {
-        return new Asset(name, Policies.checkTime("The age of asset " + name, age), isNewEachTime, codeVersion);
+        return withOwnPartitions(
+                new Asset(name, Policies.checkTime("The age of asset " + name, age), isNewEachTime, codeVersion));
     }
 
     /** Each success makes a new version. Use it if the result, such as a row count, may stay the same when the data changes. */
     public Asset newEachTime() {
-        return new Asset(name, maxAge, true, codeVersion);
+        return withOwnPartitions(new Asset(name, maxAge, true, codeVersion));
     }
 
     /** Replaces the hash of the step's code, for example by the version of a script that the step calls. */
     public Asset codeVersion(String version) {
-        return new Asset(name, maxAge, isNewEachTime, AssetTexts.checkName("the version of code", version));
+        return withOwnPartitions(
+                new Asset(name, maxAge, isNewEachTime, AssetTexts.checkName("the version of code", version)));
+    }
+
+    /** Divides the asset into partitions, each with its own versions, inputs and checks. A run of its step makes one. */
+    public Asset partitions(Partitions partitions) {
+        return new Partitioned(this, Objects.requireNonNull(partitions));
+    }
+
+    private Asset withOwnPartitions(Asset changed) {
+        return statedPartitions().map(changed::partitions).orElse(changed);
+    }
+
+    Optional<Partitions> statedPartitions() {
+        return this instanceof Partitioned own ? Optional.of(own.partitions) : Optional.empty();
+    }
+
+    Optional<PartitionSet> partitionSet() {
+        return statedPartitions().flatMap(Partitions::set);
     }
 
     Optional<Duration> statedAge() {
@@ -67,7 +97,7 @@ public final class Asset {
 
     TaskAssets.Output output(Supplier<String> codeHash) {
         return new TaskAssets.Output(
-                name, statedAge(), isNewEachTime, Objects.requireNonNullElseGet(codeVersion, codeHash));
+                name, statedAge(), isNewEachTime, Objects.requireNonNullElseGet(codeVersion, codeHash), partitionSet());
     }
 
     @Override

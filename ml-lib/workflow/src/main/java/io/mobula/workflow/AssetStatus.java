@@ -10,6 +10,7 @@ import java.util.Optional;
  * The state of an {@link Asset} at one moment.
  *
  * @param reasons why the asset is stale or blocked; empty if it is fresh
+ * @param latest for a partitioned asset, the version of the partition that was made last
  */
 public record AssetStatus(
         String name, State state, List<Reason> reasons, Optional<Duration> maxAge, AssetVersion latest) {
@@ -24,7 +25,7 @@ public record AssetStatus(
     /**
      * One reason why an asset is not fresh.
      *
-     * @param subject the name of the check, input or workflow; empty for {@link Kind#TOO_OLD}
+     * @param subject the name of the check, input or workflow; for {@link Kind#TOO_OLD} empty, or a sentence about partitions
      */
     public record Reason(Kind kind, String subject) {
         public enum Kind {
@@ -34,7 +35,7 @@ public record AssetStatus(
             INPUT_CHANGED,
             /** The producing step has other code in the registered workflow. */
             CODE_CHANGED,
-            /** The asset is older than its {@link Asset#maxAge}. */
+            /** The asset is older than its {@link Asset#maxAge}, lacks partitions, or has one from before its period ended. */
             TOO_OLD,
             /** An input is itself stale or blocked. */
             INPUT_STALE
@@ -45,7 +46,9 @@ public record AssetStatus(
         State unblocked = reasons.isEmpty() ? State.FRESH : State.STALE;
         return new AssetStatus(
                 latest.asset(),
-                latest.blockingCheck().isPresent() ? State.BLOCKED : unblocked,
+                reasons.stream().anyMatch(reason -> reason.kind() == Staleness.Kind.CHECK_FAILED)
+                        ? State.BLOCKED
+                        : unblocked,
                 reasons.stream()
                         .map(reason ->
                                 new Reason(Reason.Kind.valueOf(reason.kind().name()), reason.subject()))

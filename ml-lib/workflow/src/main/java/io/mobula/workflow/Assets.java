@@ -5,15 +5,18 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RunClient;
+import io.mobula.run.asset.AssetAddress;
+import io.mobula.run.asset.AssetReader;
 import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.AssetTexts;
-import io.mobula.run.asset.Staleness;
+import io.mobula.run.asset.PartitionStore;
 import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.partition.StoredPartition;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -39,16 +42,58 @@ public final class Assets {
 
     /** All assets that have a version, sorted by name. */
     public List<AssetStatus> list() {
-        List<StoredVersion> current = store.all();
-        Map<String, List<Staleness.Reason>> reasons = Staleness.of(current, store.registeredCode(), client.now());
-        return current.stream()
-                .map(latest -> AssetStatus.of(latest, Objects.requireNonNull(reasons.get(latest.asset()))))
-                .toList();
+        AssetReader reader = reader();
+        List<String> names = reader.readAll();
+        var states = new AssetStates(reader, names);
+        return names.stream().flatMap(name -> states.status(name).stream()).toList();
     }
 
-    /** Empty if the asset has no version. Costs as much as {@link #list}, because any asset may be among its inputs. */
+    /** Empty if the asset has no version. Reads only the asset and those that it was made from. */
     public Optional<AssetStatus> find(String name) {
-        return list().stream().filter(asset -> asset.name().equals(name)).findFirst();
+        return name.contains("\t") ? Optional.empty() : new AssetStates(reader(), List.of(name)).status(name);
+    }
+
+    /** The state of each partition. Empty if the asset has no partitions, or no registration or version has declared them yet. */
+    public Optional<AssetPartitions> partitions(String name) {
+        return new AssetStates(reader(), List.of(AssetTexts.checkAsset(name))).partitions(name);
+    }
+
+    /** The names of the assets that have partitions, sorted. Unlike {@link #list}, it has those without a version too. */
+    public List<String> partitioned() {
+        return new PartitionStore(store.journal()).assets();
+    }
+
+    /** Makes the missing and stale partitions of an asset, or the asset itself, and before them those of its inputs. */
+    @CanIgnoreReturnValue
+    public RefreshStatus refresh(String name) throws InterruptedException {
+        return refresh(Refresh.of(name));
+    }
+
+    /** Carries out a refresh, and returns at its end, also if jobs have failed. {@link Refreshes} has the details. */
+    @CanIgnoreReturnValue
+    public RefreshStatus refresh(Refresh refresh) throws InterruptedException {
+        var refreshes = new Refreshes(client);
+        return refreshes.await(refreshes.start(refresh), _ -> {});
+    }
+
+    /** Adds names to a set of {@link Partitions#added}. Their partitions are missing until a refresh makes them. */
+    public void addPartitions(String set, Collection<String> names) {
+        names.forEach(AssetTexts::checkKey);
+        new PartitionStore(store.journal())
+                .addNames(AssetTexts.checkName("the name of a set of partitions", set), names);
+    }
+
+    /** Takes names out of a set, so that no step reads their partitions any more. Their records and data stay. */
+    public void removePartitions(String set, Collection<String> names) {
+        new PartitionStore(store.journal())
+                .removeNames(AssetTexts.checkName("the name of a set of partitions", set), names);
+    }
+
+    /** Like {@link #versions(String)}, for one partition. */
+    public List<AssetVersion> versions(String name, String partition) {
+        return store.versions(AssetAddress.of(AssetTexts.checkAsset(name), partition)).stream()
+                .map(AssetVersion::of)
+                .toList();
     }
 
     /** The kept versions, the newest first. At least the newest 100 are kept, or those that fit into 1 MiB. */
@@ -83,15 +128,35 @@ public final class Assets {
      */
     @CanIgnoreReturnValue
     public AssetVersion record(Asset asset, Consumer<AssetOutput> details) {
+        return record(asset, Optional.empty(), details);
+    }
+
+    /**
+     * Records a version of one partition of data from outside.
+     *
+     * @param asset must state its {@link Asset#partitions}, unless they are known already
+     */
+    @CanIgnoreReturnValue
+    public AssetVersion record(Asset asset, String partition, Consumer<AssetOutput> details) {
+        return record(asset, Optional.of(partition), details);
+    }
+
+    private AssetVersion record(Asset asset, Optional<String> key, Consumer<AssetOutput> details) {
+        AssetReader reader = reader();
+        if (asset.partitionSet().isPresent()) reader.assume(asset.name(), asset.partitionSet());
+        Optional<StoredPartition> partition = partition(reader, asset.name(), key);
+        String address = AssetAddress.of(asset.name(), partition);
         var report = new AtomicReference<>(AssetReport.EMPTY.withVersion(StoredVersion.uniqueVersion()));
         details.accept(new AssetOutput(report::updateAndGet));
         Optional<Duration> maxAge =
-                asset.statedAge().or(() -> store.current(asset.name()).flatMap(StoredVersion::maxAge));
-        var made = new StoredVersion(asset.name(), report.get(), client.now(), maxAge, Optional.empty(), Map.of());
+                asset.statedAge().or(() -> store.current(address).flatMap(StoredVersion::maxAge));
+        var made = new StoredVersion(
+                asset.name(), report.get(), client.now(), maxAge, Optional.empty(), Map.of(), partition, Map.of());
         var change = new Transaction();
+        if (asset.partitionSet().isPresent()) PartitionStore.declare(change, asset.name(), asset.partitionSet());
         AssetStore.add(change, made);
         client.store().commit(change);
-        store.trim(asset.name());
+        store.trim(address);
         return AssetVersion.of(made);
     }
 
@@ -102,9 +167,19 @@ public final class Assets {
      * <p>Failure: {@code ASSET_UNKNOWN} if the asset has no version.
      */
     public void check(String name, AssetCheck check) {
-        StoredVersion latest = store.current(AssetTexts.checkAsset(name)).orElseThrow(() -> unknown(name));
+        check(name, Optional.empty(), check);
+    }
+
+    /** Like {@link #check(String, AssetCheck)}, for one partition. */
+    public void check(String name, String partition, AssetCheck check) {
+        check(name, Optional.of(partition), check);
+    }
+
+    private void check(String name, Optional<String> key, AssetCheck check) {
+        String address = AssetAddress.of(name, partition(reader(), AssetTexts.checkAsset(name), key));
+        StoredVersion latest = store.current(address).orElseThrow(() -> unknown(AssetAddress.describe(address)));
         var change = new Transaction();
-        AssetStore.add(change, name, latest.version(), check.stored());
+        AssetStore.add(change, address, latest.version(), check.stored());
         client.store().commit(change);
     }
 
@@ -116,6 +191,17 @@ public final class Assets {
     @CanIgnoreReturnValue
     public boolean forget(String name) {
         return store.forget(AssetTexts.checkAsset(name));
+    }
+
+    private AssetReader reader() {
+        return new AssetReader(store.journal(), client.now());
+    }
+
+    private static Optional<StoredPartition> partition(AssetReader reader, String asset, Optional<String> key) {
+        if (key.isEmpty() && reader.partitions(asset).isPresent())
+            throw new IllegalArgumentException("Asset " + asset + " has partitions: "
+                    + reader.partitions(asset).get() + ". Name one of them");
+        return key.map(given -> reader.require(asset, given));
     }
 
     static WorkflowException unknown(String name) {

@@ -60,6 +60,12 @@ public final class CodeTask extends Policies<CodeTask> {
         return new CodeTask(name, policy, assets.reading(inputs));
     }
 
+    /** Like {@link #reads(String...)}, for other partitions of the input than those that match the step's own. */
+    @CheckReturnValue
+    public CodeTask reads(String input, PartitionMapping mapping) {
+        return new CodeTask(name, policy, assets.reading(input, mapping));
+    }
+
     /** Runs a body on a node and returns its result. */
     @CanIgnoreReturnValue
     public <R extends @Nullable Object> R run(Task<? extends R> body) {
@@ -107,7 +113,8 @@ public final class CodeTask extends Policies<CodeTask> {
         return CodeScope.step(
                 name,
                 Optional.of(call),
-                (scope, path) -> TaskStep.run(scope, path, assets.addTo(policy, code.body(), List.of()), call, undo));
+                (scope, path) ->
+                        TaskStep.run(scope, path, assets.addTo(policy, code.body(), List.of(), Map.of()), call, undo));
     }
 
     private static UserBody code(Serializable body) {

@@ -8,17 +8,25 @@ import io.mobula.run.exec.LoadedBody;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.exec.TaskAssets;
 import io.mobula.run.log.RecordWriter;
+import io.mobula.run.partition.InputMapping;
+import io.mobula.run.partition.PartitionSet;
+import io.mobula.run.partition.Periods;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The assets in the options of a task, before its body is known. */
-record DeclaredAssets(List<Asset> produces, List<String> reads, Optional<TaskAssets.Check> check) {
-    static final DeclaredAssets NONE = new DeclaredAssets(List.of(), List.of(), Optional.empty());
+record DeclaredAssets(
+        List<Asset> produces,
+        List<String> reads,
+        Optional<TaskAssets.Check> check,
+        Map<String, InputMapping> mappings) {
+    static final DeclaredAssets NONE = new DeclaredAssets(List.of(), List.of(), Optional.empty(), Map.of());
 
     private static final int MOST_PRODUCED = 100;
     private static final int MOST_READ = 1_000;
@@ -30,11 +38,15 @@ record DeclaredAssets(List<Asset> produces, List<String> reads, Optional<TaskAss
         var names = new HashSet<String>();
         for (Asset asset : produces)
             if (!names.add(asset.name())) throw new IllegalArgumentException("The step produces " + asset + " twice");
+        for (Asset asset : produces)
+            if (!asset.partitionSet().equals(produces.getFirst().partitionSet()))
+                throw new IllegalArgumentException("One step cannot produce " + produces.getFirst() + " and " + asset
+                        + ", because their partitions differ. Give each a step of its own");
     }
 
     DeclaredAssets producing(Asset... more) {
         return new DeclaredAssets(
-                Stream.concat(produces.stream(), Stream.of(more)).toList(), reads, check);
+                Stream.concat(produces.stream(), Stream.of(more)).toList(), reads, check, mappings);
     }
 
     DeclaredAssets reading(String... more) {
@@ -43,7 +55,28 @@ record DeclaredAssets(List<Asset> produces, List<String> reads, Optional<TaskAss
                 Stream.concat(reads.stream(), Stream.of(more).map(AssetTexts::checkAsset))
                         .distinct()
                         .toList(),
-                check);
+                check,
+                mappings);
+    }
+
+    DeclaredAssets reading(String input, PartitionMapping mapping) {
+        var all = new TreeMap<>(mappings);
+        InputMapping earlier = all.put(input, mapping.stored());
+        if (earlier != null && !earlier.equals(mapping.stored()))
+            throw new IllegalArgumentException(
+                    "The step reads asset " + input + " with two mappings. Use one that covers both");
+        return new DeclaredAssets(produces, reading(input).reads, check, all);
+    }
+
+    /** The mapping of each asset that the step names as an input. */
+    Map<String, InputMapping> inputs() {
+        var all = new TreeMap<>(mappings);
+        reads.forEach(input -> all.putIfAbsent(input, InputMapping.MATCHING));
+        return all;
+    }
+
+    Optional<PartitionSet> partitions() {
+        return produces.stream().findFirst().flatMap(Asset::partitionSet);
     }
 
     /** The assets of a step of this name that checks an asset. */
@@ -51,7 +84,7 @@ record DeclaredAssets(List<Asset> produces, List<String> reads, Optional<TaskAss
         refuseFor(step, "a check");
         var declared = new TaskAssets.Check(
                 AssetTexts.checkAsset(asset), step, Objects.requireNonNull(level) == CheckLevel.BLOCK);
-        return new DeclaredAssets(produces, reads, Optional.of(declared));
+        return new DeclaredAssets(produces, reads, Optional.of(declared), mappings);
     }
 
     /** Throws {@link IllegalArgumentException} if a step of a kind that can have no assets has some. */
@@ -62,9 +95,16 @@ record DeclaredAssets(List<Asset> produces, List<String> reads, Optional<TaskAss
                             .formatted(step, kind));
     }
 
-    /** @param sources see {@link TaskAssets#sources} */
-    Policy addTo(Policy policy, Body body, List<String> sources) {
-        return equals(NONE) ? policy : policy.withAssets(new TaskAssets(outputs(body), reads, sources, check));
+    /**
+     * @param sources see {@link TaskAssets#sources}
+     * @param inferred the mappings of the inputs that come from those sources
+     */
+    Policy addTo(Policy policy, Body body, List<String> sources, Map<String, InputMapping> inferred) {
+        if (equals(NONE)) return policy;
+        var all = new TreeMap<>(inferred);
+        all.putAll(inputs());
+        all.values().removeIf(InputMapping.MATCHING::equals);
+        return policy.withAssets(new TaskAssets(outputs(body), reads, sources, check, all));
     }
 
     List<TaskAssets.Output> outputs(Body body) {
@@ -73,8 +113,8 @@ record DeclaredAssets(List<Asset> produces, List<String> reads, Optional<TaskAss
                 .toList();
     }
 
-    /** The words and files of a command are its code, although they are captured values. */
-    private static String codeHash(Body body) {
+    /** The words and files of a command are its code, although they are captured values. So are mappings and zones. */
+    private String codeHash(Body body) {
         var code = new RecordWriter().number(CodeHash.of(body));
         for (Object captured : body.captured()) {
             Object call = captured instanceof Command.WithSecrets secret ? secret.command() : captured;
@@ -85,6 +125,9 @@ record DeclaredAssets(List<Asset> produces, List<String> reads, Optional<TaskAss
                                 new TreeMap<>(command.files()),
                                 (out, file) -> out.text(HexFormat.of().formatHex(file)));
         }
+        if (!mappings.isEmpty()) code.map(mappings, InputMapping::write);
+        if (partitions().orElse(null) instanceof Periods periods)
+            code.constant(periods.unit()).text(periods.zone().normalized().getId());
         return StoredVersion.digest(code);
     }
 }

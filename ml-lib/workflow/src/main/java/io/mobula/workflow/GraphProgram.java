@@ -1,8 +1,10 @@
 package io.mobula.workflow;
 
+import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.log.Value;
+import io.mobula.run.partition.StoredPartition;
 import io.mobula.workflow.graph.AssetFlow;
 import io.mobula.workflow.graph.GraphExecution;
 import io.mobula.workflow.graph.NodeEnd;
@@ -11,6 +13,7 @@ import io.mobula.workflow.graph.SlicePlan;
 import io.mobula.workflow.graph.Subgraph;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Executes a wired graph. If the step that gives its result is skipped, the result is null. */
 record GraphProgram(
@@ -32,10 +35,22 @@ record GraphProgram(
     }
 
     @Override
+    public List<AssetRecipe> recipes() {
+        return assets.recipes();
+    }
+
+    @Override
     public Value run(Scope scope, Value input) {
-        applySlice(scope);
-        return GraphExecution.run(scope, root, GraphProgram::noOuterNode, List.of(input))
+        Scope own = partitioned(scope);
+        applySlice(own);
+        return GraphExecution.run(own, root, GraphProgram::noOuterNode, List.of(input))
                 .orElse(Value.NOTHING);
+    }
+
+    private Scope partitioned(Scope scope) {
+        if (assets.partitions(Optional.empty()).isEmpty()) return scope;
+        var refreshed = Optional.ofNullable(scope.cause().details().get(StoredPartition.ASSET_DETAIL));
+        return assets.partitions(refreshed).map(scope::partitionedBy).orElse(scope);
     }
 
     private static NodeEnd noOuterNode(String id) {

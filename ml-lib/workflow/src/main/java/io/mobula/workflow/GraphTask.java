@@ -66,6 +66,12 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
         return new GraphTask(options, assets.reading(inputs));
     }
 
+    /** Like {@link #reads(String...)}, for other partitions of the input than those that match the step's own. */
+    @CheckReturnValue
+    public GraphTask reads(String input, PartitionMapping mapping) {
+        return new GraphTask(options, assets.reading(input, mapping));
+    }
+
     /** Runs a body on a node. */
     public <R extends @Nullable Object> Out<R> run(Task<? extends R> body) {
         return task(UserBody.check(body), Optional.empty());
@@ -134,7 +140,10 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
             Workflow<I, O> inner, Out<? extends I> input) {
         GraphBuilder graph = GraphBuilder.current();
         graph.signals.addAll(inner.program().signals());
-        graph.assets.addWorkflow(graph.id(options.name()), inner.program()::assetCode);
+        graph.assets.addWorkflow(
+                graph.id(options.name()),
+                inner.program()::assetCode,
+                inner.program().recipes());
         GraphBuilder.noteSetting(options, "graph of the workflow", inner);
         GraphBuilder.noteCode(options, "workflow", inner);
         GraphBuilder.noteCode(options, "input", Optional.ofNullable(input));
@@ -170,7 +179,8 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
         AssetFlow flow = graph.assets;
         String id = graph.id(options.name());
         if (!assets.produces().isEmpty()) flow.addProducer(id, () -> assets.outputs(body));
-        if (!assets.reads().isEmpty()) flow.addReader(id);
+        if (!assets.reads().isEmpty()) flow.addReader(id, assets.inputs());
+        for (Asset output : assets.produces()) flow.addOutput(id, output.name(), output.partitionSet());
         graph.links.addAssets(id, assets.reads(), assets.check().map(TaskAssets.Check::asset));
         if (!assets.equals(DeclaredAssets.NONE)) GraphBuilder.noteSetting(options, "assets", assets);
         return add(Graph.Kind.TASK, reads, call -> {
@@ -178,7 +188,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
             return TaskStep.run(
                     call.scope(),
                     path,
-                    assets.addTo(options.policy(), body, flow.sources(id, path)),
+                    assets.addTo(options.policy(), body, flow.sources(id, path), flow.inferred(id)),
                     call.bind(body),
                     undo.map(code -> call.bind(code)::undoing));
         });

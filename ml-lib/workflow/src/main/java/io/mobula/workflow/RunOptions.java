@@ -2,6 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.api.Fn;
 import io.mobula.api.Priority;
+import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.Blocks;
 import io.mobula.run.exec.Policy;
@@ -104,6 +105,11 @@ record RunOptions(
         @Override
         public Map<String, String> assetCode() {
             return steps.assetCode();
+        }
+
+        @Override
+        public List<AssetRecipe> recipes() {
+            return steps.recipes();
         }
     }
 }

@@ -47,7 +47,9 @@ public final class WorkflowException extends CodedException {
         /** An asset that the step produces, checks or reads has failed a blocking check. */
         ASSET_CHECK_FAILED,
         /** No version of this asset is recorded. */
-        ASSET_UNKNOWN
+        ASSET_UNKNOWN,
+        /** No refresh has this id. */
+        REFRESH_UNKNOWN
     }
 
     private final Code code;

@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.LeftOutSteps;
 import io.mobula.run.exec.RunProgram;
@@ -37,5 +38,10 @@ sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphPr
         } catch (IllegalArgumentException misfit) {
             throw LeftOutSteps.refusal(String.valueOf(misfit.getMessage()));
         }
+    }
+
+    /** How each asset is made. Empty for plain code. */
+    default List<AssetRecipe> recipes() {
+        return List.of();
     }
 }

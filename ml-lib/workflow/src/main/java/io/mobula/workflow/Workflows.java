@@ -193,7 +193,12 @@ public final class Workflows {
                 workflow.program().assetCode(),
                 workflow.function() instanceof LoadedDefinition loaded ? loaded.zone() : ZoneOffset.UTC);
         Value fingerprint = values(workflow).save(workflow.fingerprint().toText(), "the fingerprint of " + workflow);
-        new RegisteredWorkflows(client).register(registration, define(workflow, Optional.of(check)), fingerprint);
+        new RegisteredWorkflows(client)
+                .register(
+                        registration,
+                        define(workflow, Optional.of(check)),
+                        fingerprint,
+                        workflow.program().recipes());
     }
 
     /** The version that is registered under this name. Empty if none is, or if an early release has registered it. */

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  *
  * <p>A version or a check is written without a condition, so that it can join the transaction that ends a step, which
  * must not fail because of another run.
+ *
+ * <p>In place of the name of an asset, all methods but {@link #forget} also take the {@linkplain AssetAddress address} of a
+ * partition.
  */
 public record AssetStore(Journal journal) {
     /** When an asset has more than twice these limits, its oldest versions are dropped until it is within them. */
@@ -31,12 +34,12 @@ public record AssetStore(Journal journal) {
 
     /** Adds a version to a transaction, as the newest one of its asset. */
     public static void add(Transaction change, StoredVersion made) {
-        String stream = Streams.ASSET.of(made.asset());
+        String stream = AssetAddress.stream(made.address());
         byte[] record = made.toBytes();
         change.setHeader(stream, record).append(stream, record);
         // The same version may have been checked before, and its new results must count.
         for (CheckResult check : made.report().checks())
-            change.delete(checkPrefix(made.asset(), made.version()) + check.name());
+            change.delete(checkPrefix(made.address(), made.version()) + check.name());
     }
 
     /** Adds a check of a recorded version to a transaction. It replaces an earlier one of its name. */
@@ -48,7 +51,7 @@ public record AssetStore(Journal journal) {
 
     /** The newest version, with all its checks. */
     public Optional<StoredVersion> current(String asset) {
-        return journal.find(Streams.ASSET.of(asset))
+        return journal.find(AssetAddress.stream(asset))
                 .map(stream -> StoredVersion.read(stream.header()))
                 .map(made -> withChecks(made, checks(checkPrefix(asset, made.version()))));
     }
@@ -61,10 +64,19 @@ public record AssetStore(Journal journal) {
                 .toList();
     }
 
+    /** The newest version of each partition of an asset, with all its checks, sorted by key. */
+    public List<StoredVersion> partitions(String asset) {
+        String prefix = AssetAddress.of(asset, "");
+        Map<String, List<CheckResult>> checks = checks(Streams.PARTITION_CHECK.of(prefix));
+        return journal.listAll(Streams.PARTITION.of(prefix)).stream()
+                .map(stream -> withChecks(StoredVersion.read(stream.header()), checks))
+                .toList();
+    }
+
     /** The kept versions with all their checks, the newest first. */
     public List<StoredVersion> versions(String asset) {
         Map<String, List<CheckResult>> checks = checks(checkPrefix(asset));
-        return records(Streams.ASSET.of(asset)).reversed().stream()
+        return records(AssetAddress.stream(asset)).reversed().stream()
                 .map(record -> withChecks(StoredVersion.read(record), checks))
                 .toList();
     }
@@ -103,11 +115,17 @@ public record AssetStore(Journal journal) {
 
     /** Deletes all versions, checks and pins. Returns false if the asset had no version. */
     public boolean forget(String asset) {
-        boolean existed = journal.find(Streams.ASSET.of(asset)).isPresent();
+        String partitions = AssetAddress.of(asset, "");
+        boolean existed = journal.find(Streams.ASSET.of(asset)).isPresent()
+                || journal.find(Streams.PARTITION_SET.of(asset)).isPresent();
         // The asset goes first, so that a crash cannot leave a version without its failed check.
         List<String> streams = Stream.concat(
-                        Stream.of(Streams.ASSET.of(asset)),
-                        Stream.of(AssetPins.stream(asset, ""), checkPrefix(asset))
+                        Stream.of(Streams.ASSET.of(asset), Streams.PARTITION_SET.of(asset)),
+                        Stream.of(
+                                        Streams.PARTITION.of(partitions),
+                                        Streams.PARTITION_CHECK.of(partitions),
+                                        AssetPins.stream(asset, ""),
+                                        checkPrefix(asset))
                                 .flatMap(prefix -> journal.listAll(prefix).stream())
                                 .map(Journal.Stream::name))
                 .toList();
@@ -121,7 +139,7 @@ public record AssetStore(Journal journal) {
     }
 
     private Optional<Journal.Stream> overfull(String asset) {
-        return journal.find(Streams.ASSET.of(asset)).filter(AssetStore::isOverfull);
+        return journal.find(AssetAddress.stream(asset)).filter(AssetStore::isOverfull);
     }
 
     static boolean isOverfull(Journal.Stream stream) {
@@ -156,12 +174,12 @@ public record AssetStore(Journal journal) {
     }
 
     private static StoredVersion withChecks(StoredVersion made, Map<String, List<CheckResult>> checks) {
-        return made.withLater(checks.getOrDefault(checkPrefix(made.asset(), made.version()), List.of()));
+        return made.withLater(checks.getOrDefault(checkPrefix(made.address(), made.version()), List.of()));
     }
 
     /** Names and versions contain no tabs, so tabs separate them. */
     private static String checkPrefix(String asset) {
-        return Streams.ASSET_CHECK.of(asset) + "\t";
+        return AssetAddress.checkPrefix(asset);
     }
 
     private static String checkPrefix(String asset, String version) {

@@ -35,6 +35,16 @@ public final class AssetTexts {
         return name;
     }
 
+    /** A key is used in paths and is a word of commands, so it must not lead out of a folder or look like an option. */
+    @CanIgnoreReturnValue
+    public static String checkKey(String key) {
+        checkName("the name of a partition", key);
+        if (key.startsWith("-") || key.equals(".") || key.equals("..") || key.contains("/") || key.contains("\\"))
+            throw new IllegalArgumentException("'" + key
+                    + "' cannot be the name of a partition: it must not be . or .., begin with '-', or have a slash");
+        return key;
+    }
+
     /** A message or a value of metadata as it is stored: without secrets, and cut if it is long. */
     public static String note(String text) {
         String masked = SecretMask.ofProcess().apply(text);

@@ -1,19 +1,28 @@
 package io.mobula.run.asset;
 
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.partition.InputMapping;
+import io.mobula.run.partition.StoredPartition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
- * Decides which assets are stale, and why. Pure.
+ * Decides which assets and partitions are stale, and why. Each is named by its {@link AssetAddress}. Pure.
  *
- * <p>Cost: linear in the number of assets and their inputs, also with cycles.
+ * <p>Cost: linear in those that are asked for, all that they were made from, and the links between them, also with cycles.
  */
 public final class Staleness {
+    /** The subject of {@link Kind#TOO_OLD} for a partition that may lack the rest of its period. */
+    public static final String EARLY = "it was made before its period ended";
+
     /** The kinds of {@code AssetStatus.Reason}, which describes them. */
     public enum Kind {
         CHECK_FAILED,
@@ -26,55 +35,111 @@ public final class Staleness {
     /**
      * One reason why an asset is stale.
      *
-     * @param subject the name of the check, input or workflow; empty for {@link Kind#TOO_OLD}
+     * @param subject the name of the check, input or workflow; empty or {@link #EARLY} for {@link Kind#TOO_OLD}
      */
     public record Reason(Kind kind, String subject) {}
+
+    /** The facts that the rules need. */
+    public interface Records {
+        long nowMillis();
+
+        /** The newest version at an address. */
+        Optional<StoredVersion> current(String address);
+
+        /** The addresses that a step with this partition reads of an input, whether or not they have versions. */
+        List<String> mapped(String input, InputMapping mapping, Optional<StoredPartition> reader);
+
+        /** The code of a step in its registered workflow, by {@link Producer#codeKey}. */
+        Optional<String> registeredCode(String workflow, String codeKey);
+    }
 
     private Staleness() {}
 
     /**
-     * Returns the reasons of each asset, which are none if it is fresh. An input without a version makes nothing stale.
-     *
-     * @param current the newest version of each asset
-     * @param registeredCode for each registered workflow, the code of its steps by {@link Producer#codeKey}
+     * Returns the reasons of each wanted address that has a version, and of those that it was made from. They are none if it
+     * is fresh. An input without a version makes nothing stale, but a missing partition does.
      */
-    public static Map<String, List<Reason>> of(
-            List<StoredVersion> current, Map<String, Map<String, String>> registeredCode, long nowMillis) {
-        var versions = new HashMap<String, String>();
-        current.forEach(made -> versions.put(made.asset(), made.version()));
+    public static Map<String, List<Reason>> of(Collection<String> wanted, Records records) {
         var reasons = new LinkedHashMap<String, List<Reason>>();
         var readers = new HashMap<String, List<String>>();
         var stale = new ArrayDeque<String>();
-        for (StoredVersion made : current) {
-            var own = new ArrayList<Reason>();
-            for (CheckResult check : made.report().checks())
-                if (check.blocks()) own.add(new Reason(Kind.CHECK_FAILED, check.name()));
-            made.inputs().forEach((input, version) -> {
-                // A step that updates an asset has read the version before its own.
-                if (input.equals(made.asset()) || !versions.containsKey(input)) return;
-                if (!version.equals(versions.get(input))) own.add(new Reason(Kind.INPUT_CHANGED, input));
-                else readers.computeIfAbsent(input, _ -> new ArrayList<>()).add(made.asset());
-            });
-            made.producer()
-                    .filter(step -> hasOtherCode(step, made.asset(), registeredCode))
-                    .ifPresent(step -> own.add(new Reason(Kind.CODE_CHANGED, step.workflow())));
-            if (made.isTooOld(nowMillis)) own.add(new Reason(Kind.TOO_OLD, ""));
-            reasons.put(made.asset(), own);
-            if (!own.isEmpty()) stale.add(made.asset());
+        var seen = new HashSet<>(wanted);
+        for (var open = new ArrayDeque<>(wanted); !open.isEmpty(); ) {
+            String address = open.remove();
+            StoredVersion made = records.current(address).orElse(null);
+            if (made == null) {
+                if (AssetAddress.key(address).isPresent()) stale.add(address);
+                continue;
+            }
+            var own = new ArrayList<>(own(made, records));
+            for (String input : made.inputs().keySet()) {
+                if (own.contains(new Reason(Kind.INPUT_CHANGED, input))) continue;
+                for (String source : sources(made, input, records)) {
+                    readers.computeIfAbsent(source, _ -> new ArrayList<>()).add(address);
+                    if (seen.add(source)) open.add(source);
+                }
+            }
+            reasons.put(address, own);
+            if (!own.isEmpty()) stale.add(address);
         }
         while (!stale.isEmpty()) {
             String input = stale.remove();
+            var reason = new Reason(Kind.INPUT_STALE, AssetAddress.asset(input));
             for (String reader : readers.getOrDefault(input, List.of())) {
                 List<Reason> own = Objects.requireNonNull(reasons.get(reader));
                 if (own.isEmpty()) stale.add(reader);
-                own.add(new Reason(Kind.INPUT_STALE, input));
+                if (!own.contains(reason)) own.add(reason);
             }
         }
         return reasons;
     }
 
-    private static boolean hasOtherCode(Producer step, String asset, Map<String, Map<String, String>> registeredCode) {
-        String code = registeredCode.getOrDefault(step.workflow(), Map.of()).get(Producer.codeKey(step.step(), asset));
-        return code != null && !code.equals(step.code());
+    /** The reasons that making this version again would remove: all but {@link Kind#INPUT_STALE}. */
+    public static List<Reason> own(StoredVersion made, Records records) {
+        var own = new ArrayList<Reason>();
+        for (CheckResult check : made.report().checks())
+            if (check.blocks()) own.add(new Reason(Kind.CHECK_FAILED, check.name()));
+        made.inputs().forEach((input, read) -> {
+            if (version(sources(made, input, records), made.partition(), records)
+                    .filter(now -> !now.equals(read))
+                    .isPresent()) own.add(new Reason(Kind.INPUT_CHANGED, input));
+        });
+        made.producer()
+                .filter(step -> records.registeredCode(step.workflow(), Producer.codeKey(step.step(), made.asset()))
+                        .filter(code -> !code.equals(step.code()))
+                        .isPresent())
+                .ifPresent(step -> own.add(new Reason(Kind.CODE_CHANGED, step.workflow())));
+        if (made.isTooOld(records.nowMillis()))
+            own.add(new Reason(Kind.TOO_OLD, made.isIncomplete(records.nowMillis()) ? EARLY : ""));
+        return own;
+    }
+
+    private static List<String> sources(StoredVersion made, String input, Records records) {
+        InputMapping mapping = made.mappings().getOrDefault(input, InputMapping.MATCHING);
+        return isUpdate(made.asset(), input, mapping) ? List.of() : records.mapped(input, mapping, made.partition());
+    }
+
+    /** Whether a step reads what it then replaces. It has read the version before its own, so that input never counts. */
+    public static boolean isUpdate(String output, String input, InputMapping mapping) {
+        return input.equals(output) && mapping.kind() != InputMapping.Kind.PREVIOUS;
+    }
+
+    /** Whether these addresses of one input are just the asset, or just the partition with the reader's key. */
+    public static boolean isOneToOne(List<String> addresses, Optional<StoredPartition> reader) {
+        return addresses.size() == 1
+                && AssetAddress.key(addresses.getFirst())
+                        .filter(key -> !reader.map(StoredPartition::key).equals(Optional.of(key)))
+                        .isEmpty();
+    }
+
+    /** One version for all that a step reads of an input. Empty if none of it has a version. */
+    public static Optional<String> version(List<String> addresses, Optional<StoredPartition> reader, Records records) {
+        List<StoredVersion> made = addresses.stream()
+                .flatMap(address -> records.current(address).stream())
+                .toList();
+        if (made.isEmpty()) return Optional.empty();
+        if (isOneToOne(addresses, reader)) return Optional.of(made.getFirst().version());
+        return Optional.of(StoredVersion.digest(new RecordWriter()
+                .list(made, (out, one) -> out.text(one.address()).text(one.version()))));
     }
 }

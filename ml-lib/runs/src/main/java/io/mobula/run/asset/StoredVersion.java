@@ -2,6 +2,8 @@ package io.mobula.run.asset;
 
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
+import io.mobula.run.partition.InputMapping;
+import io.mobula.run.partition.StoredPartition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ import java.util.UUID;
  * @param report always has a version
  * @param producer empty for data from outside
  * @param inputs the version of each asset that it was made from; empty for an asset that had none
+ * @param mappings those of the inputs that do not have the default one
  */
 public record StoredVersion(
         String asset,
@@ -21,9 +24,22 @@ public record StoredVersion(
         long recordedMillis,
         Optional<Duration> maxAge,
         Optional<Producer> producer,
-        Map<String, String> inputs) {
+        Map<String, String> inputs,
+        Optional<StoredPartition> partition,
+        Map<String, InputMapping> mappings) {
     /** The digits of a hash that make a version. */
     private static final int VERSION_DIGITS = 16;
+
+    /** A version of an asset without partitions. */
+    public StoredVersion(
+            String asset,
+            AssetReport report,
+            long recordedMillis,
+            Optional<Duration> maxAge,
+            Optional<Producer> producer,
+            Map<String, String> inputs) {
+        this(asset, report, recordedMillis, maxAge, producer, inputs, Optional.empty(), Map.of());
+    }
 
     /** A version that is the same for equal records. */
     public static String digest(RecordWriter contents) {
@@ -39,17 +55,32 @@ public record StoredVersion(
         return report.version();
     }
 
+    /** See {@link AssetAddress}. */
+    public String address() {
+        return AssetAddress.of(asset, partition);
+    }
+
+    /** Whether it was made during its period, which has ended since. */
+    boolean isIncomplete(long nowMillis) {
+        return partition
+                .filter(own -> own.hasEnded(nowMillis) && !own.hasEnded(recordedMillis))
+                .isPresent();
+    }
+
     /** The first blocking check that has failed. */
     public Optional<CheckResult> blockingCheck() {
         return report.checks().stream().filter(CheckResult::blocks).findFirst();
     }
 
     public boolean isTooOld(long nowMillis) {
-        return maxAge.filter(age -> nowMillis - recordedMillis > age.toMillis()).isPresent();
+        return isIncomplete(nowMillis)
+                || maxAge.filter(age -> nowMillis - recordedMillis > age.toMillis())
+                        .isPresent();
     }
 
     StoredVersion withLater(List<CheckResult> checks) {
-        return new StoredVersion(asset, report.withLater(checks), recordedMillis, maxAge, producer, inputs);
+        return new StoredVersion(
+                asset, report.withLater(checks), recordedMillis, maxAge, producer, inputs, partition, mappings);
     }
 
     byte[] toBytes() {
@@ -64,7 +95,9 @@ public record StoredVersion(
                 .number(recordedMillis)
                 .optional(maxAge.map(Duration::toMillis), RecordWriter::number)
                 .optional(producer, Producer::write)
-                .map(inputs, RecordWriter::text);
+                .map(inputs, RecordWriter::text)
+                .optional(partition, StoredPartition::write)
+                .map(mappings, InputMapping::write);
     }
 
     static StoredVersion read(byte[] record) {
@@ -78,6 +111,8 @@ public record StoredVersion(
                 in.number(),
                 in.optional(RecordReader::number).map(Duration::ofMillis),
                 in.optional(Producer::read),
-                in.map(RecordReader::text));
+                in.map(RecordReader::text),
+                in.hasMore() ? in.optional(StoredPartition::read) : Optional.empty(),
+                in.hasMore() ? in.map(InputMapping::read) : Map.of());
     }
 }

@@ -1,20 +1,38 @@
 package io.mobula.run.exec;
 
+import io.mobula.run.asset.AssetAddress;
+import io.mobula.run.asset.AssetReader;
+import io.mobula.run.asset.Staleness;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.log.Failure;
+import io.mobula.run.partition.InputMapping;
+import io.mobula.run.partition.PartitionSet;
+import io.mobula.run.partition.Periods;
+import io.mobula.run.partition.StepPartitions;
+import io.mobula.run.partition.StoredPartition;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Finds the versions that an attempt of a task will read, and refuses the attempt if one of them is blocked. */
+/**
+ * Finds the partition of an attempt of a task and the versions that it will read. Refuses the attempt if one of them is
+ * blocked, or is a partition that is missing.
+ */
 final class AssetInputs {
     private final Scope scope;
     private final TaskAssets declared;
     private final RunAssets assets;
+    private final Optional<StoredPartition> partition;
 
     /** The version of each input of the latest attempt; empty for an asset that has none. */
     private Map<String, String> versions;
+
+    /** For each partitioned input of the latest attempt that this decider has begun, the version of each key. */
+    private final Map<String, Map<String, String>> keys = new TreeMap<>();
 
     /** @param recorded the result of {@link #takeEntries} */
     AssetInputs(Scope scope, TaskAssets declared, Optional<String> recorded) {
@@ -22,6 +40,14 @@ final class AssetInputs {
         this.declared = declared;
         this.assets = scope.run.assets;
         this.versions = recorded.map(RunAssets::decode).orElse(Map.of());
+        Optional<PartitionSet> set = declared.produces().isEmpty()
+                ? declared.check().isPresent() ? checkedSet(declared.check().get()) : scope.partitions
+                : declared.produces().getFirst().partitions();
+        this.partition = set.flatMap(own -> RunPartition.of(scope, own));
+    }
+
+    private Optional<PartitionSet> checkedSet(TaskAssets.Check check) {
+        return reader().partitions(check.asset());
     }
 
     /** Takes a task's entries about assets from the history, and returns the one with its inputs. */
@@ -35,48 +61,130 @@ final class AssetInputs {
         return versions;
     }
 
+    Optional<StoredPartition> partition() {
+        return partition;
+    }
+
+    StepPartitions partitions() {
+        return partition.isEmpty() && keys.isEmpty()
+                ? StepPartitions.NONE
+                : new StepPartitions(partition, new TreeMap<>(keys));
+    }
+
+    /** The address at which the task makes or checks a version of this asset. */
+    String address(String asset) {
+        return AssetAddress.of(asset, partition);
+    }
+
     /** Records the versions for a new attempt. Returns the failure of the step if it may not run. */
     Optional<Failure> resolve() {
         if (declared.isEmpty()) return Optional.empty();
         if (declared.check().isPresent())
             return resolveChecked(declared.check().get().asset());
+        AssetReader reader = reader();
+        for (TaskAssets.Output output : declared.produces()) {
+            Optional<Failure> misfit = misfit(output, reader);
+            if (misfit.isPresent()) return misfit;
+        }
         var found = new TreeMap<String, String>();
-        declared.sources().forEach(source -> found.putAll(assets.versions(source)));
+        var readEarlier = new HashSet<String>();
+        for (String source : declared.sources()) {
+            found.putAll(assets.versions(source));
+            if (source.endsWith(TaskAssets.READ))
+                readEarlier.addAll(assets.versions(source).keySet());
+            else readEarlier.removeAll(assets.versions(source).keySet());
+        }
         declared.reads().forEach(asset -> found.put(asset, ""));
         for (Map.Entry<String, String> input : found.entrySet()) {
-            Optional<StoredVersion> current = assets.store.current(input.getKey());
-            if (current.isEmpty()) continue;
-            if (declared.reads().contains(input.getKey()))
-                input.setValue(current.get().version());
-            Optional<Failure> refusal = refusal(current.get(), input.getValue());
+            Optional<Failure> refusal = resolve(input, readEarlier.contains(input.getKey()), reader);
             if (refusal.isPresent()) return refusal;
         }
         record(found);
         return Optional.empty();
     }
 
+    private AssetReader reader() {
+        return new AssetReader(assets.store.journal(), scope.run.now());
+    }
+
+    /** Refuses an output for which the run has no partition, or that others know with partitions. */
+    private Optional<Failure> misfit(TaskAssets.Output output, AssetReader reader) {
+        String asset = output.name();
+        if (output.partitions().isEmpty())
+            return reader.partitions(asset)
+                    .map(set -> failure(
+                            "it produces asset '%s' as a whole, but that has partitions: %s. Declare them on the step, or forget the asset"
+                                    .formatted(asset, set)));
+        reader.assume(asset, output.partitions());
+        if (partition.flatMap(own -> reader.find(asset, own.key())).isEmpty())
+            return Optional.of(
+                    failure(RunPartition.lack(scope, asset, output.partitions().get())));
+        if (RunPartition.isOfRefresh(scope) && !output.partitions().equals(scope.partitions))
+            return Optional.of(failure(
+                    "a step with other partitions needs its result, which is that of only one partition. Let that step read asset '"
+                            + asset + "' instead"));
+        return Optional.empty();
+    }
+
+    /**
+     * Sets the version of one input.
+     *
+     * @param input has the version that an earlier step of the run has made or read, if any
+     * @param isReadEarlier whether that step has read it, and so with the same mapping
+     */
+    private Optional<Failure> resolve(Map.Entry<String, String> input, boolean isReadEarlier, AssetReader reader) {
+        String asset = input.getKey();
+        InputMapping mapping = declared.mappings().getOrDefault(asset, InputMapping.MATCHING);
+        Optional<PartitionSet> set = reader.partitions(asset);
+        if (mapping.isWindow() && !(set.orElse(null) instanceof Periods))
+            return Optional.of(failure("it reads a window of asset '" + asset
+                    + "', which has no partitions by time. Remove the mapping, or make the asset first"));
+        List<String> addresses = reader.mapped(asset, mapping, partition);
+        boolean isOneToOne = Staleness.isOneToOne(addresses, partition);
+        boolean isSeen = set.isEmpty()
+                ? !declared.reads().contains(asset)
+                : !input.getValue().isEmpty() && (isOneToOne || isReadEarlier);
+        if (!isSeen)
+            input.setValue(Staleness.version(addresses, partition, reader).orElse(""));
+        // Otherwise a step that updates an asset could never make or repair it.
+        boolean isUpdate =
+                declared.produces().stream().anyMatch(output -> Staleness.isUpdate(output.name(), asset, mapping));
+        var byKey = new LinkedHashMap<String, String>();
+        for (String address : addresses) {
+            Optional<StoredVersion> current = reader.current(address);
+            if (current.isEmpty() && set.isPresent() && !isUpdate) return Optional.of(missing(address));
+            if (current.isEmpty()) continue;
+            String seen = isOneToOne ? input.getValue() : current.get().version();
+            Optional<Failure> refusal = isUpdate ? Optional.empty() : refusal(current.get(), seen);
+            if (refusal.isPresent()) return refusal;
+            AssetAddress.key(address).ifPresent(key -> byKey.put(key, seen));
+        }
+        if (set.isPresent()) keys.put(asset, byKey);
+        return Optional.empty();
+    }
+
+    private Failure missing(String address) {
+        return failure("it reads partition " + AssetAddress.describe(address)
+                + ", which has no version. `mobula assets refresh` makes the inputs of an asset first");
+    }
+
     /** A check belongs to the version that its own run has made, or else to the newest one. */
     private Optional<Failure> resolveChecked(String asset) {
         Optional<String> version =
-                assets.made(asset).or(() -> assets.store.current(asset).map(StoredVersion::version));
+                assets.made(asset).or(() -> assets.store.current(address(asset)).map(StoredVersion::version));
         version.ifPresent(text -> record(Map.of(asset, text)));
+        partition.ifPresent(own -> version.ifPresent(text -> keys.put(asset, Map.of(own.key(), text))));
         return version.isPresent()
                 ? Optional.empty()
-                : Optional.of(new Failure(
-                        scope.path(),
-                        Failure.Reason.THREW,
-                        "it checks asset '" + asset
-                                + "', which has no version. Let it run after the step that produces the asset"));
+                : Optional.of(failure("it checks asset '" + AssetAddress.describe(address(asset))
+                        + "', which has no version. Let it run after the step that produces the asset"));
     }
 
     /** Both the newest version and the one that this run has seen count, because the body may read either. */
     private Optional<Failure> refusal(StoredVersion current, String seen) {
-        // Otherwise a step that updates an asset could never repair it.
-        if (declared.produces().stream().anyMatch(output -> output.name().equals(current.asset())))
-            return Optional.empty();
         Stream<StoredVersion> earlier = seen.equals(current.version())
                 ? Stream.empty()
-                : assets.store.versions(current.asset()).stream()
+                : assets.store.versions(current.address()).stream()
                         .filter(made -> made.version().equals(seen))
                         .limit(1);
         return Stream.concat(Stream.of(current), earlier)
@@ -86,9 +194,13 @@ final class AssetInputs {
                         scope.path(),
                         "it reads asset '%s', whose version %s has failed %s. Make a version that passes; `mobula assets show` has the details"
                                 .formatted(
-                                        made.asset(),
+                                        AssetAddress.describe(made.address()),
                                         made.version(),
                                         made.blockingCheck().orElseThrow().describe())));
+    }
+
+    private Failure failure(String why) {
+        return new Failure(scope.path(), Failure.Reason.THREW, why);
     }
 
     private void record(Map<String, String> found) {

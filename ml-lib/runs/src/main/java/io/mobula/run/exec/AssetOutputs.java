@@ -1,11 +1,15 @@
 package io.mobula.run.exec;
 
+import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.CheckResult;
+import io.mobula.run.asset.PartitionStore;
 import io.mobula.run.asset.Producer;
+import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.host.AssetReports;
 import io.mobula.run.log.Failure;
@@ -13,6 +17,8 @@ import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
+import io.mobula.run.partition.PartitionSet;
+import io.mobula.run.partition.StoredPartition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +52,9 @@ final class AssetOutputs {
         this.inputs = inputs;
     }
 
-    /** Adds the assets to the key of a cached result. The key of a task without assets stays as it is. */
+    /** Adds the assets to the key of a cached result. The key of a task without assets or a partition stays as it is. */
     void addTo(RecordWriter cacheKey) {
+        inputs.partition().ifPresent(own -> StoredPartition.write(cacheKey, own));
         if (declared.isEmpty()) return;
         cacheKey.map(inputs.versions(), RecordWriter::text)
                 .list(
@@ -66,7 +73,7 @@ final class AssetOutputs {
         for (TaskAssets.Output output : declared.produces()) {
             Optional<StoredVersion> current = run.assets
                     .store
-                    .current(output.name())
+                    .current(inputs.address(output.name()))
                     .filter(made -> made.producer()
                             .filter(step -> step.cacheKey().equals(cacheKey))
                             .isPresent())
@@ -98,9 +105,10 @@ final class AssetOutputs {
         for (TaskAssets.Output output : declared.produces()) {
             StoredVersion made = version(output, success.value(), reports, cacheKey);
             AssetStore.add(change, made);
+            if (output.partitions().isPresent()) declare(change, output);
             versions.put(made.asset(), made.version());
             blocked = blocked.or(
-                    () -> made.blockingCheck().map(check -> checkFailure(made.asset(), made.version(), check)));
+                    () -> made.blockingCheck().map(check -> checkFailure(made.address(), made.version(), check)));
         }
         if (RunWriter.sizeBytes(change) > MOST_BYTES)
             return fail(
@@ -110,8 +118,17 @@ final class AssetOutputs {
         Recorded recorded = blocked.isPresent()
                 ? commit(change, List.of(), failed(blocked.get()))
                 : commit(change, madeEntry(versions), success);
-        versions.keySet().forEach(run.assets::trim);
+        versions.keySet().forEach(asset -> run.assets.trim(inputs.address(asset)));
         return recorded;
+    }
+
+    /** A registration has the last word, because this run may have older code. */
+    private void declare(Transaction change, TaskAssets.Output output) {
+        Journal journal = run.assets.store.journal().monotonic();
+        Optional<PartitionSet> known = new PartitionStore(journal).find(output.name());
+        if (known.equals(output.partitions())) return;
+        if (known.isEmpty() || !new RecipeStore(journal).byAsset().containsKey(output.name()))
+            PartitionStore.declare(change, output.name(), output.partitions());
     }
 
     private StoredVersion version(TaskAssets.Output output, Value result, AssetReports reports, String cacheKey) {
@@ -125,7 +142,14 @@ final class AssetOutputs {
         var producer = new Producer(
                 run.identity.workflow(), run.id, scope.path(), output.code(), run.start.scheduledForMillis(), cacheKey);
         return new StoredVersion(
-                output.name(), report, run.now(), output.maxAge(), Optional.of(producer), inputs.versions());
+                output.name(),
+                report,
+                run.now(),
+                output.maxAge(),
+                Optional.of(producer),
+                inputs.versions(),
+                inputs.partition(),
+                declared.mappings());
     }
 
     /** A check fails if its body returns false, or if its last attempt throws or times out. */
@@ -142,12 +166,12 @@ final class AssetOutputs {
         var result = new CheckResult(check.name(), check.isBlocking(), passed, message);
         String version = inputs.versions().getOrDefault(check.asset(), "");
         var change = new Transaction();
-        AssetStore.add(change, check.asset(), version, result);
+        AssetStore.add(change, inputs.address(check.asset()), version, result);
         return commit(
                 change,
                 List.of(),
                 result.blocks()
-                        ? failed(checkFailure(check.asset(), version, result))
+                        ? failed(checkFailure(inputs.address(check.asset()), version, result))
                         : scope.success(scope.path(), saved(passed)));
     }
 
@@ -177,9 +201,11 @@ final class AssetOutputs {
         return new RunEvent.Failed(scope.path(), failure, OptionalLong.empty(), run.now());
     }
 
-    private Failure checkFailure(String asset, String version, CheckResult check) {
+    private Failure checkFailure(String address, String version, CheckResult check) {
         return Failure.ofCheck(
-                scope.path(), "version %s of asset '%s' has failed %s".formatted(version, asset, check.describe()));
+                scope.path(),
+                "version %s of asset '%s' has failed %s"
+                        .formatted(version, AssetAddress.describe(address), check.describe()));
     }
 
     private Value saved(boolean passed) {

@@ -85,9 +85,9 @@ public final class LeftOutSteps {
             for (String asset : assets)
                 versions.put(
                         asset,
-                        run.assets
-                                .store
-                                .current(asset)
+                        RunPartition.address(scope, asset)
+                                .filter(address -> address.equals(asset) || path.endsWith(TaskAssets.MADE))
+                                .flatMap(run.assets.store::current)
                                 .map(StoredVersion::version)
                                 .orElse(""));
             run.assets.note(path, versions, run.now());
@@ -115,10 +115,13 @@ public final class LeftOutSteps {
 
     /** Whether the asset has a version that steps may read. */
     public static boolean exists(Scope scope, String asset) {
+        Optional<String> address = RunPartition.address(scope, asset);
+        // The step that reads it knows which partitions it needs, and checks them.
+        if (address.isEmpty() || (!address.get().equals(asset) && RunPartition.isOfRefresh(scope))) return true;
         return scope.run
                 .assets
                 .store
-                .current(asset)
+                .current(address.get())
                 .filter(made -> made.blockingCheck().isEmpty())
                 .isPresent();
     }
@@ -128,7 +131,7 @@ public final class LeftOutSteps {
         var versions = new TreeMap<String, String>();
         Optional<Producer> producer = Optional.empty();
         for (String asset : assets) {
-            Optional<StoredVersion> made = scope.run.assets.store.current(asset);
+            Optional<StoredVersion> made = RunPartition.address(scope, asset).flatMap(scope.run.assets.store::current);
             made.ifPresent(known -> versions.put(asset, known.version()));
             producer = made.flatMap(StoredVersion::producer);
         }
@@ -155,8 +158,10 @@ public final class LeftOutSteps {
         if (store.find(run).isEmpty()) return steps;
         Commands commands = store.commands(run);
         StoredCause cause = StoredCause.load(commands.start().cause(), scope.values());
-        if (Objects.equals(
-                cause.details().get("partition"), scope.cause().details().get("partition")))
+        if (scope.partitions.isPresent()
+                || Objects.equals(
+                        cause.details().get("partition"),
+                        scope.cause().details().get("partition")))
             store.history(run, commands).steps().forEach(step -> steps.put(step.path(), step));
         return steps;
     }

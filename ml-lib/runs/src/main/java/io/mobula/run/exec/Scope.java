@@ -15,6 +15,7 @@ import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.run.partition.PartitionSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -69,6 +70,9 @@ public final class Scope {
 
     /** The use of sets by the durable function around this scope; empty outside plain code. */
     Optional<SetUse> setUse = Optional.empty();
+
+    /** The partitions of the steps in this scope that produce no asset. */
+    Optional<PartitionSet> partitions = Optional.empty();
 
     private String path = "";
     private AtomicInteger generation;
@@ -238,6 +242,7 @@ public final class Scope {
         copy.pools = pools;
         copy.round = round;
         copy.setUse = setUse;
+        copy.partitions = partitions;
         copy.recordedFollow = recordedFollow;
         copy.lookAhead = lookAhead;
         copy.willFail = willFail;
@@ -248,6 +253,13 @@ public final class Scope {
     public Scope with(TaskOptions more) {
         Scope copy = at(path);
         copy.options = more.within(options);
+        return copy;
+    }
+
+    /** A scope whose steps have the run's partition of this set, unless they produce assets. */
+    public Scope partitionedBy(PartitionSet set) {
+        Scope copy = at(path);
+        copy.partitions = Optional.of(set);
         return copy;
     }
 

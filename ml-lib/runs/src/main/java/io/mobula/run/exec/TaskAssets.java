@@ -1,7 +1,10 @@
 package io.mobula.run.exec;
 
+import io.mobula.run.partition.InputMapping;
+import io.mobula.run.partition.PartitionSet;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -9,9 +12,15 @@ import java.util.Optional;
  *
  * @param sources the earlier steps of a graph whose assets are inputs of this one, as keys of {@link RunAssets}
  * @param check present if the task is a check
+ * @param mappings those of the inputs that do not have the default one
  */
-public record TaskAssets(List<Output> produces, List<String> reads, List<String> sources, Optional<Check> check) {
-    public static final TaskAssets NONE = new TaskAssets(List.of(), List.of(), List.of(), Optional.empty());
+public record TaskAssets(
+        List<Output> produces,
+        List<String> reads,
+        List<String> sources,
+        Optional<Check> check,
+        Map<String, InputMapping> mappings) {
+    public static final TaskAssets NONE = new TaskAssets(List.of(), List.of(), List.of(), Optional.empty(), Map.of());
 
     /** Follows the path of a step in the path of the entry with the versions that it has read. */
     public static final String READ = "!read";
@@ -24,7 +33,12 @@ public record TaskAssets(List<Output> produces, List<String> reads, List<String>
      *
      * @param code the version of the task's code
      */
-    public record Output(String name, Optional<Duration> maxAge, boolean isNewEachTime, String code) {}
+    public record Output(
+            String name,
+            Optional<Duration> maxAge,
+            boolean isNewEachTime,
+            String code,
+            Optional<PartitionSet> partitions) {}
 
     /** The check of an asset that a task performs. */
     public record Check(String asset, String name, boolean isBlocking) {}

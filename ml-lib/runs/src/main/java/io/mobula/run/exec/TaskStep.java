@@ -186,7 +186,8 @@ public final class TaskStep {
                 scope.program,
                 demand,
                 policy.timeout(),
-                run.trace.map(trace -> trace.forHost(step.began())));
+                run.trace.map(trace -> trace.forHost(step.began())),
+                inputs.partitions());
         var request = new Request<>(
                 run.attempt(step), label, demand, scope.options.atMostOnce(), scope.options.stopsAfterFailure(), work);
         var progress = new Progress(step);

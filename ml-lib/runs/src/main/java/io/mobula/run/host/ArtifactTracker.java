@@ -4,6 +4,7 @@ import io.mobula.run.asset.AssetReport;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Values;
+import io.mobula.run.partition.StepPartitions;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,11 +23,13 @@ public final class ArtifactTracker {
 
     private final AttemptId attempt;
     private final Values values;
+    private final StepPartitions partitions;
     private final Set<ArtifactUse> uses = new LinkedHashSet<>();
     private final Map<String, AssetReport> reports = new LinkedHashMap<>();
     private boolean isResultEmpty;
 
-    ArtifactTracker(AttemptId attempt, Values values) {
+    ArtifactTracker(AttemptId attempt, Values values, StepPartitions partitions) {
+        this.partitions = partitions;
         this.attempt = attempt;
         this.values = values;
     }
@@ -38,6 +41,10 @@ public final class ArtifactTracker {
 
     public ArtifactUse.Origin step() {
         return new ArtifactUse.Origin(attempt.run(), attempt.path());
+    }
+
+    public StepPartitions partitions() {
+        return partitions;
     }
 
     public Values values() {

@@ -1,6 +1,7 @@
 package io.mobula.run.host;
 
 import io.mobula.run.core.Demand;
+import io.mobula.run.partition.StepPartitions;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -17,4 +18,16 @@ public record Work(
         Class<?> program,
         Demand demand,
         Optional<Duration> timeout,
-        Optional<StepTrace> trace) {}
+        Optional<StepTrace> trace,
+        StepPartitions partitions) {
+    /** The form that deciders of earlier releases send. */
+    public Work(
+            String label,
+            StepBody body,
+            Class<?> program,
+            Demand demand,
+            Optional<Duration> timeout,
+            Optional<StepTrace> trace) {
+        this(label, body, program, demand, timeout, trace, StepPartitions.NONE);
+    }
+}

@@ -35,6 +35,20 @@ public enum Streams {
     ASSET_CHECK("asset-check/"),
     /** For each asset and name of a pin: its moves as the records, and the newest one also as the header. */
     ASSET_PIN("asset-pin/"),
+    /** For each asset and key of a partition: as {@link #ASSET}. */
+    PARTITION("partition/version/"),
+    /** For each asset and key of a partition: as {@link #ASSET_CHECK}. */
+    PARTITION_CHECK("partition/check/"),
+    /** For each partitioned asset: the rule for its partitions as the header. */
+    PARTITION_SET("partition/set/"),
+    /** For each set of added partitions and each of its names: nothing. */
+    PARTITION_NAME("partition/name/"),
+    /** For each registered workflow that produces assets: their recipes as the only record. */
+    RECIPES("recipes/"),
+    /** For each refresh: its progress as the header; its request, and then each ended job, as the records. */
+    REFRESH("refresh/"),
+    /** For each step and partition that a refresh is making: the id of the run. */
+    REFRESH_CLAIM("refresh-claim/"),
     /** For each cache key: the times as the header, and the value as the only record. */
     CACHE("cache/"),
     /** For each registered workflow: its {@link Registration} as the header and first record, its fingerprint, and last its code. */

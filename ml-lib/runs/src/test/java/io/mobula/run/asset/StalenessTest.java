@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.run.asset.Staleness.Kind;
 import io.mobula.run.asset.Staleness.Reason;
+import io.mobula.run.partition.InputMapping;
+import io.mobula.run.partition.StoredPartition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +21,33 @@ class StalenessTest {
     }
 
     private static Map<String, List<Reason>> reasons(StoredVersion... current) {
-        return Staleness.of(List.of(current), Map.of(), 0);
+        return reasons(List.of(current), Map.of(), 0);
+    }
+
+    private static Map<String, List<Reason>> reasons(
+            List<StoredVersion> current, Map<String, String> code, long nowMillis) {
+        Map<String, StoredVersion> byName =
+                current.stream().collect(Collectors.toMap(StoredVersion::asset, made -> made));
+        return Staleness.of(byName.keySet(), new Whole(byName, code, nowMillis));
+    }
+
+    /** Assets without partitions. */
+    private record Whole(Map<String, StoredVersion> byName, Map<String, String> code, long nowMillis)
+            implements Staleness.Records {
+        @Override
+        public Optional<StoredVersion> current(String address) {
+            return Optional.ofNullable(byName.get(address));
+        }
+
+        @Override
+        public List<String> mapped(String input, InputMapping mapping, Optional<StoredPartition> reader) {
+            return List.of(input);
+        }
+
+        @Override
+        public Optional<String> registeredCode(String workflow, String codeKey) {
+            return Optional.ofNullable(code.get(codeKey));
+        }
     }
 
     @Test
@@ -63,12 +92,10 @@ class StalenessTest {
                 "table", report, 100, Optional.of(Duration.ofMillis(50)), Optional.of(producer), Map.of()));
         var failed = new Reason(Kind.CHECK_FAILED, "hard");
         String key = Producer.codeKey("each/load", "table");
-        assertEquals(
-                List.of(failed),
-                Staleness.of(table, Map.of("etl", Map.of(key, "old")), 150).get("table"));
+        assertEquals(List.of(failed), reasons(table, Map.of(key, "old"), 150).get("table"));
         assertEquals(
                 List.of(failed, new Reason(Kind.CODE_CHANGED, "etl"), new Reason(Kind.TOO_OLD, "")),
-                Staleness.of(table, Map.of("etl", Map.of(key, "new")), 151).get("table"));
+                reasons(table, Map.of(key, "new"), 151).get("table"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
+import io.mobula.run.cli.DateArguments;
 import io.mobula.run.view.Words;
 import io.mobula.trigger.Backfill;
 import io.mobula.trigger.BackfillStatus;

@@ -5,6 +5,7 @@ import io.mobula.api.Secrets;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.cli.Console;
+import io.mobula.run.cli.DateArguments;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunStore;
 import io.mobula.trigger.Trigger;

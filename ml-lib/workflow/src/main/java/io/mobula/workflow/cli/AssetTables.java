@@ -9,6 +9,7 @@ import io.mobula.workflow.CheckLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -94,25 +95,32 @@ record AssetTables(Console console, Instant now) {
 
     /** The reasons why the asset is stale, and then its warnings. */
     private static List<String> notes(AssetStatus asset) {
-        Stream<String> reasons = asset.reasons().stream().map(reason -> switch (reason.kind()) {
+        return notes(asset.reasons(), asset.maxAge(), asset.latest());
+    }
+
+    static List<String> notes(List<AssetStatus.Reason> all, Optional<Duration> maxAge, AssetVersion latest) {
+        Stream<String> reasons = all.stream().map(reason -> switch (reason.kind()) {
             case CHECK_FAILED -> "check '" + reason.subject() + "' has failed";
             case INPUT_CHANGED -> "input " + reason.subject() + " has a newer version";
             case CODE_CHANGED -> "its step has other code in the registered workflow " + reason.subject();
-            case TOO_OLD -> "it is older than " + Words.time(asset.maxAge().orElseThrow());
+            case TOO_OLD ->
+                reason.subject().isEmpty()
+                        ? "it is older than " + maxAge.map(Words::time).orElse("its limit")
+                        : reason.subject();
             case INPUT_STALE -> "input " + reason.subject() + " is stale";
         });
-        Stream<String> warnings = asset.latest().checks().stream()
+        Stream<String> warnings = latest.checks().stream()
                 .filter(check -> !check.passed() && check.level() == CheckLevel.WARN)
                 .map(check -> "warning: check '" + check.name() + "' has failed");
         return Stream.concat(reasons, warnings).toList();
     }
 
-    private static String shorten(List<String> notes) {
+    static String shorten(List<String> notes) {
         if (notes.size() <= MOST_NOTES) return String.join("; ", notes);
         return String.join("; ", notes.subList(0, MOST_NOTES)) + "; and " + (notes.size() - MOST_NOTES) + " more";
     }
 
-    private String age(AssetVersion made) {
+    String age(AssetVersion made) {
         return Words.time(Duration.between(made.recorded(), now)) + " ago";
     }
 }

@@ -1,12 +1,16 @@
 package io.mobula.workflow.graph;
 
+import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.Producer;
 import io.mobula.run.exec.TaskAssets;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.partition.InputMapping;
+import io.mobula.run.partition.PartitionSet;
 import io.mobula.workflow.Graph;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +37,11 @@ public final class AssetFlow {
 
     private final Map<String, Wired> steps = new HashMap<>();
     private final Set<String> producers = new HashSet<>();
-    private final Set<String> readers = new HashSet<>();
+    private final Set<String> blocks = new HashSet<>();
+    private final Map<String, Map<String, InputMapping>> readers = new HashMap<>();
+    /** For each step, or inner workflow, the assets that it makes. Only those of an inner workflow have their inputs. */
+    private final Map<String, List<AssetRecipe>> outputs = new LinkedHashMap<>();
+
     private final List<Consumer<Map<String, String>>> code = new ArrayList<>();
 
     /** For each node, the entries with the versions that it passes on, such as {@code load!made}. */
@@ -50,11 +58,16 @@ public final class AssetFlow {
         code.add(all -> outputs.get().forEach(output -> all.put(Producer.codeKey(id, output.name()), output.code())));
     }
 
-    public void addReader(String id) {
-        readers.add(id);
+    public void addReader(String id, Map<String, InputMapping> inputs) {
+        readers.put(id, inputs);
     }
 
-    public void addWorkflow(String id, Supplier<Map<String, String>> innerCode) {
+    public void addOutput(String id, String asset, Optional<PartitionSet> partitions) {
+        outputs.computeIfAbsent(id, _ -> new ArrayList<>()).add(new AssetRecipe(asset, id, partitions, Map.of()));
+    }
+
+    public void addWorkflow(String id, Supplier<Map<String, String>> innerCode, List<AssetRecipe> recipes) {
+        outputs.put(id, recipes);
         code.add(all -> innerCode.get().forEach((key, version) -> all.put(StepPaths.child(id, key), version)));
     }
 
@@ -75,6 +88,49 @@ public final class AssetFlow {
         return received.get(id).stream().map(entry -> outer + entry).toList();
     }
 
+    /** The inputs that reach a step from the steps before it, with their mappings. */
+    public Map<String, InputMapping> inferred(String id) {
+        var inputs = new TreeMap<String, InputMapping>();
+        for (String entry : received.getOrDefault(id, Set.of())) {
+            String source = StepPaths.owner(entry);
+            if (entry.endsWith(TaskAssets.READ)) inputs.putAll(readers.getOrDefault(source, Map.of()));
+            else
+                outputs.getOrDefault(source, List.of())
+                        .forEach(made -> inputs.putIfAbsent(made.asset(), InputMapping.MATCHING));
+        }
+        return inputs;
+    }
+
+    /** One recipe for each asset, in the order of the wiring. The inputs of all steps that produce it count. */
+    public List<AssetRecipe> recipes() {
+        var all = new LinkedHashMap<String, AssetRecipe>();
+        outputs.forEach((id, made) -> made.forEach(output -> {
+            var inputs = new TreeMap<>(output.inputs());
+            inputs.putAll(inferred(id));
+            inputs.putAll(readers.getOrDefault(id, Map.of()));
+            AssetRecipe earlier = all.get(output.asset());
+            if (earlier != null) earlier.inputs().forEach(inputs::putIfAbsent);
+            all.put(output.asset(), new AssetRecipe(output.asset(), wholeStep(id), output.partitions(), inputs));
+        }));
+        return List.copyOf(all.values());
+    }
+
+    /** The step itself, or the map, loop or branch around it, which runs only as a whole. */
+    private String wholeStep(String id) {
+        for (int end = id.indexOf('/'); end > 0; end = id.indexOf('/', end + 1))
+            if (!blocks.contains(id.substring(0, end))) return id.substring(0, end);
+        return id;
+    }
+
+    /** The partitions of this asset or, without one, of the first partitioned asset of the graph. */
+    public Optional<PartitionSet> partitions(Optional<String> asset) {
+        return outputs.values().stream()
+                .flatMap(List::stream)
+                .filter(output -> asset.map(output.asset()::equals).orElse(true))
+                .flatMap(output -> output.partitions().stream())
+                .findFirst();
+    }
+
     /** The version of the code of each step that produces an asset, by {@link Producer#codeKey}. */
     public Map<String, String> code() {
         var all = new TreeMap<String, String>();
@@ -90,6 +146,7 @@ public final class AssetFlow {
             boolean isFirst = node.steps().stream().noneMatch(graph.dependents()::containsKey);
             var in = new LinkedHashSet<>(isFirst ? outer : Set.of());
             wired.uses().forEach(id -> in.addAll(passed.get(id)));
+            if (node.kind().equals(Optional.of(Graph.Kind.BLOCK))) blocks.add(node.id());
             wired.parts().forEach(part -> walk(part, in));
             passed.put(node.id(), wired.parts().isEmpty() ? afterStep(node.id(), in) : afterParts(node, wired.parts()));
         }
@@ -100,7 +157,7 @@ public final class AssetFlow {
             received.put(id, in);
             return Set.of(id + TaskAssets.MADE);
         }
-        if (readers.contains(id)) in.add(id + TaskAssets.READ);
+        if (readers.containsKey(id)) in.add(id + TaskAssets.READ);
         return in;
     }
 

@@ -75,13 +75,14 @@ public final class CommandRun {
         }
     }
 
-    private ProcessBuilder builder(Map<String, String> secrets) {
+    private ProcessBuilder builder(Map<String, String> secrets) throws IOException {
         var builder = new ProcessBuilder(command.words()).directory(folder.toFile());
         Map<String, String> variables = builder.environment();
         variables.keySet().removeAll(CREDENTIALS);
         variables.putIfAbsent(
                 "PYTHONUNBUFFERED", "1"); // Python would hold its output back, and lose it when it is killed
         StepContext.find().ifPresent(step -> variables.put("MOBULA_IDEMPOTENCY_KEY", step.idempotencyKey()));
+        PartitionVariables.set(variables, group.folder());
         variables.putAll(command.environment());
         secrets.forEach(
                 (name, secret) -> variables.put(name, Secret.read(secret).reveal()));

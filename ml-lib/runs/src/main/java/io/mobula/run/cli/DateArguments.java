@@ -1,14 +1,14 @@
-package io.mobula.trigger.cli;
+package io.mobula.run.cli;
 
 import io.mobula.api.spi.PrintableText;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 
 /** Reads dates from the command line. */
-final class DateArguments {
+public final class DateArguments {
     private DateArguments() {}
 
-    static LocalDate date(String option, String text) {
+    public static LocalDate date(String option, String text) {
         try {
             if (text.length() == "2026-01-31".length()) return LocalDate.parse(text);
         } catch (DateTimeParseException invalid) {

@@ -1,0 +1,144 @@
+package io.mobula.run.asset;
+
+import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.run.partition.InputMapping;
+import io.mobula.run.partition.PartitionSet;
+import io.mobula.run.partition.Periods;
+import io.mobula.run.partition.StoredPartition;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers questions about the assets at one time. It reads only what it is asked for, and that only once, so make a new
+ * one to see changes.
+ *
+ * <p>Thread safety: one thread.
+ */
+public final class AssetReader implements Staleness.Records {
+    /** After this many partitions of an asset, one listing of all is cheaper than a read of each. */
+    private static final int MAX_SINGLE_READS = 64;
+
+    private final AssetStore store;
+    private final PartitionStore sets;
+    private final long nowMillis;
+    private final Map<String, Optional<PartitionSet>> partitions = new HashMap<>();
+    private final Map<String, Optional<StoredVersion>> versions = new HashMap<>();
+    private final Map<String, List<String>> keys = new HashMap<>();
+    private final Map<String, Integer> singleReads = new HashMap<>();
+    private final Set<String> listed = new HashSet<>();
+    private @Nullable Map<String, Map<String, String>> code;
+
+    public AssetReader(Journal journal, long nowMillis) {
+        this.store = new AssetStore(journal);
+        this.sets = new PartitionStore(journal);
+        this.nowMillis = nowMillis;
+    }
+
+    /** Reads all assets at once, and returns the names of those that have a version or partitions, sorted. */
+    public List<String> readAll() {
+        var names = new TreeSet<>(sets.assets());
+        for (StoredVersion made : store.all()) {
+            versions.put(made.asset(), Optional.of(made));
+            if (names.add(made.asset())) partitions.put(made.asset(), Optional.empty());
+        }
+        return List.copyOf(names);
+    }
+
+    /** Takes this for the partitions of the asset, whatever the journal says. */
+    public void assume(String asset, Optional<PartitionSet> set) {
+        partitions.put(asset, set);
+    }
+
+    @Override
+    public long nowMillis() {
+        return nowMillis;
+    }
+
+    /** Empty for an asset without partitions. */
+    public Optional<PartitionSet> partitions(String asset) {
+        return partitions.computeIfAbsent(asset, sets::find);
+    }
+
+    /** The keys of the partitions that should exist now, in their order: all names, or the periods that have ended. */
+    public List<String> keys(String asset) {
+        return keys.computeIfAbsent(asset, _ -> switch (partitions(asset).orElse(null)) {
+            case null -> List.of();
+            case Periods periods -> periods.keys(0, periods.ended(nowMillis));
+            case PartitionSet.Names(List<String> names) -> names;
+            case PartitionSet.Added(String set) -> sets.names(set);
+        });
+    }
+
+    /** The asset itself, or its partitions that should exist now. */
+    public List<String> addresses(String asset) {
+        return partitions(asset).isEmpty() ? List.of(asset) : addresses(asset, keys(asset));
+    }
+
+    public Optional<StoredPartition> find(String asset, String key) {
+        return partitions(asset).flatMap(set -> switch (set) {
+            case Periods periods -> periods.find(key);
+            case PartitionSet.Names(List<String> names) ->
+                Optional.of(StoredPartition.named(key)).filter(_ -> names.contains(key));
+            case PartitionSet.Added(String name) ->
+                Optional.of(StoredPartition.named(key)).filter(_ -> sets.hasName(name, key));
+        });
+    }
+
+    /** Throws {@link IllegalArgumentException} if the asset has no such partition. */
+    public StoredPartition require(String asset, String key) {
+        return find(asset, key)
+                .orElseThrow(() -> new IllegalArgumentException(PrintableText.of(partitions(asset)
+                        .map(set -> "Asset %s has no partition '%s'. Its partitions are %s%s"
+                                .formatted(
+                                        asset,
+                                        key,
+                                        set,
+                                        set instanceof PartitionSet.Added
+                                                ? "; `mobula assets add-partitions` adds names"
+                                                : ""))
+                        .orElse("Asset " + asset + " has no partitions. Leave out the partition, or register the"
+                                + " workflow that declares them"))));
+    }
+
+    @Override
+    public Optional<StoredVersion> current(String address) {
+        String asset = AssetAddress.asset(address);
+        if (versions.containsKey(address) || asset.equals(address))
+            return versions.computeIfAbsent(address, store::current);
+        if (singleReads.merge(asset, 1, Integer::sum) > MAX_SINGLE_READS && listed.add(asset))
+            store.partitions(asset).forEach(made -> versions.putIfAbsent(made.address(), Optional.of(made)));
+        return versions.computeIfAbsent(address, listed.contains(asset) ? _ -> Optional.empty() : store::current);
+    }
+
+    @Override
+    public List<String> mapped(String input, InputMapping mapping, Optional<StoredPartition> reader) {
+        return switch (partitions(input).orElse(null)) {
+            case null -> List.of(input);
+            case Periods periods -> addresses(input, mapping.keys(periods, reader, nowMillis));
+            case PartitionSet.Names _, PartitionSet.Added _ ->
+                mapping.readsOwnName(reader) ? List.of(AssetAddress.of(input, reader)) : addresses(input);
+        };
+    }
+
+    private static List<String> addresses(String asset, List<String> keys) {
+        return keys.stream().map(key -> AssetAddress.of(asset, key)).toList();
+    }
+
+    @Override
+    public Optional<String> registeredCode(String workflow, String codeKey) {
+        if (code == null) code = store.registeredCode();
+        return Optional.ofNullable(code.getOrDefault(workflow, Map.of()).get(codeKey));
+    }
+
+    /** A digest of the versions of all partitions, or the version of an asset without any. Empty if none is made. */
+    public Optional<String> version(String asset) {
+        return Staleness.version(addresses(asset), Optional.empty(), this);
+    }
+}

@@ -1,0 +1,26 @@
+package io.mobula.run.asset;
+
+import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.partition.InputMapping;
+import io.mobula.run.partition.PartitionSet;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How a graph makes an asset, as far as that is known before it runs.
+ *
+ * @param step the step that produces the asset, or the map, loop or branch around it. Its assets are made together
+ * @param inputs all assets that it may be made from
+ */
+public record AssetRecipe(
+        String asset, String step, Optional<PartitionSet> partitions, Map<String, InputMapping> inputs) {
+    static void write(RecordWriter out, AssetRecipe recipe) {
+        out.text(recipe.asset).text(recipe.step).optional(recipe.partitions, PartitionSet::write);
+        out.map(recipe.inputs, InputMapping::write);
+    }
+
+    static AssetRecipe read(RecordReader in) {
+        return new AssetRecipe(in.text(), in.text(), in.optional(PartitionSet::read), in.map(InputMapping::read));
+    }
+}

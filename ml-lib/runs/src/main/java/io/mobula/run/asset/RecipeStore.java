@@ -1,0 +1,43 @@
+package io.mobula.run.asset;
+
+import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.Transaction;
+import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.Streams;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Stores the {@linkplain AssetRecipe recipes} of the registered workflows. */
+public record RecipeStore(Journal journal) {
+    /** A recipe and its workflow. */
+    public record Registered(String workflow, AssetRecipe recipe) {}
+
+    /** Adds to the transaction of a registration the recipes of its workflow, and the partitions that they declare. */
+    public static void set(Transaction change, String workflow, List<AssetRecipe> recipes) {
+        String stream = Streams.RECIPES.of(workflow);
+        change.delete(stream);
+        for (AssetRecipe recipe : recipes) PartitionStore.declare(change, recipe.asset(), recipe.partitions());
+        if (!recipes.isEmpty())
+            change.append(
+                    stream, new RecordWriter().list(recipes, AssetRecipe::write).toBytes());
+    }
+
+    public List<AssetRecipe> of(String workflow) {
+        return journal.read(Streams.RECIPES.of(workflow), 0).stream()
+                .flatMap(record -> new RecordReader(record).list(AssetRecipe::read).stream())
+                .toList();
+    }
+
+    /** The recipe of each asset. If several steps produce one, the last step of the latest registration counts. */
+    public Map<String, Registered> byAsset() {
+        var all = new HashMap<String, Registered>();
+        journal.listAll(Streams.RECIPES.of()).stream()
+                .sorted(Comparator.comparingLong(Journal.Stream::version))
+                .map(Streams::lastPart)
+                .forEach(workflow -> of(workflow).forEach(one -> all.put(one.asset(), new Registered(workflow, one))));
+        return all;
+    }
+}

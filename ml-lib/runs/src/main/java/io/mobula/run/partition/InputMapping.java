@@ -1,0 +1,60 @@
+package io.mobula.run.partition;
+
+import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RecordWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/**
+ * Chooses the partitions of an input that a step reads. The public {@code PartitionMapping} explains the kinds.
+ *
+ * @param count the size of the window of {@code LAST} and {@code PREVIOUS}
+ */
+public record InputMapping(Kind kind, int count) {
+    public static final InputMapping MATCHING = new InputMapping(Kind.MATCHING, 0);
+
+    /** The order is stored. */
+    public enum Kind {
+        MATCHING,
+        ALL,
+        LAST,
+        PREVIOUS
+    }
+
+    /** @param reader the partition of the step that reads */
+    public List<String> keys(Periods input, Optional<StoredPartition> reader, long nowMillis) {
+        Optional<StoredPartition.Span> own = reader.flatMap(StoredPartition::span);
+        if (own.isEmpty() || kind == Kind.ALL) {
+            long ended = input.ended(nowMillis);
+            return input.keys(isWindow() ? ended - count : 0, ended);
+        }
+        long from = input.indexAt(own.get().startMillis());
+        long until = input.indexAt(own.get().endMillis() - 1) + 1;
+        if (kind == Kind.PREVIOUS) return input.keys(from - count, from);
+        List<String> keys = input.keys(kind == Kind.LAST ? until - count : from, until);
+        // A period wholly outside the input must lack its partitions, and not be made from nothing.
+        return keys.isEmpty()
+                ? LongStream.range(from, until).mapToObj(input::key).toList()
+                : keys;
+    }
+
+    /** Whether the step reads the partition with its own name from an input by names. Otherwise it reads all. */
+    public boolean readsOwnName(Optional<StoredPartition> reader) {
+        return kind == Kind.MATCHING
+                && reader.filter(own -> own.span().isEmpty()).isPresent();
+    }
+
+    /** A window needs an input by time. */
+    public boolean isWindow() {
+        return kind == Kind.LAST || kind == Kind.PREVIOUS;
+    }
+
+    public static void write(RecordWriter out, InputMapping mapping) {
+        out.constant(mapping.kind).number(mapping.count);
+    }
+
+    public static InputMapping read(RecordReader in) {
+        return new InputMapping(in.constant(Kind.values()), in.smallNumber());
+    }
+}

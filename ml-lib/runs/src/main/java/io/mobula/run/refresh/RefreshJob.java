@@ -1,0 +1,41 @@
+package io.mobula.run.refresh;
+
+import io.mobula.run.asset.AssetAddress;
+import io.mobula.run.asset.AssetReader;
+import io.mobula.run.asset.Staleness;
+import io.mobula.run.partition.StoredPartition;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * One step of a registered workflow, for one partition. It needs one run.
+ *
+ * @param assets those of its assets that the refresh needs
+ * @param after the ids of the jobs that make its inputs
+ */
+public record RefreshJob(
+        String workflow, String step, Optional<StoredPartition> partition, Set<String> assets, Set<String> after) {
+    /** The same in all refreshes. */
+    public String id() {
+        return AssetAddress.of(workflow + "/" + step, partition);
+    }
+
+    List<String> addresses() {
+        return assets.stream().map(asset -> AssetAddress.of(asset, partition)).toList();
+    }
+
+    /** Whether one of its assets is missing, or is stale for another reason than a stale input. */
+    public boolean isDue(AssetReader reader) {
+        return addresses().stream()
+                .anyMatch(address -> reader.current(address)
+                        .map(made -> !Staleness.own(made, reader).isEmpty())
+                        .orElse(true));
+    }
+
+    @Override
+    public String toString() {
+        return addresses().stream().map(AssetAddress::describe).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,78 @@
+package io.mobula.workflow;
+
+import io.mobula.run.asset.AssetAddress;
+import io.mobula.run.asset.AssetReader;
+import io.mobula.run.asset.Staleness;
+import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.partition.Periods;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Turns the records of some assets into their public states. */
+final class AssetStates {
+    private final AssetReader reader;
+    private final Map<String, List<Staleness.Reason>> reasons;
+
+    AssetStates(AssetReader reader, List<String> assets) {
+        this.reader = reader;
+        this.reasons = Staleness.of(
+                assets.stream().flatMap(asset -> addresses(asset).stream()).toList(), reader);
+    }
+
+    /** Those that are due, and the current period if it has a version. */
+    private List<String> addresses(String asset) {
+        var addresses = new ArrayList<>(reader.addresses(asset));
+        if (reader.partitions(asset).orElse(null) instanceof Periods periods)
+            periods.at(reader.nowMillis())
+                    .map(current -> AssetAddress.of(asset, current.key()))
+                    .filter(address -> reader.current(address).isPresent())
+                    .ifPresent(addresses::add);
+        return addresses;
+    }
+
+    /** A partitioned asset has the reasons of all its partitions, and the version of the one that was made last. */
+    Optional<AssetStatus> status(String asset) {
+        List<String> addresses = addresses(asset);
+        List<StoredVersion> made = addresses.stream()
+                .flatMap(address -> reader.current(address).stream())
+                .toList();
+        var all = new LinkedHashSet<Staleness.Reason>();
+        if (made.size() < addresses.size())
+            all.add(new Staleness.Reason(
+                    Staleness.Kind.TOO_OLD,
+                    String.format(
+                            Locale.ROOT,
+                            "it lacks %,d of %,d partitions",
+                            addresses.size() - made.size(),
+                            addresses.size())));
+        made.forEach(one -> all.addAll(reasons.getOrDefault(one.address(), List.of())));
+        return made.reversed().stream()
+                .max(Comparator.comparingLong(StoredVersion::recordedMillis))
+                .map(latest -> AssetStatus.of(latest, List.copyOf(all)));
+    }
+
+    Optional<AssetPartitions> partitions(String asset) {
+        return reader.partitions(asset)
+                .map(set -> new AssetPartitions(
+                        asset,
+                        set.toString(),
+                        addresses(asset).stream().map(this::partition).toList()));
+    }
+
+    private PartitionStatus partition(String address) {
+        String key = AssetAddress.key(address).orElseThrow();
+        return reader.current(address)
+                .map(made -> AssetStatus.of(made, reasons.getOrDefault(address, List.of())))
+                .map(status -> new PartitionStatus(
+                        key,
+                        PartitionStatus.State.valueOf(status.state().name()),
+                        status.reasons(),
+                        Optional.of(status.latest())))
+                .orElse(new PartitionStatus(key, PartitionStatus.State.MISSING, List.of(), Optional.empty()));
+    }
+}
