@@ -87,7 +87,7 @@ public final class AssetReader implements Staleness.Records {
             case PartitionSet.Names(List<String> names) ->
                 Optional.of(StoredPartition.named(key)).filter(_ -> names.contains(key));
             case PartitionSet.Added(String name) ->
-                Optional.of(StoredPartition.named(key)).filter(_ -> sets.hasName(name, key));
+                Optional.of(StoredPartition.named(key)).filter(_ -> sets.hasName(/* set= */ name, /* name= */ key));
         });
     }
 
