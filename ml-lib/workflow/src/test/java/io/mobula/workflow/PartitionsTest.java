@@ -41,7 +41,8 @@ class PartitionsTest {
         });
         return w.task("sum").reads("daily").produces(WEEKLY).run(() -> {
             var days = Partition.inputs("daily");
-            RAN.add("week " + Partition.current() + ": " + days.size() + " days to " + days.lastEntry().getKey());
+            RAN.add("week " + Partition.current() + ": " + days.size() + " days to "
+                    + days.lastEntry().getKey());
             return days.toString();
         });
     });
@@ -77,7 +78,9 @@ class PartitionsTest {
         FIRST.datesUntil(LAST.plusDays(1)).forEach(day -> assets.record(RAW, day.toString(), out -> out.version("1")));
         assertEquals(List.of("2025-03-24", "2025-03-31"), keys("weekly", PartitionStatus.State.MISSING));
 
-        assertEquals(new RefreshStatus.Jobs(16, 16, 0, 0, 0), assets.refresh("weekly").jobs());
+        assertEquals(
+                new RefreshStatus.Jobs(16, 16, 0, 0, 0),
+                assets.refresh("weekly").jobs());
         List<String> ran = taken();
         assertEquals(16, ran.size());
         assertEquals("2025-03-30: 23 hours", ran.get(6));
@@ -105,7 +108,8 @@ class PartitionsTest {
         assertEquals(new RefreshStatus.Jobs(3, 1, 0, 1, 1), failed.jobs());
         assertEquals(List.of("south"), keys("regional", PartitionStatus.State.MISSING));
 
-        assertEquals(new RefreshStatus.Jobs(2, 2, 0, 0, 0), assets.refresh("total").jobs());
+        assertEquals(
+                new RefreshStatus.Jobs(2, 2, 0, 0, 0), assets.refresh("total").jobs());
     }
 
     private List<String> keys(String asset, PartitionStatus.State state) {

@@ -5,10 +5,13 @@ import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
 import io.mobula.workflow.Asset;
 import io.mobula.workflow.AssetCheck;
+import io.mobula.workflow.AssetPartitions;
 import io.mobula.workflow.AssetStatus;
 import io.mobula.workflow.AssetVersion;
 import io.mobula.workflow.Assets;
 import io.mobula.workflow.CheckLevel;
+import io.mobula.workflow.Refresh;
+import io.mobula.workflow.Refreshes;
 import io.mobula.workflow.WorkflowException;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,6 +120,59 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
         assets.check(asset, check);
         console.terminal().recordChange("checkAsset", asset);
         assets.find(asset).ifPresent(status -> console.print("The check is recorded. " + AssetTables.headline(status)));
+    }
+
+    @Command(name = "partitions", description = "Show which partitions are fresh, stale or missing.")
+    void partitions(
+            @Parameters(paramLabel = "NAME", description = NAME) String name,
+            @Option(names = "--all", description = "Give each partition a line.") boolean all,
+            @Option(names = "--json", description = Actions.JSON) boolean json) {
+        AssetPartitions asset = assets().partitions(name)
+                .orElseThrow(() -> new IllegalArgumentException("Asset '" + PrintableText.of(name)
+                        + "' has no partitions. Register the workflow that declares them"));
+        if (json) console.printJson(asset);
+        else new RefreshReports(console).partitions(asset, all);
+    }
+
+    @Command(name = "add-partitions", description = "Add names to a set of partitions.")
+    void addPartitions(
+            @Parameters(paramLabel = "SET", description = "The name of the set.") String set,
+            @Parameters(paramLabel = "KEY", index = "1..*", arity = "1..*", description = "The names to add.")
+                    List<String> keys) {
+        assets().addPartitions(set, keys);
+        console.terminal().recordChange("addPartitions", set);
+        console.print("The names are in set " + set + ".");
+    }
+
+    @Command(name = "refresh", description = "Make what is missing or stale of an asset and its inputs.")
+    int refresh(
+            @Parameters(paramLabel = "NAME", description = NAME) String name,
+            @Option(names = "--from", paramLabel = "DATE", description = "The first day.") Optional<String> from,
+            @Option(names = "--to", paramLabel = "DATE", description = "The last day.") Optional<String> to,
+            @Option(names = "--partition", paramLabel = "KEY", description = "Only this partition.") @Nullable
+                    List<String> keys,
+            @Option(names = "--concurrency", paramLabel = "N", description = "Runs at once. Default: 8.")
+                    Optional<String> concurrency,
+            @Option(names = "--input", paramLabel = "JSON", description = "The input of the asset's workflow.")
+                    Optional<String> input,
+            @Option(names = "--dry-run", description = "Only show what would be made.") boolean isDryRun) {
+        Refresh refresh = new RefreshOptions(from, to, keys, concurrency, input).refresh(name);
+        return RefreshOptions.run(console, console.connect("assets"), refresh, isDryRun);
+    }
+
+    @Command(name = "refreshes", description = "List the refreshes, or show or cancel one.")
+    void refreshes(
+            @Parameters(paramLabel = "ID", arity = "0..1", description = "The id of a refresh.") Optional<String> id,
+            @Option(names = "--cancel", description = "Start no more of its runs.") boolean cancels) {
+        if (cancels && id.isEmpty()) throw new IllegalArgumentException("--cancel needs the id of a refresh");
+        Refreshes refreshes = Refreshes.on(console.connect("assets"));
+        if (cancels) {
+            refreshes.cancel(id.orElseThrow());
+            console.terminal().recordChange("cancelRefresh", id.orElseThrow());
+        }
+        var reports = new RefreshReports(console);
+        if (id.isPresent()) reports.show(refreshes.status(id.get()));
+        else reports.list(refreshes.list());
     }
 
     @Command(name = "forget", description = "Delete the records of an asset, but not its data.")
