@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable: each method returns a new object.
  */
 @CheckReturnValue
-public sealed class Asset {
+public class Asset {
     private final String name;
     private final @Nullable Duration maxAge;
     private final boolean isNewEachTime;
