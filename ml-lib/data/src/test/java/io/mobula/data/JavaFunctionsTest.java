@@ -5,15 +5,20 @@ import static io.mobula.data.TableException.Code.TABLE_BAD_VALUE;
 import static io.mobula.data.TableException.Code.TABLE_POOL_TOO_LARGE;
 import static io.mobula.data.TableException.Code.TABLE_QUERY_FAILED;
 import static io.mobula.data.TableException.Code.TABLE_TOO_MANY_ROWS;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.error.CodedException;
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -44,6 +49,20 @@ class JavaFunctionsTest extends TableFixture {
     static final class Doubler {
         List<Twice> apply(List<Id> batch) {
             return batch.stream().map(row -> new Twice(2 * row.id())).toList();
+        }
+    }
+
+    /** Leaves a file when it is made, and renames it when it is closed. */
+    static final class Traced implements AutoCloseable {
+        private final Path mark;
+
+        Traced(String folder) throws IOException {
+            mark = Files.createTempFile(Path.of(folder), "model", ".open");
+        }
+
+        @Override
+        public void close() throws IOException {
+            Files.move(mark, mark.resolveSibling(mark.getFileName() + ".closed"));
         }
     }
 
@@ -85,6 +104,70 @@ class JavaFunctionsTest extends TableFixture {
         assertEquals(
                 LongStream.range(0, ROWS).mapToObj(id -> new Twice(2 * id)).toList(),
                 ids().mapBatches(Id.class, Twice.class, actors, Doubler::apply).toList(mobula, Twice.class));
+    }
+
+    @Test
+    void flatMapGivesAnyNumberOfRowsInOrder() {
+        DataTable repeated = ids().flatMap(
+                        Id.class, Id.class, row -> Collections.nCopies(row.id() == 7 ? ROWS : (int) row.id() % 3, row));
+        assertEquals(
+                query("SELECT id FROM range(" + ROWS + ") t(id), range(CASE WHEN id = 7 THEN " + ROWS
+                                + " ELSE id % 3 END) ORDER BY id")
+                        .stream()
+                        .map(List::getFirst)
+                        .toList(),
+                repeated.toList(mobula, Long.class));
+    }
+
+    @Test
+    void rowsGiveTheirValuesByName() {
+        Row row = DataTable.parquet(parquet(
+                        "row.parquet",
+                        "SELECT 7 AS n, 'a' AS text, NULL::BIGINT AS nothing, [1.5, 2]::FLOAT[] AS list, {x: 1} AS s"))
+                .withColumn("next", Row.class, long.class, each -> each.getLong("n") + 1)
+                .toList(mobula, Row.class)
+                .getFirst();
+        assertEquals(List.of("n", "text", "nothing", "list", "s", "next"), row.names());
+        assertEquals(8, row.getInt("next"));
+        assertEquals("a", row.getString("text"));
+        assertEquals(Map.of("x", 1), row.get("s"));
+        assertArrayEquals(new float[] {1.5f, 2}, row.get("list", float[].class));
+        assertTrue(row.isNull("nothing"));
+        assertFails(TABLE_BAD_VALUE, () -> row.getLong("nothing"), "nothing");
+        assertFails(TABLE_BAD_COLUMN, () -> row.get("missing"), "missing");
+    }
+
+    @Test
+    void aStreamReadsTheResultsOfBatchesInOrder() {
+        DataTable sizes = ids().mapBatches(Id.class, Id.class, 9_000, batch -> List.of(new Id(batch.size())));
+        try (var rows = sizes.stream(mobula, Long.class)) {
+            assertEquals(List.of(9_000L, 9_000L, 2_000L), rows.toList());
+        }
+    }
+
+    @Test
+    void aModelIsMadeOnceAndClosedBeforeTheActionEnds() throws IOException {
+        String marks = Files.createDirectory(folder.resolve("marks")).toString();
+        var actors = Actors.of(() -> new Traced(marks)).count(1);
+        assertEquals(
+                ROWS,
+                ids().mapBatches(Id.class, Id.class, actors, (_, batch) -> batch)
+                        .count(mobula));
+        DataTable tooFew = ids().withColumns(Id.class, Twice.class, actors, (_, _) -> List.of());
+        assertFails(TABLE_BAD_VALUE, () -> tooFew.toList(mobula, Twice.class), "fewer");
+        try (var files = Files.list(Path.of(marks))) {
+            assertEquals(
+                    List.of(true, true),
+                    files.map(file -> file.toString().endsWith(".closed")).toList());
+        }
+    }
+
+    @Test
+    void aFailedExpressionAfterAFunctionHasARemedy() {
+        DataTable failing = ids().map(Id.class, Id.class, row -> row)
+                .withColumn("id", "CASE WHEN id = 9 THEN error('ninth') ELSE id END");
+        assertFails(TABLE_QUERY_FAILED, () -> failing.toList(mobula, Id.class), "writeParquet");
+        assertFails(TABLE_QUERY_FAILED, () -> failing.writeParquet(mobula, path("out")), "ninth");
     }
 
     @Test
