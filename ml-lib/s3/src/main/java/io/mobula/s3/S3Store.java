@@ -67,11 +67,15 @@ public final class S3Store extends ArtifactStore {
     /** Uses another server than Amazon's, such as {@code https://storage.example.com:9000}. */
     @CheckReturnValue
     public S3Store endpoint(URI url) {
-        if (!ENDPOINT.matcher(url.toString()).matches())
-            throw new IllegalArgumentException(
-                    "The endpoint of an S3 store must be an http or https URL without a user, a password or a query");
+        checkEndpoint(url.toString());
         return new S3Store(
                 bucket, prefix, new Server(server.region(), Optional.of(url.toString()), server.credentials()));
+    }
+
+    static void checkEndpoint(String url) {
+        if (!ENDPOINT.matcher(url).matches())
+            throw new IllegalArgumentException(
+                    "The endpoint of an S3 store must be an http or https URL without a user, a password or a query");
     }
 
     /**

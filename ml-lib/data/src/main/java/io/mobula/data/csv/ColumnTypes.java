@@ -1,0 +1,112 @@
+package io.mobula.data.csv;
+
+import io.mobula.data.csv.ColumnEvidence.Example;
+import io.mobula.data.csv.ColumnEvidence.Trait;
+import io.mobula.data.text.Notes;
+import io.mobula.data.text.TextFiles;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Chooses the type that holds every value of a column, in all files. */
+final class ColumnTypes {
+    /** Pairs of traits that one type cannot have. */
+    private static final List<List<Trait>> CONFLICTS = List.of(
+            List.of(Trait.NUMBER, Trait.DATE),
+            List.of(Trait.NUMBER, Trait.BOOLEAN),
+            List.of(Trait.DATE, Trait.BOOLEAN),
+            List.of(Trait.DATE, Trait.NAN_OR_INFINITY),
+            List.of(Trait.BOOLEAN, Trait.NAN_OR_INFINITY),
+            List.of(Trait.LOCAL, Trait.OFFSET));
+
+    /** Pairs that only different files may have. */
+    private static final List<List<Trait>> CONFLICTS_IN_FILE = List.of(
+            List.of(Trait.DECIMAL_POINT, Trait.DECIMAL_COMMA), List.of(Trait.DAY_FIRST, Trait.MONTH_FIRST));
+
+    /** The column in one file. */
+    record Part(Tally file, int index) {
+        ColumnEvidence evidence() {
+            return file.columns.get(index);
+        }
+    }
+
+    private record Found(Part part, int order, Example example) {
+        String place() {
+            return part.file.layout.file().place(example.line());
+        }
+    }
+
+    private final String name;
+    private final List<Part> parts;
+    private final ColumnEvidence all = new ColumnEvidence();
+
+    ColumnTypes(String name, List<Part> parts) {
+        this.name = name;
+        this.parts = parts;
+        parts.forEach(part -> all.addAll(part.evidence(), 0));
+    }
+
+    String choose(CsvOptions options, Notes notes) {
+        if (all.has(Trait.CODE)) return CellConverter.TEXT;
+        Optional<Found> odd = first(parts, Trait.TEXT)
+                .or(() -> conflict(parts, CONFLICTS))
+                .or(() -> parts.stream().flatMap(part -> conflict(List.of(part), CONFLICTS_IN_FILE).stream()).findFirst());
+        if (odd.isPresent()) {
+            if (all.isMostlyTyped())
+                notes.add(odd.get().place(), "column " + TextFiles.quote(name) + " is read as text because of "
+                        + TextFiles.quote(odd.get().example().value()) + " (options types and nulls)");
+            return CellConverter.TEXT;
+        }
+        if (all.has(Trait.NUMBER)) return number(options);
+        if (all.has(Trait.BOOLEAN)) return "BOOLEAN";
+        if (!all.has(Trait.DATE)) return CellConverter.TEXT;
+        if (all.has(Trait.OFFSET)) return all.has(Trait.NANOS) ? CellConverter.TEXT : CellConverter.INSTANT;
+        return all.has(Trait.NANOS) ? "TIMESTAMP_NS" : all.has(Trait.TIME) ? "TIMESTAMP" : "DATE";
+    }
+
+    /** Notes the first word such as NA that a column of this type reads as null. */
+    void noteNullWord(String type, Notes notes) {
+        if (type.equals(CellConverter.TEXT)) return;
+        first(parts, Trait.NULL_WORD).ifPresent(found -> notes.add(
+                found.place(),
+                "column " + TextFiles.quote(name) + " has " + TextFiles.quote(found.example().value()) + ", which is read as null (option nulls)"));
+    }
+
+    private String number(CsvOptions options) {
+        boolean floating = all.has(Trait.EXPONENT) || all.has(Trait.NAN_OR_INFINITY);
+        boolean hasFraction = floating || all.has(Trait.FRACTION) || parts.stream().anyMatch(part -> hasOpenFraction(part, options));
+        if (!hasFraction) return all.has(Trait.BEYOND_LONG) || all.has(Trait.SPACED) ? CellConverter.TEXT : "BIGINT";
+        if (!all.has(Trait.BEYOND_DOUBLE)) return "DOUBLE";
+        boolean fits = !floating && all.wholeDigits() + all.scale() <= CellConverter.MAX_DECIMAL_DIGITS;
+        return fits ? "DECIMAL(" + CellConverter.MAX_DECIMAL_DIGITS + "," + all.scale() + ")" : CellConverter.TEXT;
+    }
+
+    /** Whether a value such as 1.234 is a fraction in this file. */
+    private static boolean hasOpenFraction(Part part, CsvOptions options) {
+        return new Spellings(part.file(), options)
+                .decimal(part.index())
+                .filter(mark -> part.evidence().has(mark == '.' ? Trait.EITHER_WITH_POINT : Trait.EITHER_WITH_COMMA))
+                .isPresent();
+    }
+
+    /** The later of two values that do not go together. */
+    private static Optional<Found> conflict(List<Part> parts, List<List<Trait>> pairs) {
+        for (List<Trait> pair : pairs) {
+            Optional<Found> one = first(parts, pair.getFirst());
+            Optional<Found> other = first(parts, pair.getLast());
+            if (one.isPresent() && other.isPresent())
+                return Stream.of(one.get(), other.get())
+                        .max(Comparator.comparingInt(Found::order).thenComparingLong(found -> found.example().line()));
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Found> first(List<Part> parts, Trait trait) {
+        for (int i = 0; i < parts.size(); i++) {
+            Optional<Example> example = parts.get(i).evidence().first(trait);
+            if (example.isPresent()) return Optional.of(new Found(parts.get(i), i, example.get()));
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,28 @@
+package io.mobula.data.csv;
+
+import io.mobula.data.file.FileGroups;
+import io.mobula.data.file.InputFile;
+import io.mobula.data.plan.Job;
+import io.mobula.data.plan.Source;
+import io.mobula.data.text.Surveyor;
+
+/** The CSV files of a pattern. */
+public record CsvSource(String pattern, CsvOptions options) implements Source {
+    public CsvSource {
+        pattern = InputFile.absolute(pattern);
+    }
+
+    @Override
+    public Scan open(Job job) {
+        var survey = new CsvSurvey(pattern, options, new Surveyor(job));
+        survey.notes().log("Csv.inspect returns all, and the number of bad rows: " + survey.badRows() + ".");
+        return new Scan(survey.schema(), () -> FileGroups.bySize(survey.pieces(), CsvPiece::bytes, job.limits().shardBytes()).stream()
+                .map(pieces -> new CsvShard(pieces, survey.schema()))
+                .toList());
+    }
+
+    @Override
+    public String describe() {
+        return "read CSV " + pattern;
+    }
+}
