@@ -111,6 +111,18 @@ public final class S3Storage implements RemoteStorage {
     }
 
     @Override
+    public void copy(String url, String targetUrl) throws IOException {
+        Address from = Address.of(url);
+        Address to = Address.of(targetUrl);
+        Server server = server();
+        try {
+            server.client().copyObject(copy -> copy.sourceBucket(from.bucket()).sourceKey(from.key()).destinationBucket(to.bucket()).destinationKey(to.key()));
+        } catch (RuntimeException failure) {
+            throw S3Errors.of("write " + targetUrl, server, failure);
+        }
+    }
+
+    @Override
     public void delete(String url) throws IOException {
         Address at = Address.of(url);
         Server server = server();

@@ -1,6 +1,7 @@
 package io.mobula.data.csv;
 
 import io.mobula.data.csv.DateSpelling.Moment;
+import io.mobula.data.text.Digits;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class CellConverter {
     static final String TEXT = "VARCHAR";
     static final String INSTANT = "TIMESTAMP WITH TIME ZONE";
-    static final int MAX_DECIMAL_DIGITS = 38;
 
     private static final Set<String> NULL_WORDS = Set.of("NA", "N/A", "n/a", "#N/A", "NULL", "null", "None", "\\N");
     private static final Pattern DECIMAL = Pattern.compile("DECIMAL\\((\\d\\d?),(\\d\\d?)\\)");
@@ -60,10 +60,6 @@ final class CellConverter {
         return text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false");
     }
 
-    boolean isText() {
-        return isText;
-    }
-
     boolean isNull(String cell) {
         if (nulls != null && nulls.contains(cell)) return true;
         return !isText && (cell.isBlank() || (nulls == null && isNullWord(cell.strip())));
@@ -83,7 +79,7 @@ final class CellConverter {
         if (parts.matches()) {
             int digits = Integer.parseInt(parts.group(1));
             int scale = Integer.parseInt(parts.group(2));
-            if (digits > 0 && digits <= MAX_DECIMAL_DIGITS && scale <= digits) return text -> exact(text, digits, scale);
+            if (digits > 0 && digits <= Digits.MAX_DECIMAL_DIGITS && scale <= digits) return text -> exact(text, digits, scale);
         }
         return switch (type) {
             case TEXT -> text -> text;
@@ -121,7 +117,7 @@ final class CellConverter {
     private @Nullable String floating(String text, Function<String, Number> parser) {
         String plain = NumberSpelling.plain(text, decimal);
         if (plain == null) return NumberSpelling.isSpecial(text) ? text : null;
-        if (plain.length() <= MAX_DECIMAL_DIGITS && plain.indexOf('e') < 0 && plain.indexOf('E') < 0) return plain;
+        if (plain.length() <= Digits.MAX_DECIMAL_DIGITS && plain.indexOf('e') < 0 && plain.indexOf('E') < 0) return plain;
         double number = parser.apply(plain).doubleValue();
         return Double.isInfinite(number) || (number == 0 && new BigDecimal(plain).signum() != 0) ? null : plain;
     }

@@ -1,9 +1,8 @@
 package io.mobula.data.csv;
 
 import io.mobula.data.csv.DateSpelling.Moment;
+import io.mobula.data.text.Digits;
 import java.io.Serializable;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.EnumMap;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,9 +11,6 @@ import org.jspecify.annotations.Nullable;
 final class ColumnEvidence implements Serializable {
     private static final long serialVersionUID = 1L;
     private static final int MAX_EXAMPLE_CHARS = 80;
-    private static final int EXACT_DOUBLE_DIGITS = 15;
-    private static final int PRINTED_DOUBLE_DIGITS = 17;
-    private static final int MONEY_SCALE = 4;
     private static final int PHONE_CHARS = 8;
 
     /** After this many texts, a column with more texts than other values is not examined further. */
@@ -27,13 +23,9 @@ final class ColumnEvidence implements Serializable {
         NULL_WORD,
         BOOLEAN,
         NUMBER,
-        FRACTION,
         NAN_OR_INFINITY,
-        EXPONENT,
         /** Groups of digits with plain spaces, as telephone numbers have them too. */
         SPACED,
-        BEYOND_LONG,
-        BEYOND_DOUBLE,
         DECIMAL_POINT,
         DECIMAL_COMMA,
         /** Such as 1.234. */
@@ -55,8 +47,7 @@ final class ColumnEvidence implements Serializable {
     private final EnumMap<Trait, Example> first = new EnumMap<>(Trait.class);
     private long texts;
     private long values;
-    private int wholeDigits;
-    private int scale;
+    private final Digits digits = new Digits();
     private double sumWithPoint;
     private double sumWithComma;
 
@@ -77,12 +68,8 @@ final class ColumnEvidence implements Serializable {
         return values > texts;
     }
 
-    int wholeDigits() {
-        return wholeDigits;
-    }
-
-    int scale() {
-        return scale;
+    Digits digits() {
+        return digits;
     }
 
     double sum(char decimalMark) {
@@ -94,8 +81,7 @@ final class ColumnEvidence implements Serializable {
         later.first.forEach((trait, example) -> first.putIfAbsent(trait, new Example(example.line + lines, example.value)));
         texts += later.texts;
         values += later.values;
-        wholeDigits = Math.max(wholeDigits, later.wholeDigits);
-        scale = Math.max(scale, later.scale);
+        digits.addAll(later.digits);
         sumWithPoint += later.sumWithPoint;
         sumWithComma += later.sumWithComma;
     }
@@ -121,6 +107,7 @@ final class ColumnEvidence implements Serializable {
     private boolean addWord(String text, long line) {
         Trait trait = CellConverter.isBoolean(text) ? Trait.BOOLEAN : NumberSpelling.isSpecial(text) ? Trait.NAN_OR_INFINITY : null;
         if (trait != null) note(trait, line, text);
+        if (trait == Trait.NAN_OR_INFINITY) digits.add(text);
         return trait != null;
     }
 
@@ -136,43 +123,19 @@ final class ColumnEvidence implements Serializable {
             note(text.indexOf('.') >= 0 ? Trait.EITHER_WITH_POINT : Trait.EITHER_WITH_COMMA, line, text);
             sumWithPoint += number;
             sumWithComma += Double.parseDouble(comma);
-            wholeDigits = Math.max(wholeDigits, text.length() - 1);
-            scale = Math.max(scale, 3);
+            digits.add(text.indexOf('.') >= 0 ? comma : point); // as a whole number, until the mark is known
             return true;
         }
         if (hasMark) note(point != null ? Trait.DECIMAL_POINT : Trait.DECIMAL_COMMA, line, text);
         if (text.indexOf(' ') >= 0) note(Trait.SPACED, line, text);
         sumWithPoint += number;
         sumWithComma += number;
-        addDigits(text, plain, number, line);
-        return true;
-    }
-
-    private void addDigits(String text, String plain, double number, long line) {
         int start = plain.charAt(0) == '-' ? 1 : 0;
         int end = NumberSpelling.digits(plain, start);
-        int whole = end - start;
-        boolean isWhole = end == plain.length();
-        int fraction = isWhole || plain.charAt(end) != '.' ? 0 : NumberSpelling.digits(plain, end + 1) - end - 1;
-        if ((whole > 1 && plain.charAt(start) == '0') || (isWhole && text.charAt(0) == '+' && text.length() > PHONE_CHARS))
-            note(Trait.CODE, line, text);
-        if (!isWhole) note(Trait.FRACTION, line, text);
-        if (!isWhole && (fraction == 0 || end + 1 + fraction < plain.length())) {
-            note(Trait.EXPONENT, line, text);
-            if (Double.isInfinite(number) || (number == 0 && new BigDecimal(plain).signum() != 0)) note(Trait.CODE, line, text);
-            return;
-        }
-        wholeDigits = Math.max(wholeDigits, whole);
-        scale = Math.max(scale, fraction);
-        if (whole + fraction <= EXACT_DOUBLE_DIGITS) return;
-        // Programs print doubles with up to 17 digits. Amounts of money and ids must keep their last digit.
-        if (fraction > MONEY_SCALE && whole + fraction <= PRINTED_DOUBLE_DIGITS) return;
-        var exact = new BigDecimal(plain);
-        if (isWhole && exact.toBigInteger().bitLength() >= Long.SIZE) note(Trait.BEYOND_LONG, line, text);
-        if (has(Trait.BEYOND_DOUBLE) || (fraction > MONEY_SCALE && exact.precision() <= PRINTED_DOUBLE_DIGITS)) return;
-        var digits = new MathContext(exact.stripTrailingZeros().precision());
-        if (Double.isInfinite(number) || new BigDecimal(number).round(digits).compareTo(exact) != 0)
-            note(Trait.BEYOND_DOUBLE, line, text);
+        boolean isPhone = text.charAt(0) == '+' && end == plain.length() && text.length() > PHONE_CHARS;
+        if (isPhone || (end - start > 1 && plain.charAt(start) == '0')) note(Trait.CODE, line, text);
+        digits.add(plain);
+        return true;
     }
 
     private boolean addDate(String text, long line, @Nullable DateSpelling dates) {

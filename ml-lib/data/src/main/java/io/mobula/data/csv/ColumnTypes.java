@@ -2,6 +2,7 @@ package io.mobula.data.csv;
 
 import io.mobula.data.csv.ColumnEvidence.Example;
 import io.mobula.data.csv.ColumnEvidence.Trait;
+import io.mobula.data.text.Digits;
 import io.mobula.data.text.Notes;
 import io.mobula.data.text.TextFiles;
 import java.util.Comparator;
@@ -74,16 +75,15 @@ final class ColumnTypes {
     }
 
     private String number(CsvOptions options) {
-        boolean floating = all.has(Trait.EXPONENT) || all.has(Trait.NAN_OR_INFINITY);
-        boolean hasFraction = floating || all.has(Trait.FRACTION) || parts.stream().anyMatch(part -> hasOpenFraction(part, options));
-        if (!hasFraction) return all.has(Trait.BEYOND_LONG) || all.has(Trait.SPACED) ? CellConverter.TEXT : "BIGINT";
-        if (!all.has(Trait.BEYOND_DOUBLE)) return "DOUBLE";
-        boolean fits = !floating && all.wholeDigits() + all.scale() <= CellConverter.MAX_DECIMAL_DIGITS;
-        return fits ? "DECIMAL(" + CellConverter.MAX_DECIMAL_DIGITS + "," + all.scale() + ")" : CellConverter.TEXT;
+        Digits digits = all.digits();
+        if (parts.stream().anyMatch(part -> hasOpenFraction(part, options))) digits.add("0.000");
+        boolean isId = !digits.hasFraction() && (digits.isLong() || all.has(Trait.SPACED));
+        return isId ? CellConverter.TEXT : digits.type().orElse(CellConverter.TEXT);
     }
 
     /** Whether a value such as 1.234 is a fraction in this file. */
     private static boolean hasOpenFraction(Part part, CsvOptions options) {
+        if (!part.evidence().has(Trait.EITHER_WITH_POINT) && !part.evidence().has(Trait.EITHER_WITH_COMMA)) return false;
         return new Spellings(part.file(), options)
                 .decimal(part.index())
                 .filter(mark -> part.evidence().has(mark == '.' ? Trait.EITHER_WITH_POINT : Trait.EITHER_WITH_COMMA))

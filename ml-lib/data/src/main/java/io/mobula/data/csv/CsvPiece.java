@@ -2,12 +2,13 @@ package io.mobula.data.csv;
 
 import io.mobula.data.Column;
 import io.mobula.data.plan.Sink;
+import io.mobula.data.text.PlainCsv;
 import io.mobula.data.text.Spans.Span;
 import io.mobula.data.text.Surveyor;
 import io.mobula.data.text.TextFiles;
 import java.io.IOException;
 import java.io.Serializable;
-import java.io.Writer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -29,19 +30,18 @@ record CsvPiece(Layout layout, Span span, List<Field> fields, CsvOptions options
     @Override
     public Sink.Output<Tally.Count> run() {
         try {
-            return new Sink.Output<>(convert(Writer.nullWriter()), span.rows());
+            return new Sink.Output<>(convert(null), span.rows());
         } catch (IOException impossible) {
             throw new IllegalStateException(impossible);
         }
     }
 
     /**
-     * Writes the rows in the plain form: text in quotes, null as nothing, and a comma after each value, so that no line
-     * is empty. Returns the rows that it has skipped for their values.
+     * Converts the rows, and writes them if there is an output. Returns those that it has skipped for their values.
      *
      * @throws IOException only if writing fails
      */
-    Tally.Count convert(Writer out) throws IOException {
+    Tally.Count convert(@Nullable PlainCsv out) throws IOException {
         List<CellConverter> converters = fields.stream()
                 .map(field -> new CellConverter(
                         field.column().type(),
@@ -50,16 +50,17 @@ record CsvPiece(Layout layout, Span span, List<Field> fields, CsvOptions options
                         options.nulls()))
                 .toList();
         var bad = new Tally.Count();
-        var line = new StringBuilder();
+        var values = new ArrayList<@Nullable String>();
         long rows = 0;
         try (CsvReader reader = open()) {
             for (CsvRow row = next(reader); row != null; row = next(reader)) {
                 if (row.isEmpty() ? !options.keepEmptyRows() : layout.misfit(row).isPresent()) continue;
                 rows++;
-                line.setLength(0);
-                String problem = append(row, converters, line);
-                if (problem == null) out.append(line);
-                else if (options.skipBadRows()) bad.add(row.line(), problem);
+                values.clear();
+                String problem = convert(row, converters, values);
+                if (problem == null) {
+ if (out != null) out.add(values);
+} else if (options.skipBadRows()) bad.add(row.line(), problem);
                 else throw layout.file().error(row.line(), problem + ". Correct it, or set the option types, nulls, decimal, dates or skipBadRows");
             }
         }
@@ -84,22 +85,19 @@ record CsvPiece(Layout layout, Span span, List<Field> fields, CsvOptions options
     }
 
     /** Returns what is wrong with a value, or null. */
-    private @Nullable String append(CsvRow row, List<CellConverter> converters, StringBuilder line) {
+    private @Nullable String convert(CsvRow row, List<CellConverter> converters, List<@Nullable String> values) {
         for (int i = 0; i < converters.size(); i++) {
-            CellConverter converter = converters.get(i);
             String cell = row.cell(fields.get(i).index());
-            if (cell != null && !converter.isNull(cell)) {
-                String value = converter.convert(cell);
-                if (value == null) {
-                    Column column = fields.get(i).column();
-                    return "column " + TextFiles.quote(column.name()) + " has " + TextFiles.quote(cell) + ", which is no " + column.type();
-                }
-                if (converter.isText()) line.append('"').append(value.replace("\"", "\"\"")).append('"');
-                else line.append(value);
+            if (cell == null || converters.get(i).isNull(cell)) {
+                values.add(null);
+                continue;
             }
-            line.append(',');
+            String value = converters.get(i).convert(cell);
+            Column column = fields.get(i).column();
+            if (value == null)
+                return "column " + TextFiles.quote(column.name()) + " has " + TextFiles.quote(cell) + ", which is no " + column.type();
+            values.add(value);
         }
-        line.append('\n');
         return null;
     }
 }

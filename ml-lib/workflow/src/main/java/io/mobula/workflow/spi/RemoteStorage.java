@@ -56,6 +56,9 @@ public interface RemoteStorage extends Serializable {
     /** Creates or replaces a file atomically. */
     void put(String url, Path contents) throws IOException;
 
+    /** Copies a file on the server, and replaces the target atomically. */
+    void copy(String url, String targetUrl) throws IOException;
+
     /** Does nothing if there is no such file. */
     void delete(String url) throws IOException;
 }

@@ -1,0 +1,62 @@
+package io.mobula.data;
+
+import io.mobula.api.CheckReturnValue;
+import io.mobula.data.jdbc.Database;
+import java.io.Serializable;
+
+/**
+ * The address of a database. Its JDBC driver must be on the program's class path.
+ *
+ * {@snippet :
+ * Jdbc shop = Jdbc.url("jdbc:postgresql://db/shop").user("reader").passwordSecret("db-password");
+ * DataTable orders = DataTable.jdbc(shop, "SELECT * FROM orders");
+ * }
+ *
+ * <p>It holds only the name of the password, so no plan, message or journal has the password itself.
+ *
+ * <p>Thread safety: immutable.
+ */
+@CheckReturnValue
+public final class Jdbc implements Serializable {
+    private static final long serialVersionUID = 1L;
+
+    /** Says what a write does with the rows that the database's table has already. */
+    public enum Mode {
+        APPEND,
+        REPLACE
+    }
+
+    private final Database database;
+
+    private Jdbc(Database database) {
+        this.database = database;
+    }
+
+    /** Failure: {@code IllegalArgumentException} if the URL contains a password. */
+    public static Jdbc url(String url) {
+        return new Jdbc(new Database(url, null, null, null));
+    }
+
+    public Jdbc user(String name) {
+        return new Jdbc(new Database(database.url(), name, database.secret(), database.variable()));
+    }
+
+    /** Takes the password from the secret of this name, as {@code mobula secret set} stores it. */
+    public Jdbc passwordSecret(String name) {
+        return new Jdbc(new Database(database.url(), database.user(), name, null));
+    }
+
+    /** Takes the password from an environment variable, which the program and every node must have. */
+    public Jdbc passwordVariable(String name) {
+        return new Jdbc(new Database(database.url(), database.user(), null, name));
+    }
+
+    Database database() {
+        return database;
+    }
+
+    @Override
+    public String toString() {
+        return database.url();
+    }
+}

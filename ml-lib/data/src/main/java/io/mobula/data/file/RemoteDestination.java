@@ -1,0 +1,116 @@
+package io.mobula.data.file;
+
+import io.mobula.data.IfExists;
+import io.mobula.data.TableException;
+import io.mobula.data.sql.Session;
+import io.mobula.workflow.spi.RemoteStorage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Gatherers;
+
+/**
+ * A folder behind a URL. The drafts lie in a hidden folder within it. Such servers cannot rename a folder, so the commit
+ * copies the drafts, and a marker makes readers refuse the folder meanwhile.
+ *
+ * @param folder ends with a slash, as {@code drafts} does
+ */
+record RemoteDestination(RemoteStorage storage, String folder, String drafts, IfExists ifExists) implements Destination {
+    static final String INCOMPLETE = "_INCOMPLETE";
+
+    private static final String DRAFTS = "_writing-";
+    private static final int MAX_REQUESTS = 16;
+
+    static RemoteDestination of(String url, IfExists ifExists) {
+        String folder = url.endsWith("/") ? url : url + "/";
+        return new RemoteDestination(RemoteStorage.of(url), folder, folder + DRAFTS + UUID.randomUUID() + "/", ifExists);
+    }
+
+    @Override
+    public void begin() throws IOException {
+        var _ = oldParts();
+    }
+
+    /** The names of the files that this write replaces. It may always replace a write that did not end. */
+    private List<String> oldParts() throws IOException {
+        var names = new ArrayList<String>();
+        for (RemoteStorage.Entry entry : storage.list(folder)) names.add(entry.url().substring(folder.length()));
+        boolean isBroken = names.remove(INCOMPLETE);
+        names.removeIf(name -> name.startsWith(DRAFTS));
+        if (!names.isEmpty() && ifExists == IfExists.FAIL && !isBroken)
+            throw exists("exists already. Choose another folder, or pass IfExists.REPLACE");
+        for (String name : names) {
+            if (FileOutput.isPart(name) && !name.contains("/")) continue;
+            throw exists("holds " + name + ", which is not a part of a table. Choose another folder, or empty this one");
+        }
+        return names;
+    }
+
+    private TableException exists(String problem) {
+        return new TableException(TableException.Code.TABLE_OUTPUT_EXISTS, "The output " + folder + " " + problem + ".");
+    }
+
+    @Override
+    public Path draftFile(Session session, String draft) {
+        return session.newFile(draft);
+    }
+
+    @Override
+    public void keep(Path file, String draft) throws IOException {
+        storage.put(drafts + draft, file);
+    }
+
+    @Override
+    public void commit(List<Part> parts) throws IOException {
+        var outdated = new HashSet<>(oldParts());
+        parts.forEach(part -> outdated.remove(part.name()));
+        Path marker = Files.createTempFile("mobula-table", ".marker");
+        try {
+            storage.put(folder + INCOMPLETE, marker);
+        } finally {
+            Files.delete(marker);
+        }
+        forEach(parts, part -> storage.copy(drafts + part.draft(), folder + part.name()));
+        forEach(List.copyOf(outdated), name -> storage.delete(folder + name));
+        storage.delete(folder + INCOMPLETE);
+        abort();
+    }
+
+    @Override
+    public void abort() {
+        try {
+            forEach(storage.list(drafts), draft -> storage.delete(draft.url()));
+        } catch (IOException | RuntimeException _) {
+            // Readers do not see drafts, and an error here would hide the outcome of the write.
+        }
+    }
+
+    private interface Request<T> {
+        void send(T item) throws IOException;
+    }
+
+    private static <T> void forEach(List<T> items, Request<T> request) throws IOException {
+        try {
+            var _ = items.stream().gather(Gatherers.mapConcurrent(MAX_REQUESTS, item -> {
+                try {
+                    request.send(item);
+                    return item;
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            })).toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return folder;
+    }
+}
