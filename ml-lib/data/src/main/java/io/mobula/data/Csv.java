@@ -32,7 +32,8 @@ public final class Csv implements Serializable {
     private Csv(Map<String, ?> values) {
         this.options = CsvOptions.of(values);
         this.values = new LinkedHashMap<>(values);
-        this.values.replaceAll((key, value) -> value instanceof List<?> list ? List.copyOf(list) : key.equals("types") ? options.types() : value);
+        this.values.replaceAll((key, value) ->
+                value instanceof List<?> list ? List.copyOf(list) : key.equals("types") ? options.types() : value);
     }
 
     /** No options. */
@@ -55,7 +56,12 @@ public final class Csv implements Serializable {
         var survey = new CsvSurvey(InputFile.absolute(pattern), options, new Surveyor(null));
         var all = new LinkedHashMap<>(values);
         all.putAll(survey.findings());
-        return new CsvReport(new Csv(all), survey.schema(), survey.rows(), survey.badRows(), survey.notes().all());
+        return new CsvReport(
+                new Csv(all),
+                survey.schema(),
+                survey.rows(),
+                survey.badRows(),
+                survey.notes().all());
     }
 
     /** The sign between cells. Found among comma, semicolon, tab and {@code |}. */

@@ -116,7 +116,11 @@ public final class S3Storage implements RemoteStorage {
         Address to = Address.of(targetUrl);
         Server server = server();
         try {
-            server.client().copyObject(copy -> copy.sourceBucket(from.bucket()).sourceKey(from.key()).destinationBucket(to.bucket()).destinationKey(to.key()));
+            server.client()
+                    .copyObject(copy -> copy.sourceBucket(from.bucket())
+                            .sourceKey(from.key())
+                            .destinationBucket(to.bucket())
+                            .destinationKey(to.key()));
         } catch (RuntimeException failure) {
             throw S3Errors.of("write " + targetUrl, server, failure);
         }

@@ -79,7 +79,8 @@ final class CellConverter {
         if (parts.matches()) {
             int digits = Integer.parseInt(parts.group(1));
             int scale = Integer.parseInt(parts.group(2));
-            if (digits > 0 && digits <= Digits.MAX_DECIMAL_DIGITS && scale <= digits) return text -> exact(text, digits, scale);
+            if (digits > 0 && digits <= Digits.MAX_DECIMAL_DIGITS && scale <= digits)
+                return text -> exact(text, digits, scale);
         }
         return switch (type) {
             case TEXT -> text -> text;
@@ -117,7 +118,8 @@ final class CellConverter {
     private @Nullable String floating(String text, Function<String, Number> parser) {
         String plain = NumberSpelling.plain(text, decimal);
         if (plain == null) return NumberSpelling.isSpecial(text) ? text : null;
-        if (plain.length() <= Digits.MAX_DECIMAL_DIGITS && plain.indexOf('e') < 0 && plain.indexOf('E') < 0) return plain;
+        if (plain.length() <= Digits.MAX_DECIMAL_DIGITS && plain.indexOf('e') < 0 && plain.indexOf('E') < 0)
+            return plain;
         double number = parser.apply(plain).doubleValue();
         return Double.isInfinite(number) || (number == 0 && new BigDecimal(plain).signum() != 0) ? null : plain;
     }
@@ -135,11 +137,15 @@ final class CellConverter {
         Moment moment = dates.parse(text);
         if (moment == null || (moment.offset() != null) != type.equals(INSTANT)) return null;
         LocalTime time = moment.time() == null ? LocalTime.MIDNIGHT : moment.time();
-        if (type.equals("DATE")) return time.equals(LocalTime.MIDNIGHT) ? moment.date().toString() : null;
+        if (type.equals("DATE"))
+            return time.equals(LocalTime.MIDNIGHT) ? moment.date().toString() : null;
         if (type.equals("TIMESTAMP_NS") ? !fitsNanos(moment.date().getYear()) : hasNanos(time)) return null;
         if (moment.offset() == null) return moment.date() + " " + withSeconds(time);
-        LocalDateTime utc = moment.date().atTime(time).atOffset(moment.offset())
-                .withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime();
+        LocalDateTime utc = moment.date()
+                .atTime(time)
+                .atOffset(moment.offset())
+                .withOffsetSameInstant(ZoneOffset.UTC)
+                .toLocalDateTime();
         return utc.toLocalDate().toString().replace("+", "") + " " + withSeconds(utc.toLocalTime()) + "+00";
     }
 

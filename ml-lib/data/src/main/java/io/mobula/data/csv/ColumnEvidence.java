@@ -78,7 +78,8 @@ final class ColumnEvidence implements Serializable {
 
     /** @param lines the number of lines to add to those of the other's examples */
     void addAll(ColumnEvidence later, long lines) {
-        later.first.forEach((trait, example) -> first.putIfAbsent(trait, new Example(example.line + lines, example.value)));
+        later.first.forEach(
+                (trait, example) -> first.putIfAbsent(trait, new Example(example.line + lines, example.value)));
         texts += later.texts;
         values += later.values;
         digits.addAll(later.digits);
@@ -93,7 +94,8 @@ final class ColumnEvidence implements Serializable {
         String text = cell.strip();
         if (text.isEmpty()) return;
         if (options.nulls() == null && CellConverter.isNullWord(text)) note(Trait.NULL_WORD, line, text);
-        else if (addNumber(text, line, options.decimal()) || addDate(text, line, dates) || addWord(text, line)) values++;
+        else if (addNumber(text, line, options.decimal()) || addDate(text, line, dates) || addWord(text, line))
+            values++;
         else {
             note(Trait.TEXT, line, text);
             texts++;
@@ -101,11 +103,14 @@ final class ColumnEvidence implements Serializable {
     }
 
     private void note(Trait trait, long line, String text) {
-        if (!has(trait)) first.put(trait, new Example(line, text.substring(0, Math.min(text.length(), MAX_EXAMPLE_CHARS))));
+        if (!has(trait))
+            first.put(trait, new Example(line, text.substring(0, Math.min(text.length(), MAX_EXAMPLE_CHARS))));
     }
 
     private boolean addWord(String text, long line) {
-        Trait trait = CellConverter.isBoolean(text) ? Trait.BOOLEAN : NumberSpelling.isSpecial(text) ? Trait.NAN_OR_INFINITY : null;
+        Trait trait = CellConverter.isBoolean(text)
+                ? Trait.BOOLEAN
+                : NumberSpelling.isSpecial(text) ? Trait.NAN_OR_INFINITY : null;
         if (trait != null) note(trait, line, text);
         if (trait == Trait.NAN_OR_INFINITY) digits.add(text);
         return trait != null;

@@ -20,24 +20,31 @@ final class ColumnNames {
 
     /** For each file, the places of the table's columns in its rows. The first file gives the order. */
     static List<List<Integer>> match(List<Tally> files, Notes notes) {
-        List<Map<String, Integer>> all = files.stream().map(file -> columns(file, notes)).toList();
+        List<Map<String, Integer>> all =
+                files.stream().map(file -> columns(file, notes)).toList();
         Map<String, Integer> first = all.getFirst();
         for (int i = 1; i < files.size(); i++) {
             if (all.get(i).keySet().equals(first.keySet())) continue;
             throw new TableException(
                     TableException.Code.TABLE_SCHEMAS_DIFFER,
-                    "The files have different columns. Only " + files.getFirst().layout.file() + " has ["
-                            + only(first, all.get(i)) + "], and only " + files.get(i).layout.file() + " has ["
+                    "The files have different columns. Only "
+                            + files.getFirst().layout.file() + " has ["
+                            + only(first, all.get(i)) + "], and only "
+                            + files.get(i).layout.file() + " has ["
                             + only(all.get(i), first) + "]. Read them as separate tables, or correct the headers.");
         }
-        return all.stream().map(columns -> first.keySet().stream().map(columns::get).toList()).toList();
+        return all.stream()
+                .map(columns -> first.keySet().stream().map(columns::get).toList())
+                .toList();
     }
 
     /** A delimiter at the end of each line makes a column with neither a name nor values. */
     private static Map<String, Integer> columns(Tally file, Notes notes) {
         Layout layout = file.layout;
         int width = layout.names().size();
-        while (width > 1 && layout.names().get(width - 1).isEmpty() && file.columns.get(width - 1).isEmpty()) width--;
+        while (width > 1
+                && layout.names().get(width - 1).isEmpty()
+                && file.columns.get(width - 1).isEmpty()) width--;
         if (width < layout.names().size())
             notes.add(layout.file().toString(), "left out the empty columns without names after column " + width);
         var columns = new LinkedHashMap<String, Integer>();
@@ -49,6 +56,8 @@ final class ColumnNames {
     }
 
     private static String only(Map<String, Integer> columns, Map<String, Integer> others) {
-        return columns.keySet().stream().filter(name -> !others.containsKey(name)).collect(Collectors.joining(", "));
+        return columns.keySet().stream()
+                .filter(name -> !others.containsKey(name))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -22,8 +22,8 @@ final class ColumnTypes {
             List.of(Trait.LOCAL, Trait.OFFSET));
 
     /** Pairs that only different files may have. */
-    private static final List<List<Trait>> CONFLICTS_IN_FILE = List.of(
-            List.of(Trait.DECIMAL_POINT, Trait.DECIMAL_COMMA), List.of(Trait.DAY_FIRST, Trait.MONTH_FIRST));
+    private static final List<List<Trait>> CONFLICTS_IN_FILE =
+            List.of(List.of(Trait.DECIMAL_POINT, Trait.DECIMAL_COMMA), List.of(Trait.DAY_FIRST, Trait.MONTH_FIRST));
 
     /** The column in one file. */
     record Part(Tally file, int index) {
@@ -52,11 +52,15 @@ final class ColumnTypes {
         if (all.has(Trait.CODE)) return CellConverter.TEXT;
         Optional<Found> odd = first(parts, Trait.TEXT)
                 .or(() -> conflict(parts, CONFLICTS))
-                .or(() -> parts.stream().flatMap(part -> conflict(List.of(part), CONFLICTS_IN_FILE).stream()).findFirst());
+                .or(() -> parts.stream()
+                        .flatMap(part -> conflict(List.of(part), CONFLICTS_IN_FILE).stream())
+                        .findFirst());
         if (odd.isPresent()) {
             if (all.isMostlyTyped())
-                notes.add(odd.get().place(), "column " + TextFiles.quote(name) + " is read as text because of "
-                        + TextFiles.quote(odd.get().example().value()) + " (options types and nulls)");
+                notes.add(
+                        odd.get().place(),
+                        "column " + TextFiles.quote(name) + " is read as text because of "
+                                + TextFiles.quote(odd.get().example().value()) + " (options types and nulls)");
             return CellConverter.TEXT;
         }
         if (all.has(Trait.NUMBER)) return number(options);
@@ -69,9 +73,11 @@ final class ColumnTypes {
     /** Notes the first word such as NA that a column of this type reads as null. */
     void noteNullWord(String type, Notes notes) {
         if (type.equals(CellConverter.TEXT)) return;
-        first(parts, Trait.NULL_WORD).ifPresent(found -> notes.add(
-                found.place(),
-                "column " + TextFiles.quote(name) + " has " + TextFiles.quote(found.example().value()) + ", which is read as null (option nulls)"));
+        first(parts, Trait.NULL_WORD)
+                .ifPresent(found -> notes.add(
+                        found.place(),
+                        "column " + TextFiles.quote(name) + " has "
+                                + TextFiles.quote(found.example().value()) + ", which is read as null (option nulls)"));
     }
 
     private String number(CsvOptions options) {
@@ -83,7 +89,8 @@ final class ColumnTypes {
 
     /** Whether a value such as 1.234 is a fraction in this file. */
     private static boolean hasOpenFraction(Part part, CsvOptions options) {
-        if (!part.evidence().has(Trait.EITHER_WITH_POINT) && !part.evidence().has(Trait.EITHER_WITH_COMMA)) return false;
+        if (!part.evidence().has(Trait.EITHER_WITH_POINT) && !part.evidence().has(Trait.EITHER_WITH_COMMA))
+            return false;
         return new Spellings(part.file(), options)
                 .decimal(part.index())
                 .filter(mark -> part.evidence().has(mark == '.' ? Trait.EITHER_WITH_POINT : Trait.EITHER_WITH_COMMA))
@@ -97,7 +104,8 @@ final class ColumnTypes {
             Optional<Found> other = first(parts, pair.getLast());
             if (one.isPresent() && other.isPresent())
                 return Stream.of(one.get(), other.get())
-                        .max(Comparator.comparingInt(Found::order).thenComparingLong(found -> found.example().line()));
+                        .max(Comparator.comparingInt(Found::order)
+                                .thenComparingLong(found -> found.example().line()));
         }
         return Optional.empty();
     }

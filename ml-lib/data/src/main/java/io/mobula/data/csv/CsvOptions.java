@@ -29,8 +29,19 @@ public record CsvOptions(
     public static final String DAY_FIRST = "day-first";
     public static final String MONTH_FIRST = "month-first";
     public static final List<String> KEYS = List.of(
-            "delimiter", "quote", "encoding", "titleRows", "footerRows", "header", "names", "decimal", "dates", "nulls",
-            "types", "keepEmptyRows", "skipBadRows");
+            "delimiter",
+            "quote",
+            "encoding",
+            "titleRows",
+            "footerRows",
+            "header",
+            "names",
+            "decimal",
+            "dates",
+            "nulls",
+            "types",
+            "keepEmptyRows",
+            "skipBadRows");
 
     private static final int MAX_OUTER_ROWS = 10_000;
 
@@ -39,7 +50,9 @@ public record CsvOptions(
         for (String key : map.keySet()) {
             if (KEYS.contains(key)) continue;
             throw new IllegalArgumentException("CSV has no option '" + key + "'. "
-                    + SimilarWord.to(key, KEYS).map(word -> "Did you mean '" + word + "'? ").orElse("")
+                    + SimilarWord.to(key, KEYS)
+                            .map(word -> "Did you mean '" + word + "'? ")
+                            .orElse("")
                     + "Its options are: " + String.join(", ", KEYS));
         }
         Map<String, String> types = get(map, "types", "a map from columns to types", CsvOptions::types);
@@ -105,7 +118,8 @@ public record CsvOptions(
 
     private static List<String> list(Object value) {
         if (value instanceof Map) throw new IllegalArgumentException();
-        return (value instanceof List<?> list ? list : List.of(value)).stream().map(String::valueOf).toList();
+        return (value instanceof List<?> list ? list : List.of(value))
+                .stream().map(String::valueOf).toList();
     }
 
     private static String dates(Object value) {

@@ -14,13 +14,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Consecutive rows of one file, and how to read them. As a survey, it counts the rows with bad values. */
-record CsvPiece(Layout layout, Span span, List<Field> fields, CsvOptions options) implements Surveyor.Work<Tally.Count> {
+record CsvPiece(Layout layout, Span span, List<Field> fields, CsvOptions options)
+        implements Surveyor.Work<Tally.Count> {
     /**
      * A column of the table in this file.
      *
      * @param decimal null if the values do not show it, as {@code dates} is
      */
-    record Field(Column column, int index, @Nullable Character decimal, @Nullable String dates) implements Serializable {}
+    record Field(
+            Column column,
+            int index,
+            @Nullable Character decimal,
+            @Nullable String dates) implements Serializable {}
 
     @Override
     public long bytes() {
@@ -54,14 +59,21 @@ record CsvPiece(Layout layout, Span span, List<Field> fields, CsvOptions options
         long rows = 0;
         try (CsvReader reader = open()) {
             for (CsvRow row = next(reader); row != null; row = next(reader)) {
-                if (row.isEmpty() ? !options.keepEmptyRows() : layout.misfit(row).isPresent()) continue;
+                if (row.isEmpty()
+                        ? !options.keepEmptyRows()
+                        : layout.misfit(row).isPresent()) continue;
                 rows++;
                 values.clear();
                 String problem = convert(row, converters, values);
                 if (problem == null) {
- if (out != null) out.add(values);
-} else if (options.skipBadRows()) bad.add(row.line(), problem);
-                else throw layout.file().error(row.line(), problem + ". Correct it, or set the option types, nulls, decimal, dates or skipBadRows");
+                    if (out != null) out.add(values);
+                } else if (options.skipBadRows()) bad.add(row.line(), problem);
+                else
+                    throw layout.file()
+                            .error(
+                                    row.line(),
+                                    problem
+                                            + ". Correct it, or set the option types, nulls, decimal, dates or skipBadRows");
             }
         }
         if (rows != span.rows()) throw layout.file().error(span.line(), "its rows have changed while it was read");
@@ -95,7 +107,8 @@ record CsvPiece(Layout layout, Span span, List<Field> fields, CsvOptions options
             String value = converters.get(i).convert(cell);
             Column column = fields.get(i).column();
             if (value == null)
-                return "column " + TextFiles.quote(column.name()) + " has " + TextFiles.quote(cell) + ", which is no " + column.type();
+                return "column " + TextFiles.quote(column.name()) + " has " + TextFiles.quote(cell) + ", which is no "
+                        + column.type();
             values.add(value);
         }
         return null;

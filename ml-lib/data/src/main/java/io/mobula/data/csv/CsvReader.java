@@ -86,7 +86,8 @@ final class CsvReader implements Closeable {
     private void fill() throws IOException {
         int kept = limit - position;
         if (kept >= maxRowBytes)
-            throw file.error(line, "the row has more than " + (maxRowBytes >> 20) + " MiB. Probably a quote is not closed");
+            throw file.error(
+                    line, "the row has more than " + (maxRowBytes >> 20) + " MiB. Probably a quote is not closed");
         byte[] target = kept > buffer.length / 2 && buffer.length < maxRowBytes ? new byte[2 * buffer.length] : buffer;
         System.arraycopy(buffer, position, target, 0, kept);
         buffer = target;
@@ -135,7 +136,8 @@ final class CsvReader implements Closeable {
             int last = at;
             while (last > rest && bytes[last - 1] == ' ') last--;
             if (kind == PLAIN) to = last;
-            else if (last > rest && flaw == null) flaw = "cell " + (count / 3 + 1) + " has text after its closing quote";
+            else if (last > rest && flaw == null)
+                flaw = "cell " + (count / 3 + 1) + " has text after its closing quote";
             if (count == cells.length) cells = Arrays.copyOf(cells, 2 * count);
             cells[count++] = from;
             cells[count++] = to;

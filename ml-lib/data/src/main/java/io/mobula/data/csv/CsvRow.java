@@ -17,7 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param ended whether a line end follows it
  * @param flaw what is wrong with its quotes
  */
-record CsvRow(long offset, long end, long line, List<@Nullable String> cells, boolean quoted, boolean ended, @Nullable String flaw)
+record CsvRow(
+        long offset,
+        long end,
+        long line,
+        List<@Nullable String> cells,
+        boolean quoted,
+        boolean ended,
+        @Nullable String flaw)
         implements Serializable {
     @Nullable
     String cell(int index) {

@@ -26,7 +26,8 @@ record CsvShard(List<CsvPiece> pieces, Schema schema) implements Shard {
     public OptionalLong rows() {
         return pieces.getFirst().options().skipBadRows()
                 ? OptionalLong.empty()
-                : OptionalLong.of(pieces.stream().mapToLong(piece -> piece.span().rows()).sum());
+                : OptionalLong.of(
+                        pieces.stream().mapToLong(piece -> piece.span().rows()).sum());
     }
 
     @Override

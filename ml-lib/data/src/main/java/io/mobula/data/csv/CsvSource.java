@@ -16,9 +16,13 @@ public record CsvSource(String pattern, CsvOptions options) implements Source {
     public Scan open(Job job) {
         var survey = new CsvSurvey(pattern, options, new Surveyor(job));
         survey.notes().log("Csv.inspect returns all, and the number of bad rows: " + survey.badRows() + ".");
-        return new Scan(survey.schema(), () -> FileGroups.bySize(survey.pieces(), CsvPiece::bytes, job.limits().shardBytes()).stream()
-                .map(pieces -> new CsvShard(pieces, survey.schema()))
-                .toList());
+        return new Scan(
+                survey.schema(),
+                () -> FileGroups.bySize(
+                                survey.pieces(), CsvPiece::bytes, job.limits().shardBytes())
+                        .stream()
+                        .map(pieces -> new CsvShard(pieces, survey.schema()))
+                        .toList());
     }
 
     @Override

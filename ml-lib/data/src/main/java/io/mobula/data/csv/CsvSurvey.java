@@ -59,11 +59,20 @@ public final class CsvSurvey {
     /** The findings on which all files agree, as options. Footers are left out: the next file may have none. */
     public Map<String, Object> findings() {
         var found = new LinkedHashMap<String, Object>();
-        agreed(found, "delimiter", files.stream().map(file -> String.valueOf(file.layout.dialect().delimiter())), "");
+        agreed(
+                found,
+                "delimiter",
+                files.stream().map(file -> String.valueOf(file.layout.dialect().delimiter())),
+                "");
         agreed(found, "encoding", files.stream().map(CsvSurvey::encoding), "UTF-8");
         agreed(found, "titleRows", files.stream().map(file -> file.layout.titleRows()), 0);
-        List<Field> fields = pieces.stream().flatMap(piece -> piece.fields().stream()).toList();
-        agreed(found, "decimal", fields.stream().map(Field::decimal).filter(Objects::nonNull).map(String::valueOf), "");
+        List<Field> fields =
+                pieces.stream().flatMap(piece -> piece.fields().stream()).toList();
+        agreed(
+                found,
+                "decimal",
+                fields.stream().map(Field::decimal).filter(Objects::nonNull).map(String::valueOf),
+                "");
         agreed(found, "dates", fields.stream().map(Field::dates).filter(Objects::nonNull), "");
         var types = new LinkedHashMap<String, String>();
         schema.columns().forEach(column -> types.put(column.name(), column.type()));
@@ -84,9 +93,12 @@ public final class CsvSurvey {
     private List<Tally> survey(List<InputFile> inputs, Surveyor surveyor) {
         long bytes = surveyor.shardBytes();
         List<List<RangeSurvey>> work = inputs.stream()
-                .map(input -> TextFiles.ranges(input, bytes).stream().map(range -> new RangeSurvey(range, options, bytes, null)).toList())
+                .map(input -> TextFiles.ranges(input, bytes).stream()
+                        .map(range -> new RangeSurvey(range, options, bytes, null))
+                        .toList())
                 .toList();
-        List<RangeSurvey.Result> results = surveyor.run("survey CSV", work.stream().flatMap(List::stream).toList());
+        List<RangeSurvey.Result> results =
+                surveyor.run("survey CSV", work.stream().flatMap(List::stream).toList());
         var tallies = new ArrayList<Tally>();
         int next = 0;
         for (List<RangeSurvey> ranges : work) {
@@ -101,16 +113,23 @@ public final class CsvSurvey {
     }
 
     private Schema schema(List<List<Integer>> places) {
-        List<String> names = places.getFirst().stream().map(index -> ColumnNames.of(files.getFirst().layout, index)).toList();
-        var untyped = new Schema(names.stream().map(name -> new Column(name, CellConverter.TEXT)).toList());
+        List<String> names = places.getFirst().stream()
+                .map(index -> ColumnNames.of(files.getFirst().layout, index))
+                .toList();
+        var untyped = new Schema(
+                names.stream().map(name -> new Column(name, CellConverter.TEXT)).toList());
         var declared = new HashMap<String, String>();
-        options.types().forEach((name, type) -> declared.put(untyped.column(name).name(), type));
+        options.types()
+                .forEach((name, type) -> declared.put(untyped.column(name).name(), type));
         var columns = new ArrayList<Column>();
         for (String name : names) {
             int column = columns.size();
-            var types = new ColumnTypes(name, IntStream.range(0, files.size())
-                    .mapToObj(i -> new ColumnTypes.Part(files.get(i), places.get(i).get(column)))
-                    .toList());
+            var types = new ColumnTypes(
+                    name,
+                    IntStream.range(0, files.size())
+                            .mapToObj(i -> new ColumnTypes.Part(
+                                    files.get(i), places.get(i).get(column)))
+                            .toList());
             String type = declared.containsKey(name) ? declared.get(name) : types.choose(options, notes);
             types.noteNullWord(type, notes);
             columns.add(new Column(name, type));
@@ -141,12 +160,16 @@ public final class CsvSurvey {
         int next = 0;
         for (Tally file : files) {
             var values = new Tally.Count();
-            while (next < counts.size() && pieces.get(next).layout().equals(file.layout)) values.addAll(counts.get(next++), 0);
+            while (next < counts.size() && pieces.get(next).layout().equals(file.layout))
+                values.addAll(counts.get(next++), 0);
             rows -= values.rows;
             for (Tally.Count bad : List.of(file.misfits, values)) {
                 badRows += bad.rows;
                 if (bad.rows > 0)
-                    notes.add(file.layout.file().place(bad.firstLine), bad.firstProblem + "; skipped " + FileSurvey.rows(bad.rows) + " like this (option skipBadRows)");
+                    notes.add(
+                            file.layout.file().place(bad.firstLine),
+                            bad.firstProblem + "; skipped " + FileSurvey.rows(bad.rows)
+                                    + " like this (option skipBadRows)");
             }
         }
     }

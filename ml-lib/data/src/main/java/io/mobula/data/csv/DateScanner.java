@@ -91,7 +91,8 @@ final class DateScanner {
             }
         }
         boolean afternoon = take(" PM") || take("PM");
-        if (afternoon || take(" AM") || take("AM")) hour = hour < 1 || hour > 12 ? NONE : hour % 12 + (afternoon ? 12 : 0);
+        if (afternoon || take(" AM") || take("AM"))
+            hour = hour < 1 || hour > 12 ? NONE : hour % 12 + (afternoon ? 12 : 0);
         return LocalTime.of(hour, minute, second, nanos);
     }
 

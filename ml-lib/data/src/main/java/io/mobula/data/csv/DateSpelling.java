@@ -21,7 +21,10 @@ final class DateSpelling {
 
     private static final int MAX_CHARS = 80;
 
-    record Moment(LocalDate date, @Nullable LocalTime time, @Nullable ZoneOffset offset) {}
+    record Moment(
+            LocalDate date,
+            @Nullable LocalTime time,
+            @Nullable ZoneOffset offset) {}
 
     private final DateScanner.Order order;
     private final @Nullable DateTimeFormatter pattern;

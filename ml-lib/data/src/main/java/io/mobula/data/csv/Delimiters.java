@@ -26,7 +26,9 @@ final class Delimiters {
         String tie = null;
         for (char candidate : CANDIDATES.toCharArray()) {
             List<CsvRow> rows = sample(file, new Dialect(candidate, options.quoteByte(), false), options);
-            if (!rows.isEmpty() && isHint(rows.getFirst()) && rows.getFirst().cells().size() == 2) return candidate;
+            if (!rows.isEmpty()
+                    && isHint(rows.getFirst())
+                    && rows.getFirst().cells().size() == 2) return candidate;
             int titles = options.titleRows() == null ? 0 : Math.min(options.titleRows(), rows.size());
             long score = score(rows.subList(titles, rows.size()));
             if (score > bestScore) {
@@ -66,8 +68,11 @@ final class Delimiters {
     /** 0 if the sign occurs only here and there, as it may in the texts of a single column. */
     private static long score(List<CsvRow> sample) {
         List<CsvRow> rows = sample.stream().filter(row -> !row.isEmpty()).toList();
-        List<CsvRow> table = rows.stream().dropWhile(row -> row.cells().size() < 2).toList();
-        List<CsvRow> divided = table.stream().filter(row -> row.cells().size() > 1 && row.flaw() == null).toList();
+        List<CsvRow> table =
+                rows.stream().dropWhile(row -> row.cells().size() < 2).toList();
+        List<CsvRow> divided = table.stream()
+                .filter(row -> row.cells().size() > 1 && row.flaw() == null)
+                .toList();
         boolean hasTitles = table.size() < rows.size();
         if (divided.isEmpty() || 2 * divided.size() < table.size() || (hasTitles && divided.size() < 2)) return 0;
         return Collections.max(divided.stream()

@@ -23,8 +23,12 @@ final class FileSurvey {
         for (int i = 1; i < ranges.size() && file.isSeekable(); i++) {
             Result next = results.get(i);
             long lines = 0;
-            if (next.start() != null && next.start().offset() == end.offset()) lines = end.line() - next.start().line();
-            else next = new RangeSurvey(ranges.get(i).range(), options, surveyor.shardBytes(), end).run().value();
+            if (next.start() != null && next.start().offset() == end.offset())
+                lines = end.line() - next.start().line();
+            else
+                next = new RangeSurvey(ranges.get(i).range(), options, surveyor.shardBytes(), end)
+                        .run()
+                        .value();
             for (CsvRow row : next.tail()) tail.add(row.movedBy(lines));
             // A range with rows in its tally has a full tail, so all earlier rows are added before those.
             while (tail.size() > RangeSurvey.tailRows(options)) tally.add(tail.remove());
@@ -35,10 +39,15 @@ final class FileSurvey {
         checkEncoding(tally, notes);
         if (tally.layout.names().isEmpty()) notes.add(file.toString(), "skipped, because it is empty");
         if (tally.layout.titleRows() > 0 && options.titleRows() == null)
-            notes.add(file.toString(), "skipped " + rows(tally.layout.titleRows()) + " above the table (option titleRows)");
+            notes.add(
+                    file.toString(),
+                    "skipped " + rows(tally.layout.titleRows()) + " above the table (option titleRows)");
         if (tally.empty.rows > 0)
-            notes.add(file.place(tally.empty.firstLine), "skipped " + rows(tally.empty.rows) + " without values (option keepEmptyRows)");
-        if (options.footerRows() == null && !tail.isEmpty() && !Totals.skips(tail.getFirst(), tally, notes)) tally.add(tail.getFirst());
+            notes.add(
+                    file.place(tally.empty.firstLine),
+                    "skipped " + rows(tally.empty.rows) + " without values (option keepEmptyRows)");
+        if (options.footerRows() == null && !tail.isEmpty() && !Totals.skips(tail.getFirst(), tally, notes))
+            tally.add(tail.getFirst());
         return tally;
     }
 
@@ -56,9 +65,12 @@ final class FileSurvey {
                         tally.otherEncoding.firstLine,
                         "this line is not UTF-8, but line " + tally.utf8.firstLine
                                 + " is. Correct the file, or set the option encoding");
-            notes.add(file.place(tally.otherEncoding.firstLine), "not UTF-8, so the file is read as Windows-1252 (option encoding)");
+            notes.add(
+                    file.place(tally.otherEncoding.firstLine),
+                    "not UTF-8, so the file is read as Windows-1252 (option encoding)");
         } else if (hasUtf8 && !hasOther && !file.charsetOfBytes().orElse(UTF_8).equals(UTF_8)) {
-            throw file.error(tally.utf8.firstLine, "the file is UTF-8, but the option encoding says " + file.encoding());
+            throw file.error(
+                    tally.utf8.firstLine, "the file is UTF-8, but the option encoding says " + file.encoding());
         }
     }
 }

@@ -38,7 +38,13 @@ final class Headers {
         if (hasHeader && options.header() == null) checkIsHeader(file, rows.subList(at, rows.size()), options);
         List<String> names = names(file, first, hasHeader, options);
         return hasHeader
-                ? new Layout(file, new Dialect(delimiter, dialect.quote(), quotesAll(first)), names, at, first.end(), lineAfter(first))
+                ? new Layout(
+                        file,
+                        new Dialect(delimiter, dialect.quote(), quotesAll(first)),
+                        names,
+                        at,
+                        first.end(),
+                        lineAfter(first))
                 : new Layout(file, dialect, names, at, first.offset(), first.line());
     }
 
@@ -55,9 +61,12 @@ final class Headers {
     }
 
     private static long lineAfter(CsvRow row) {
-        return row.line() + 1 + row.cells().stream()
-                .mapToLong(cell -> cell == null ? 0 : (cell + ".").lines().count() - 1)
-                .sum();
+        return row.line()
+                + 1
+                + row.cells().stream()
+                        .mapToLong(
+                                cell -> cell == null ? 0 : (cell + ".").lines().count() - 1)
+                        .sum();
     }
 
     private static int titleRows(List<CsvRow> rows) {
@@ -81,17 +90,21 @@ final class Headers {
         if (width == 2 && row.cell(0) == null && row.cell(1) != null) return false; // an index without a name
         if (row.filled().size() > 1) {
             String first = row.filled().getFirst();
-            return first.startsWith("#") && first.length() > 1 && rows.stream()
-                    .skip(at + 1L)
-                    .filter(later -> !later.isEmpty() && !String.valueOf(later.cell(0)).startsWith("#"))
-                    .limit(1)
-                    .anyMatch(later -> later.cells().size() != width);
+            return first.startsWith("#")
+                    && first.length() > 1
+                    && rows.stream()
+                            .skip(at + 1L)
+                            .filter(later -> !later.isEmpty()
+                                    && !String.valueOf(later.cell(0)).startsWith("#"))
+                            .limit(1)
+                            .anyMatch(later -> later.cells().size() != width);
         }
         return true;
     }
 
     private static void checkIsHeader(TextFile file, List<CsvRow> sample, CsvOptions options) {
-        List<CsvRow> rows = sample.stream().filter(row -> !row.isEmpty()).limit(3).toList();
+        List<CsvRow> rows =
+                sample.stream().filter(row -> !row.isEmpty()).limit(3).toList();
         CsvRow header = rows.getFirst();
         CsvRow below = rows.get(Math.min(1, rows.size() - 1));
         for (int i = 0; i < header.cells().size(); i++) {
@@ -139,7 +152,9 @@ final class Headers {
             throw file.error(first.line(), "the row has " + width + " cells, but the option names has " + names.size());
         if (names == null) {
             names = IntStream.range(0, width)
-                    .mapToObj(i -> hasHeader ? Objects.requireNonNullElse(first.cell(i), "").strip() : "column" + (i + 1))
+                    .mapToObj(i -> hasHeader
+                            ? Objects.requireNonNullElse(first.cell(i), "").strip()
+                            : "column" + (i + 1))
                     .toList();
         }
         var seen = new HashSet<String>();

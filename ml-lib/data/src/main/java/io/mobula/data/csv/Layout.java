@@ -23,8 +23,9 @@ record Layout(TextFile file, Dialect dialect, List<String> names, int titleRows,
     /** Why a row does not have the shape of the table, and the remedy. */
     Optional<String> misfit(CsvRow row) {
         if (row.flaw() != null)
-            return Optional.of(row.flaw() + ", in " + row.excerpt()
-                    + ". A quote within quotes must be doubled. If quotes are ordinary text, set the option quote to none");
+            return Optional.of(
+                    row.flaw() + ", in " + row.excerpt()
+                            + ". A quote within quotes must be doubled. If quotes are ordinary text, set the option quote to none");
         int width = row.cells().size();
         if (width == names.size()) return Optional.empty();
         boolean fits = width > names.size()

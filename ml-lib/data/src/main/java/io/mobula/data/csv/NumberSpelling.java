@@ -20,8 +20,8 @@ final class NumberSpelling {
         int start = sign == '-' || sign == '+' || sign == MINUS ? 1 : 0;
         int at = digits(text, start);
         char group = at < length ? text.charAt(at) : '0';
-        boolean grouped = at > start
-                && (group == (decimalMark == '.' ? ',' : '.') || OTHER_GROUP_SIGNS.indexOf(group) >= 0);
+        boolean grouped =
+                at > start && (group == (decimalMark == '.' ? ',' : '.') || OTHER_GROUP_SIGNS.indexOf(group) >= 0);
         if (grouped) {
             if (at - start > GROUP_DIGITS || text.charAt(start) == '0') return null;
             for (; at < length && text.charAt(at) == group; at += GROUP_DIGITS + 1)

@@ -18,8 +18,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param start null to assume it
  */
-record RangeSurvey(TextFiles.Range range, CsvOptions options, long spanBytes, @Nullable Position start)
-        implements Surveyor.Work<RangeSurvey.Result> {
+record RangeSurvey(
+        TextFiles.Range range,
+        CsvOptions options,
+        long spanBytes,
+        @Nullable Position start) implements Surveyor.Work<RangeSurvey.Result> {
     private static final int MAX_ASSUMED_ROW_BYTES = 4 << 20;
 
     record Position(long offset, long line) implements Serializable {}
@@ -44,7 +47,8 @@ record RangeSurvey(TextFiles.Range range, CsvOptions options, long spanBytes, @N
         TextFile file = TextFile.of(range.file(), options.encoding());
         try {
             Result result = survey(new Tally(Headers.find(file, options), options, spanBytes));
-            return new Sink.Output<>(result, result.tally().spans.rows() + result.tail().size());
+            return new Sink.Output<>(
+                    result, result.tally().spans.rows() + result.tail().size());
         } catch (IOException e) {
             throw file.error(e);
         }
@@ -82,7 +86,8 @@ record RangeSurvey(TextFiles.Range range, CsvOptions options, long spanBytes, @N
             if (tail.size() > tailRows(options)) tally.add(tail.remove());
         }
         if (reader.decoder().utf8Line() > 0) tally.utf8.add(reader.decoder().utf8Line(), "");
-        if (reader.decoder().otherLine() > 0) tally.otherEncoding.add(reader.decoder().otherLine(), "");
+        if (reader.decoder().otherLine() > 0)
+            tally.otherEncoding.add(reader.decoder().otherLine(), "");
         return new Result(first, new Position(reader.offset(), reader.line()), tally, List.copyOf(tail));
     }
 }

@@ -20,7 +20,9 @@ final class Spellings {
     Spellings(Tally file, CsvOptions options) {
         this.file = file;
         this.options = options;
-        List<ColumnEvidence> typed = file.columns.stream().filter(column -> !column.has(Trait.TEXT) && !column.has(Trait.CODE)).toList();
+        List<ColumnEvidence> typed = file.columns.stream()
+                .filter(column -> !column.has(Trait.TEXT) && !column.has(Trait.CODE))
+                .toList();
         markOfFile = agreed(typed, Trait.DECIMAL_POINT, Trait.DECIMAL_COMMA);
         orderOfFile = agreed(typed, Trait.DAY_FIRST, Trait.MONTH_FIRST);
     }
@@ -34,10 +36,12 @@ final class Spellings {
         if (mark.isEmpty() && open.isPresent()) {
             boolean isStandard = file.layout.dialect().delimiter() == ','
                     && file.columns.size() > 1
-                    && file.columns.stream().noneMatch(any -> any.has(Trait.EITHER_WITH_COMMA) || any.has(Trait.DECIMAL_COMMA));
+                    && file.columns.stream()
+                            .noneMatch(any -> any.has(Trait.EITHER_WITH_COMMA) || any.has(Trait.DECIMAL_COMMA));
             mark = markOfFile.or(() -> Optional.of(Trait.DECIMAL_POINT).filter(_ -> isStandard));
             if (mark.isEmpty())
-                throw ambiguous(index, open.get(), "a fraction or a number of thousands. Set the option decimal to '.' or ','");
+                throw ambiguous(
+                        index, open.get(), "a fraction or a number of thousands. Set the option decimal to '.' or ','");
         }
         return mark.map(trait -> trait == Trait.DECIMAL_POINT ? '.' : ',');
     }
@@ -51,7 +55,10 @@ final class Spellings {
         if (order.isEmpty() && open.isPresent()) {
             order = orderOfFile;
             if (order.isEmpty())
-                throw ambiguous(index, open.get(), "day and month in either order. Set the option dates to day-first or month-first");
+                throw ambiguous(
+                        index,
+                        open.get(),
+                        "day and month in either order. Set the option dates to day-first or month-first");
         }
         return order.map(trait -> trait == Trait.DAY_FIRST ? CsvOptions.DAY_FIRST : CsvOptions.MONTH_FIRST);
     }
@@ -70,8 +77,11 @@ final class Spellings {
     }
 
     private TableException ambiguous(int index, Example example, String choice) {
-        return file.layout.file().error(
-                example.line(),
-                "in column " + TextFiles.quote(ColumnNames.of(file.layout, index)) + ", " + TextFiles.quote(example.value()) + " can be " + choice);
+        return file.layout
+                .file()
+                .error(
+                        example.line(),
+                        "in column " + TextFiles.quote(ColumnNames.of(file.layout, index)) + ", "
+                                + TextFiles.quote(example.value()) + " can be " + choice);
     }
 }

@@ -34,11 +34,17 @@ final class Totals {
             if (isSum(cell, '.', column) || isSum(cell, ',', column)) sums++;
         }
         if (!LABEL.matcher(filled.getFirst().strip()).matches()) {
-            if (sums > 0 && sums == numbers && filled.size() <= sums + 1 && above.spans.rows() >= MIN_ROWS_WITHOUT_LABEL)
-                notes.add(file.place(last.line()), "kept " + last.excerpt() + ", although it looks like totals (option footerRows)");
+            if (sums > 0
+                    && sums == numbers
+                    && filled.size() <= sums + 1
+                    && above.spans.rows() >= MIN_ROWS_WITHOUT_LABEL)
+                notes.add(
+                        file.place(last.line()),
+                        "kept " + last.excerpt() + ", although it looks like totals (option footerRows)");
             return false;
         }
-        boolean isNarrow = last.ended() && last.cells().size() < above.layout.names().size();
+        boolean isNarrow =
+                last.ended() && last.cells().size() < above.layout.names().size();
         if (!isNarrow && (sums == 0 || above.spans.rows() < 2))
             throw file.error(
                     last.line(),

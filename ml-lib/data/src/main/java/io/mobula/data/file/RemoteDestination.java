@@ -20,7 +20,8 @@ import java.util.stream.Gatherers;
  *
  * @param folder ends with a slash, as {@code drafts} does
  */
-record RemoteDestination(RemoteStorage storage, String folder, String drafts, IfExists ifExists) implements Destination {
+record RemoteDestination(RemoteStorage storage, String folder, String drafts, IfExists ifExists)
+        implements Destination {
     static final String INCOMPLETE = "_INCOMPLETE";
 
     private static final String DRAFTS = "_writing-";
@@ -28,7 +29,8 @@ record RemoteDestination(RemoteStorage storage, String folder, String drafts, If
 
     static RemoteDestination of(String url, IfExists ifExists) {
         String folder = url.endsWith("/") ? url : url + "/";
-        return new RemoteDestination(RemoteStorage.of(url), folder, folder + DRAFTS + UUID.randomUUID() + "/", ifExists);
+        return new RemoteDestination(
+                RemoteStorage.of(url), folder, folder + DRAFTS + UUID.randomUUID() + "/", ifExists);
     }
 
     @Override
@@ -39,20 +41,23 @@ record RemoteDestination(RemoteStorage storage, String folder, String drafts, If
     /** The names of the files that this write replaces. It may always replace a write that did not end. */
     private List<String> oldParts() throws IOException {
         var names = new ArrayList<String>();
-        for (RemoteStorage.Entry entry : storage.list(folder)) names.add(entry.url().substring(folder.length()));
+        for (RemoteStorage.Entry entry : storage.list(folder))
+            names.add(entry.url().substring(folder.length()));
         boolean isBroken = names.remove(INCOMPLETE);
         names.removeIf(name -> name.startsWith(DRAFTS));
         if (!names.isEmpty() && ifExists == IfExists.FAIL && !isBroken)
             throw exists("exists already. Choose another folder, or pass IfExists.REPLACE");
         for (String name : names) {
             if (FileOutput.isPart(name) && !name.contains("/")) continue;
-            throw exists("holds " + name + ", which is not a part of a table. Choose another folder, or empty this one");
+            throw exists(
+                    "holds " + name + ", which is not a part of a table. Choose another folder, or empty this one");
         }
         return names;
     }
 
     private TableException exists(String problem) {
-        return new TableException(TableException.Code.TABLE_OUTPUT_EXISTS, "The output " + folder + " " + problem + ".");
+        return new TableException(
+                TableException.Code.TABLE_OUTPUT_EXISTS, "The output " + folder + " " + problem + ".");
     }
 
     @Override
@@ -96,14 +101,16 @@ record RemoteDestination(RemoteStorage storage, String folder, String drafts, If
 
     private static <T> void forEach(List<T> items, Request<T> request) throws IOException {
         try {
-            var _ = items.stream().gather(Gatherers.mapConcurrent(MAX_REQUESTS, item -> {
-                try {
-                    request.send(item);
-                    return item;
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            })).toList();
+            var _ = items.stream()
+                    .gather(Gatherers.mapConcurrent(MAX_REQUESTS, item -> {
+                        try {
+                            request.send(item);
+                            return item;
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                    }))
+                    .toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

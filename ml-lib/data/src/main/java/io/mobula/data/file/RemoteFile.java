@@ -30,19 +30,27 @@ record RemoteFile(RemoteStorage storage, RemoteStorage.Entry entry) implements I
         } catch (IOException e) {
             throw new TableException(Code.TABLE_BAD_FILE, e.getMessage() + ".", e);
         }
-        for (RemoteStorage.Entry entry : all) if (entry.url().equals(pattern)) return List.of(new RemoteFile(storage, entry));
+        for (RemoteStorage.Entry entry : all)
+            if (entry.url().equals(pattern)) return List.of(new RemoteFile(storage, entry));
         List<InputFile> files = all.stream()
-                .filter(entry -> entry.url().startsWith(folder) && glob.matches(entry.url().substring(folder.length())))
+                .filter(entry -> entry.url().startsWith(folder)
+                        && glob.matches(entry.url().substring(folder.length())))
                 .sorted(Comparator.comparing(RemoteStorage.Entry::url))
                 .<InputFile>map(entry -> new RemoteFile(storage, entry))
                 .toList();
         if (files.isEmpty())
-            throw new TableException(Code.TABLE_NO_FILES, "No file matches " + pattern + ". Check the pattern: * stays within a folder, and ** goes into subfolders.");
+            throw new TableException(
+                    Code.TABLE_NO_FILES,
+                    "No file matches " + pattern
+                            + ". Check the pattern: * stays within a folder, and ** goes into subfolders.");
         Set<String> urls = all.stream().map(RemoteStorage.Entry::url).collect(Collectors.toSet());
         for (InputFile file : files) {
             String parent = file.name().substring(0, file.name().lastIndexOf('/') + 1);
             if (urls.contains(parent + RemoteDestination.INCOMPLETE))
-                throw new TableException(Code.TABLE_FILE_CHANGED, "A write to " + parent + " has not ended, so its files are not a whole table. Wait for it, or write the table again.");
+                throw new TableException(
+                        Code.TABLE_FILE_CHANGED,
+                        "A write to " + parent
+                                + " has not ended, so its files are not a whole table. Wait for it, or write the table again.");
         }
         return files;
     }
@@ -64,9 +72,10 @@ record RemoteFile(RemoteStorage storage, RemoteStorage.Entry entry) implements I
 
     @Override
     public InputStream open(long offset) throws IOException {
-        InputStream body = storage.open(entry, offset).orElseThrow(() -> new TableException(
-                Code.TABLE_FILE_CHANGED,
-                "The file " + name() + " was replaced or deleted while it was read. Run the action again."));
+        InputStream body = storage.open(entry, offset)
+                .orElseThrow(() -> new TableException(
+                        Code.TABLE_FILE_CHANGED,
+                        "The file " + name() + " was replaced or deleted while it was read. Run the action again."));
         return new FilterInputStream(body) {
             private long position = offset;
 
@@ -80,7 +89,8 @@ record RemoteFile(RemoteStorage storage, RemoteStorage.Entry entry) implements I
             @Override
             public int read(byte[] bytes, int from, int length) throws IOException {
                 int count = in.read(bytes, from, length);
-                if (count < 0 && position < bytes()) throw new IOException("The download ended after " + position + " of " + bytes() + " bytes");
+                if (count < 0 && position < bytes())
+                    throw new IOException("The download ended after " + position + " of " + bytes() + " bytes");
                 position += Math.max(0, count);
                 return count;
             }
@@ -103,7 +113,8 @@ record RemoteFile(RemoteStorage storage, RemoteStorage.Entry entry) implements I
     @Override
     public Path fetch(Session session) throws IOException {
         Path copy = session.newFile(".copy");
-        try (InputStream in = reading(() -> open(0)); OutputStream out = Files.newOutputStream(copy)) {
+        try (InputStream in = reading(() -> open(0));
+                OutputStream out = Files.newOutputStream(copy)) {
             var buffer = new byte[BUFFER_BYTES];
             for (int count; (count = reading(() -> in.read(buffer))) >= 0; ) out.write(buffer, 0, count);
         }
@@ -119,7 +130,8 @@ record RemoteFile(RemoteStorage storage, RemoteStorage.Entry entry) implements I
         try {
             return read.run();
         } catch (IOException e) {
-            throw new TableException(Code.TABLE_BAD_FILE, "Could not download " + name() + ": " + e.getMessage() + ".", e);
+            throw new TableException(
+                    Code.TABLE_BAD_FILE, "Could not download " + name() + ": " + e.getMessage() + ".", e);
         }
     }
 

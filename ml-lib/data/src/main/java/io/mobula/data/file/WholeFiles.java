@@ -35,11 +35,14 @@ public record WholeFiles(String pattern) implements Source {
             if (file.bytes() <= MAX_FILE_BYTES) continue;
             throw new TableException(
                     TableException.Code.TABLE_BAD_FILE,
-                    "The file " + file.name() + " has 2 GiB or more, which one value cannot hold. Leave it out of the pattern.");
+                    "The file " + file.name()
+                            + " has 2 GiB or more, which one value cannot hold. Leave it out of the pattern.");
         }
-        return new Scan(SCHEMA, () -> FileGroups.bySize(files, InputFile::bytes, job.limits().shardBytes()).stream()
-                .map(Group::new)
-                .toList());
+        return new Scan(
+                SCHEMA,
+                () -> FileGroups.bySize(files, InputFile::bytes, job.limits().shardBytes()).stream()
+                        .map(Group::new)
+                        .toList());
     }
 
     @Override
@@ -70,7 +73,9 @@ public record WholeFiles(String pattern) implements Source {
 
         @Override
         public Optional<String> version() {
-            return Optional.of(files.stream().map(file -> file.name() + " " + file.version()).collect(Collectors.joining("\n")));
+            return Optional.of(files.stream()
+                    .map(file -> file.name() + " " + file.version())
+                    .collect(Collectors.joining("\n")));
         }
 
         @Override

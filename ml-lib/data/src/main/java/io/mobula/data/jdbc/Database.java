@@ -19,8 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param secret the name of the secret with the password
  * @param variable the name of the environment variable with the password
  */
-public record Database(String url, @Nullable String user, @Nullable String secret, @Nullable String variable)
-        implements Serializable {
+public record Database(
+        String url,
+        @Nullable String user,
+        @Nullable String secret,
+        @Nullable String variable) implements Serializable {
     private static final Pattern PASSWORD =
             Pattern.compile("(?i)(password|passwd|pwd|secret|token)\\d?\\s*=|//[^/@?;]*:[^@?;]*@|:[^:/@]+/[^/@]+@");
 
@@ -56,8 +59,11 @@ public record Database(String url, @Nullable String user, @Nullable String secre
             }
         } catch (SQLException e) {
             // The driver's exception is not kept as the cause, because it may quote the password.
-            String cause = String.valueOf((e.getNextException() == null ? e : e.getNextException()).getMessage()).strip();
-            throw failure(action, password == null ? cause : SecretMask.NONE.and(password).apply(cause));
+            String cause = String.valueOf((e.getNextException() == null ? e : e.getNextException()).getMessage())
+                    .strip();
+            throw failure(
+                    action,
+                    password == null ? cause : SecretMask.NONE.and(password).apply(cause));
         }
     }
 
@@ -81,14 +87,17 @@ public record Database(String url, @Nullable String user, @Nullable String secre
         if (variable == null) return null;
         String value = System.getenv(variable);
         if (value == null)
-            throw failure("log in", "the variable " + variable + " is not set. Set it for the program and for every node");
+            throw failure(
+                    "log in", "the variable " + variable + " is not set. Set it for the program and for every node");
         return value;
     }
 
     /** {@code DriverManager} does not see the drivers that travel with a program. */
     private Driver driver() throws SQLException {
-        for (ClassLoader loader : new ClassLoader[] {Thread.currentThread().getContextClassLoader(), Database.class.getClassLoader()})
+        for (ClassLoader loader :
+                new ClassLoader[] {Thread.currentThread().getContextClassLoader(), Database.class.getClassLoader()})
             for (Driver driver : ServiceLoader.load(Driver.class, loader)) if (driver.acceptsURL(url)) return driver;
-        throw failure("connect", "no JDBC driver accepts this URL. Add the database's driver to the program's class path");
+        throw failure(
+                "connect", "no JDBC driver accepts this URL. Add the database's driver to the program's class path");
     }
 }

@@ -34,7 +34,8 @@ final class JdbcColumn {
 
     static List<Column> all(ResultSetMetaData result) throws SQLException {
         var columns = new ArrayList<Column>();
-        for (int i = 1; i <= result.getColumnCount(); i++) columns.add(new Column(result.getColumnLabel(i), type(result, i)));
+        for (int i = 1; i <= result.getColumnCount(); i++)
+            columns.add(new Column(result.getColumnLabel(i), type(result, i)));
         return columns;
     }
 
@@ -44,7 +45,8 @@ final class JdbcColumn {
         if (name.equals("timestamptz") || name.equals("datetimeoffset")) return INSTANT;
         if (name.equals("uuid")) return "UUID";
         if (name.equals("timestamp_ns")) return "TIMESTAMP_NS";
-        if (name.equals("timetz") || (name.equals("money") && result.getColumnType(index) == Types.DOUBLE)) return "VARCHAR";
+        if (name.equals("timetz") || (name.equals("money") && result.getColumnType(index) == Types.DOUBLE))
+            return "VARCHAR";
         boolean unsigned = name.contains("unsigned");
         return switch (result.getColumnType(index)) {
             case Types.BOOLEAN -> "BOOLEAN";
@@ -89,7 +91,9 @@ final class JdbcColumn {
             case LocalTime time -> time(time, column);
             case LocalDateTime local -> local.toLocalDate() + " " + time(local.toLocalTime(), column);
             case OffsetDateTime instant -> {
-                OffsetDateTime utc = instant.getYear() > 9999 || instant.getYear() < 1 ? instant : instant.withOffsetSameInstant(ZoneOffset.UTC);
+                OffsetDateTime utc = instant.getYear() > 9999 || instant.getYear() < 1
+                        ? instant
+                        : instant.withOffsetSameInstant(ZoneOffset.UTC);
                 yield utc.toLocalDate() + " " + time(utc.toLocalTime(), column) + utc.getOffset();
             }
             default -> value.toString();

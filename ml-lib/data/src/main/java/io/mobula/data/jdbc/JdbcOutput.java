@@ -36,14 +36,16 @@ public final class JdbcOutput {
         this.job = job;
         this.database = database;
         this.table = table;
-        this.staging = table.substring(0, table.lastIndexOf('.') + 1) + "mobula_staging_" + UUID.randomUUID().toString().substring(24);
+        this.staging = table.substring(0, table.lastIndexOf('.') + 1) + "mobula_staging_"
+                + UUID.randomUUID().toString().substring(24);
     }
 
     /** Returns the number of rows. */
     public long write(Stage stage, Jdbc.Mode mode) {
         List<Column> targets = run(connection -> createStaging(connection, stage.schema()));
         try {
-            List<Sink.Output<String>> attempts = job.run("write " + table, stage, new StagingSink(database, staging, targets));
+            List<Sink.Output<String>> attempts =
+                    job.run("write " + table, stage, new StagingSink(database, staging, targets));
             return run(connection -> commit(connection, targets, attempts, mode));
         } finally {
             dropStaging();
@@ -67,8 +69,8 @@ public final class JdbcOutput {
                 var existing = new Schema(JdbcColumn.all(empty.getMetaData()));
                 targets = schema.names().stream().map(existing::column).toList();
             }
-            statement.execute("CREATE TABLE " + Identifiers.table(connection, staging) + " AS SELECT " + names(connection, targets)
-                    + ", CAST(NULL AS CHAR(36)) AS " + ATTEMPT + none);
+            statement.execute("CREATE TABLE " + Identifiers.table(connection, staging) + " AS SELECT "
+                    + names(connection, targets) + ", CAST(NULL AS CHAR(36)) AS " + ATTEMPT + none);
             connection.commit();
             return targets;
         }
@@ -81,7 +83,9 @@ public final class JdbcOutput {
         String staged = " FROM " + Identifiers.table(connection, staging) + " WHERE " + ATTEMPT + " IN ";
         try (Statement statement = connection.createStatement()) {
             if (mode == Jdbc.Mode.REPLACE) statement.executeUpdate("DELETE FROM " + target);
-            for (var some : attempts.stream().gather(Gatherers.windowFixed(MAX_LISTED_ATTEMPTS)).toList()) {
+            for (var some : attempts.stream()
+                    .gather(Gatherers.windowFixed(MAX_LISTED_ATTEMPTS))
+                    .toList()) {
                 String ids = some.stream().map(Sink.Output::value).collect(Collectors.joining("', '", "('", "')"));
                 statement.executeUpdate("INSERT INTO " + target + " (" + names + ") SELECT " + names + staged + ids);
             }

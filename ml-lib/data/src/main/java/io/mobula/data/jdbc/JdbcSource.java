@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param splitColumn a column of whole numbers whose ranges are the shards, or null for one shard
  */
-public record JdbcSource(Database database, String query, @Nullable String splitColumn, int shards) implements Source {
+public record JdbcSource(
+        Database database, String query, @Nullable String splitColumn, int shards) implements Source {
     private static final int MAX_SHARDS = 10_000;
     private static final int FETCH_ROWS = 2_000;
     private static final String ACTION = "run the query";
@@ -51,9 +52,11 @@ public record JdbcSource(Database database, String query, @Nullable String split
             throw new TableException(
                     TableException.Code.TABLE_BAD_COLUMN,
                     "A query is split by a column of whole numbers, but " + column + " is none.");
-        return new Scan(schema, () -> ask(job, connection -> conditions(connection, column)).stream()
-                .map(condition -> new Part(database, "SELECT *" + from() + " WHERE " + condition, schema))
-                .toList());
+        return new Scan(
+                schema,
+                () -> ask(job, connection -> conditions(connection, column)).stream()
+                        .map(condition -> new Part(database, "SELECT *" + from() + " WHERE " + condition, schema))
+                        .toList());
     }
 
     /** The line break ends a comment at the end of the query. */
@@ -77,7 +80,8 @@ public record JdbcSource(Database database, String query, @Nullable String split
                 ResultSet range = statement.executeQuery("SELECT MIN(" + name + "), MAX(" + name + ")" + from())) {
             if (!range.next() || range.getString(1) == null || shards == 1) return List.of("1 = 1");
             BigInteger min = range.getBigDecimal(1).toBigInteger();
-            BigInteger count = range.getBigDecimal(2).toBigInteger().subtract(min).add(BigInteger.ONE);
+            BigInteger count =
+                    range.getBigDecimal(2).toBigInteger().subtract(min).add(BigInteger.ONE);
             cuts = IntStream.range(1, shards)
                     .mapToObj(i -> min.add(count.multiply(BigInteger.valueOf(i)).divide(BigInteger.valueOf(shards))))
                     .distinct()
@@ -85,7 +89,8 @@ public record JdbcSource(Database database, String query, @Nullable String split
         }
         var conditions = new ArrayList<>(List.of(name + " < " + cuts.getFirst() + " OR " + name + " IS NULL"));
         for (int i = 0; i < cuts.size(); i++)
-            conditions.add(name + " >= " + cuts.get(i) + (i + 1 < cuts.size() ? " AND " + name + " < " + cuts.get(i + 1) : ""));
+            conditions.add(name + " >= " + cuts.get(i)
+                    + (i + 1 < cuts.size() ? " AND " + name + " < " + cuts.get(i + 1) : ""));
         return conditions;
     }
 
@@ -99,7 +104,8 @@ public record JdbcSource(Database database, String query, @Nullable String split
         @Override
         public String open(Session session) throws IOException {
             return database.with(Mobula.current(), ACTION, connection -> {
-                try (var plain = new PlainCsv(session, schema); Statement statement = connection.createStatement()) {
+                try (var plain = new PlainCsv(session, schema);
+                        Statement statement = connection.createStatement()) {
                     statement.setFetchSize(FETCH_ROWS);
                     try (ResultSet rows = statement.executeQuery(query)) {
                         copy(rows, plain);
@@ -115,7 +121,8 @@ public record JdbcSource(Database database, String query, @Nullable String split
                 throw database.failure(ACTION, "its columns have changed from " + schema.columns() + " to " + columns);
             var values = new ArrayList<@Nullable String>();
             while (rows.next()) {
-                if (Thread.currentThread().isInterrupted()) throw new CancellationException("The query was interrupted");
+                if (Thread.currentThread().isInterrupted())
+                    throw new CancellationException("The query was interrupted");
                 values.clear();
                 for (int i = 0; i < columns.size(); i++) values.add(JdbcColumn.text(rows, i + 1, columns.get(i)));
                 plain.add(values);

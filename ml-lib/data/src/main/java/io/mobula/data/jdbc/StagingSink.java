@@ -37,7 +37,8 @@ record StagingSink(Database database, String staging, List<Column> targets) impl
         Session session = run.session();
         String converted = session.newName();
         var values = new StringJoiner(", ");
-        for (int i = 0; i < targets.size(); i++) values.add(convert(rows.schema().columns().get(i), targets.get(i)) + " AS c" + i);
+        for (int i = 0; i < targets.size(); i++)
+            values.add(convert(rows.schema().columns().get(i), targets.get(i)) + " AS c" + i);
         // DuckDB reports no cause for an error in a streamed result, so all is computed first.
         session.execute("CREATE TEMP TABLE " + converted + " AS SELECT " + values + rows.from());
         String attempt = UUID.randomUUID().toString();
@@ -56,21 +57,24 @@ record StagingSink(Database database, String staging, List<Column> targets) impl
         String cast = "CAST(" + value + " AS " + target.type() + ")";
         if (!source.type().equals(target.type()) && !target.type().equals("VARCHAR")) {
             String refusal = Sql.text("The database's column " + target + " cannot hold exactly the value ");
-            cast = "CASE WHEN TRY_CAST(TRY_" + cast + " AS " + source.type() + ") IS DISTINCT FROM " + value + " THEN error("
-                    + refusal + " || CAST(" + value + " AS VARCHAR) || '. Cast or round it first.') ELSE " + cast + " END";
+            cast = "CASE WHEN TRY_CAST(TRY_" + cast + " AS " + source.type() + ") IS DISTINCT FROM " + value
+                    + " THEN error(" + refusal + " || CAST(" + value
+                    + " AS VARCHAR) || '. Cast or round it first.') ELSE " + cast + " END";
         }
         return target.type().equals("BLOB") ? cast : "CAST(" + cast + " AS VARCHAR)";
     }
 
     private long insert(Connection connection, ResultSet rows, String attempt) throws SQLException {
-        String insert = "INSERT INTO " + Identifiers.table(connection, staging) + " (" + JdbcOutput.names(connection, targets) + ", "
-                + JdbcOutput.ATTEMPT + ") VALUES (" + "?, ".repeat(targets.size()) + "'" + attempt + "')";
+        String insert = "INSERT INTO " + Identifiers.table(connection, staging) + " ("
+                + JdbcOutput.names(connection, targets) + ", " + JdbcOutput.ATTEMPT + ") VALUES ("
+                + "?, ".repeat(targets.size()) + "'" + attempt + "')";
         // PostgreSQL converts text into types such as JSON only if the parameter has no type.
         boolean untyped = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
         long count = 0;
         try (PreparedStatement statement = connection.prepareStatement(insert)) {
             while (rows.next()) {
-                if (Thread.currentThread().isInterrupted()) throw new CancellationException("The write was interrupted");
+                if (Thread.currentThread().isInterrupted())
+                    throw new CancellationException("The write was interrupted");
                 for (int i = 1; i <= targets.size(); i++) {
                     String type = targets.get(i - 1).type();
                     if (type.equals("BLOB")) statement.setBytes(i, rows.getBytes(i));
@@ -92,11 +96,13 @@ record StagingSink(Database database, String staging, List<Column> targets) impl
             case "VARCHAR", "UUID" -> text;
             case "BOOLEAN" -> Boolean.valueOf(text);
             case "SMALLINT", "INTEGER", "BIGINT" -> Long.valueOf(text);
-            case "FLOAT", "DOUBLE" -> Double.valueOf(text.replace("inf", "Infinity").replace("nan", "NaN"));
+            case "FLOAT", "DOUBLE" ->
+                Double.valueOf(text.replace("inf", "Infinity").replace("nan", "NaN"));
             case "DATE" -> LocalDate.parse(text);
             case "TIME" -> LocalTime.parse(text);
             case "TIMESTAMP", "TIMESTAMP_NS" -> LocalDateTime.parse(text.replace(' ', 'T'));
-            case JdbcColumn.INSTANT -> LocalDateTime.parse(text.replace(' ', 'T').replace("+00", "")).atOffset(ZoneOffset.UTC);
+            case JdbcColumn.INSTANT ->
+                LocalDateTime.parse(text.replace(' ', 'T').replace("+00", "")).atOffset(ZoneOffset.UTC);
             default -> new BigDecimal(text);
         };
     }

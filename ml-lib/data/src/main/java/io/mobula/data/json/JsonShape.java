@@ -130,8 +130,11 @@ final class JsonShape implements Serializable {
     }
 
     private Misfit misfit(String problem) {
-        return new Misfit(path.isEmpty() ? problem : "in " + TextFiles.quote(path) + ", " + problem
-                + ". Correct it, or name its column in jsonLines to read it as text");
+        return new Misfit(
+                path.isEmpty()
+                        ? problem
+                        : "in " + TextFiles.quote(path) + ", " + problem
+                                + ". Correct it, or name its column in jsonLines to read it as text");
     }
 
     String type() {
@@ -140,9 +143,13 @@ final class JsonShape implements Serializable {
             case BOOLEAN -> "BOOLEAN";
             case NUMBER -> digits.type().orElse("VARCHAR");
             case LIST -> (items == null ? "VARCHAR" : items.type()) + "[]";
-            case OBJECT -> keys.isEmpty() ? "VARCHAR" : keys.entrySet().stream()
-                    .map(key -> Sql.name(key.getKey()) + " " + key.getValue().type())
-                    .collect(Collectors.joining(", ", "STRUCT(", ")"));
+            case OBJECT ->
+                keys.isEmpty()
+                        ? "VARCHAR"
+                        : keys.entrySet().stream()
+                                .map(key -> Sql.name(key.getKey()) + " "
+                                        + key.getValue().type())
+                                .collect(Collectors.joining(", ", "STRUCT(", ")"));
         };
     }
 }

@@ -33,7 +33,8 @@ record JsonShard(List<Piece> pieces, JsonShape shape, Schema schema) implements 
     public String open(Session session) throws IOException {
         Path plain = session.newFile(".jsonl");
         long longest = 0;
-        try (JsonGenerator out = JsonLines.JSON.createGenerator(ObjectWriteContext.empty(), Files.newOutputStream(plain))) {
+        try (JsonGenerator out =
+                JsonLines.JSON.createGenerator(ObjectWriteContext.empty(), Files.newOutputStream(plain))) {
             for (Piece piece : pieces) longest = Math.max(longest, copy(piece, out));
         } catch (JacksonIOException e) {
             throw e.getCause();
@@ -99,14 +100,16 @@ record JsonShard(List<Piece> pieces, JsonShape shape, Schema schema) implements 
 
     @Override
     public OptionalLong rows() {
-        return OptionalLong.of(pieces.stream().mapToLong(piece -> piece.span().rows()).sum());
+        return OptionalLong.of(
+                pieces.stream().mapToLong(piece -> piece.span().rows()).sum());
     }
 
     @Override
     public Optional<String> version() {
-        return Optional.of(schema + pieces.stream()
-                .map(piece -> piece.file().input().version() + piece)
-                .collect(Collectors.joining("\n")));
+        return Optional.of(schema
+                + pieces.stream()
+                        .map(piece -> piece.file().input().version() + piece)
+                        .collect(Collectors.joining("\n")));
     }
 
     @Override

@@ -42,9 +42,11 @@ public record JsonSource(String pattern, List<String> textColumns) implements So
             lines += result.lines();
         }
         Schema schema = schema(job, shape);
-        return new Scan(schema, () -> FileGroups.bySize(pieces, piece -> piece.span().bytes(), bytes).stream()
-                .map(group -> new JsonShard(group, shape, schema))
-                .toList());
+        return new Scan(
+                schema,
+                () -> FileGroups.bySize(pieces, piece -> piece.span().bytes(), bytes).stream()
+                        .map(group -> new JsonShard(group, shape, schema))
+                        .toList());
     }
 
     /** If a range does not fit the earlier ones, it is read again with their types, to find the line. */
@@ -62,9 +64,10 @@ public record JsonSource(String pattern, List<String> textColumns) implements So
             throw new TableException(
                     TableException.Code.TABLE_BAD_FILE,
                     "Cannot read " + pattern + ": it is empty, so the table has no columns.");
-        Schema schema = job.session().describe(shape.keys().entrySet().stream()
-                .map(key -> "CAST(NULL AS " + key.getValue().type() + ") AS " + Sql.name(key.getKey()))
-                .collect(Collectors.joining(", ", "SELECT ", "")));
+        Schema schema = job.session()
+                .describe(shape.keys().entrySet().stream()
+                        .map(key -> "CAST(NULL AS " + key.getValue().type() + ") AS " + Sql.name(key.getKey()))
+                        .collect(Collectors.joining(", ", "SELECT ", "")));
         for (String name : textColumns) {
             if (schema.column(name).name().equals(name)) continue;
             throw new TableException(

@@ -17,8 +17,12 @@ import tools.jackson.core.JsonToken;
 record JsonSurvey(TextFiles.Range range, List<String> textColumns, long spanBytes)
         implements Surveyor.Work<JsonSurvey.Result> {
     /** @param problem what is wrong with the last of the lines */
-    record Result(TextFile file, JsonShape shape, Spans spans, long lines, @Nullable String problem)
-            implements Serializable {}
+    record Result(
+            TextFile file,
+            JsonShape shape,
+            Spans spans,
+            long lines,
+            @Nullable String problem) implements Serializable {}
 
     @Override
     public long bytes() {
@@ -48,9 +52,16 @@ record JsonSurvey(TextFiles.Range range, List<String> textColumns, long spanByte
             return new Result(file, shape, spans, line, misfit.getMessage());
         } catch (JacksonException malformed) {
             String cause = String.valueOf(malformed.getOriginalMessage()).split(" \\(start marker|: enable `", 2)[0];
-            String place = malformed.getLocation() == null ? "" : " at byte " + (malformed.getLocation().getByteOffset() + 1);
-            return new Result(file, shape, spans, line, "it is not JSON" + place + " (" + cause
-                    + "). Each line must be one whole object in UTF-8. If it is the last line, the file may be cut off");
+            String place = malformed.getLocation() == null
+                    ? ""
+                    : " at byte " + (malformed.getLocation().getByteOffset() + 1);
+            return new Result(
+                    file,
+                    shape,
+                    spans,
+                    line,
+                    "it is not JSON" + place + " (" + cause
+                            + "). Each line must be one whole object in UTF-8. If it is the last line, the file may be cut off");
         } catch (IOException e) {
             throw file.error(e);
         }
@@ -66,7 +77,8 @@ record JsonSurvey(TextFiles.Range range, List<String> textColumns, long spanByte
                         + ", but each line must be one object. `jq -c '.[]'` turns an array into such lines");
             for (String key = parser.nextName(); key != null; key = parser.nextName()) {
                 parser.nextToken();
-                shape.key(key, textColumns.contains(key) ? JsonShape.Kind.ANY : JsonShape.Kind.NOTHING).add(parser);
+                shape.key(key, textColumns.contains(key) ? JsonShape.Kind.ANY : JsonShape.Kind.NOTHING)
+                        .add(parser);
             }
             if (parser.nextToken() != null) throw new JsonShape.Misfit("it has more than one value");
             return true;

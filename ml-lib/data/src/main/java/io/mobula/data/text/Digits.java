@@ -30,7 +30,8 @@ public final class Digits implements Serializable {
             floating = true;
             if (isWord) return;
             double number = Double.parseDouble(plain);
-            beyondDouble |= Double.isInfinite(number) || (number == 0 && Double.parseDouble(plain.substring(0, exponent)) != 0);
+            beyondDouble |=
+                    Double.isInfinite(number) || (number == 0 && Double.parseDouble(plain.substring(0, exponent)) != 0);
             return;
         }
         int point = plain.indexOf('.');
@@ -48,7 +49,8 @@ public final class Digits implements Serializable {
         if (beyondDouble) return;
         double number = exact.doubleValue();
         var digits = new MathContext(exact.stripTrailingZeros().precision());
-        beyondDouble = Double.isInfinite(number) || new BigDecimal(number).round(digits).compareTo(exact) != 0;
+        beyondDouble = Double.isInfinite(number)
+                || new BigDecimal(number).round(digits).compareTo(exact) != 0;
     }
 
     public void addAll(Digits other) {

@@ -37,7 +37,8 @@ public final class PlainCsv implements Closeable {
     public void add(List<@Nullable String> values) throws IOException {
         line.setLength(0);
         for (String value : values) {
-            if (value != null) line.append('"').append(value.replace("\"", "\"\"")).append('"');
+            if (value != null)
+                line.append('"').append(value.replace("\"", "\"\"")).append('"');
             line.append(',');
         }
         longestLineChars = Math.max(longestLineChars, line.length());

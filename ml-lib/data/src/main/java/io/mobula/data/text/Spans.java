@@ -48,7 +48,8 @@ public final class Spans implements Serializable {
         if (file.isSeekable() || spans.size() <= MAX_PACKED_SPANS) return List.copyOf(spans);
         int joined = Math.ceilDiv(spans.size(), MAX_PACKED_SPANS);
         var fewer = new ArrayList<Span>();
-        for (int i = 0; i < spans.size(); i++) fewer.add(i % joined == 0 ? spans.get(i) : fewer.removeLast().then(spans.get(i)));
+        for (int i = 0; i < spans.size(); i++)
+            fewer.add(i % joined == 0 ? spans.get(i) : fewer.removeLast().then(spans.get(i)));
         return fewer;
     }
 }

@@ -41,7 +41,8 @@ public final class Surveyor {
     /** Returns the results in the order of the work. */
     public <R> List<R> run(String label, List<? extends Work<R>> work) {
         List<List<Work<R>>> batches = FileGroups.bySize(List.<Work<R>>copyOf(work), Work::bytes, shardBytes());
-        if (job == null || batches.size() < 2) return work.stream().map(each -> each.run().value()).toList();
+        if (job == null || batches.size() < 2)
+            return work.stream().map(each -> each.run().value()).toList();
         List<Batch<R>> shards = batches.stream().map(Batch::new).toList();
         return job.run(label, Stage.ofShards(NO_ROWS, () -> shards), new Results<R>()).stream()
                 .flatMap(output -> output.value().stream())
@@ -60,7 +61,8 @@ public final class Surveyor {
         @Override
         @SuppressWarnings("unchecked") // run() pairs the shards with this sink
         public Output<List<R>> write(ShardRun run, Relation rows) {
-            List<Output<R>> outputs = ((Batch<R>) run.shard()).work().stream().map(Work::run).toList();
+            List<Output<R>> outputs =
+                    ((Batch<R>) run.shard()).work().stream().map(Work::run).toList();
             return new Output<>(
                     outputs.stream().map(Output::value).toList(),
                     outputs.stream().mapToLong(Output::rows).sum());

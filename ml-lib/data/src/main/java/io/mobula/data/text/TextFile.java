@@ -25,8 +25,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param encoding null if neither an option nor the first bytes say it
  */
-public record TextFile(InputFile input, boolean gzip, int markBytes, @Nullable String encoding, boolean transcoded)
-        implements Serializable {
+public record TextFile(
+        InputFile input,
+        boolean gzip,
+        int markBytes,
+        @Nullable String encoding,
+        boolean transcoded) implements Serializable {
     public static final int MAX_ROW_BYTES = 256 << 20;
 
     private static final int BUFFER_BYTES = 1 << 16;
