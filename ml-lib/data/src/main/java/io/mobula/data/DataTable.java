@@ -9,9 +9,16 @@ import io.mobula.data.batch.JavaStep;
 import io.mobula.data.batch.JavaStep.Effect;
 import io.mobula.data.batch.ListSource;
 import io.mobula.data.batch.RowWriter;
+import io.mobula.data.csv.CsvFormat;
+import io.mobula.data.csv.CsvSource;
 import io.mobula.data.file.Destination;
 import io.mobula.data.file.FileFormat;
 import io.mobula.data.file.FileOutput;
+import io.mobula.data.file.WholeFiles;
+import io.mobula.data.jdbc.JdbcOutput;
+import io.mobula.data.jdbc.JdbcSource;
+import io.mobula.data.json.JsonFormat;
+import io.mobula.data.json.JsonSource;
 import io.mobula.data.operator.Columns;
 import io.mobula.data.operator.Count;
 import io.mobula.data.operator.Expressions;
@@ -85,6 +92,39 @@ public final class DataTable implements Serializable {
 
     public static DataTable parquet(String pattern, IfColumnsDiffer rule) {
         return from(new ParquetSource(pattern, rule));
+    }
+
+    /** The rows of CSV files, which may be packed with gzip. An action reads them twice: first to find their types. */
+    public static DataTable csv(String pattern) {
+        return csv(pattern, Csv.detect());
+    }
+
+    public static DataTable csv(String pattern, Csv options) {
+        return from(new CsvSource(pattern, options.options()));
+    }
+
+    /**
+     * The rows of JSON Lines files, with a column for each key that any row has.
+     *
+     * @param textColumns keys whose values are read as text, whatever their types
+     */
+    public static DataTable jsonLines(String pattern, String... textColumns) {
+        return from(new JsonSource(pattern, List.of(textColumns)));
+    }
+
+    /** One row for each file, with the columns {@code path}, {@code size} and {@code bytes}. */
+    public static DataTable files(String pattern) {
+        return from(new WholeFiles(pattern));
+    }
+
+    /** The result of a query, which one task reads. */
+    public static DataTable jdbc(Jdbc database, String query) {
+        return from(new JdbcSource(database.database(), query, null, 1));
+    }
+
+    /** The result of a query, in ranges of a column of whole numbers. Each range is read in its own transaction. */
+    public static DataTable jdbc(Jdbc database, String query, String splitColumn, int shards) {
+        return from(new JdbcSource(database.database(), query, splitColumn, shards));
     }
 
     /** The records of a list, with a column for each component. */
@@ -308,6 +348,29 @@ public final class DataTable implements Serializable {
 
     public long writeParquet(Mobula mobula, String folder, IfExists ifExists) {
         return write(mobula, new ParquetFormat(), folder, ifExists);
+    }
+
+    /** Writes a folder of CSV files. Returns the number of rows. */
+    public long writeCsv(Mobula mobula, String folder) {
+        return writeCsv(mobula, folder, IfExists.FAIL);
+    }
+
+    public long writeCsv(Mobula mobula, String folder, IfExists ifExists) {
+        return write(mobula, new CsvFormat(), folder, ifExists);
+    }
+
+    /** Writes a folder of JSON Lines files. Returns the number of rows. */
+    public long writeJsonLines(Mobula mobula, String folder) {
+        return writeJsonLines(mobula, folder, IfExists.FAIL);
+    }
+
+    public long writeJsonLines(Mobula mobula, String folder, IfExists ifExists) {
+        return write(mobula, new JsonFormat(), folder, ifExists);
+    }
+
+    /** Writes all rows into an existing table of a database, in one transaction. Returns their number. */
+    public long writeJdbc(Mobula mobula, Jdbc database, String table, Jdbc.Mode mode) {
+        return run(mobula, (job, stage) -> new JdbcOutput(job, database.database(), table).write(stage, mode));
     }
 
     /** Fits an encoder. It reads the table once for all means and scales, and once for each column of categories. */

@@ -36,6 +36,8 @@ public final class TableException extends CodedException {
         TABLE_TOO_MANY_ROWS,
         /** The nodes cannot hold all actors of a pool. */
         TABLE_POOL_TOO_LARGE,
+        /** A database has refused a request, or cannot be reached. */
+        TABLE_DATABASE_FAILED,
         /** The output exists already. */
         TABLE_OUTPUT_EXISTS,
         /** The output or a temporary file could not be written, for example because the disk is full. */

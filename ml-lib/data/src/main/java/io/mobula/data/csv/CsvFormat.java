@@ -11,10 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Writes CSV as RFC 4180 says, in UTF-8 and with a header. Text is always in quotes, and null is an empty cell. */
-public record CsvFormat(boolean gzip) implements FileFormat {
+public record CsvFormat() implements FileFormat {
     @Override
     public String extension() {
-        return gzip ? ".csv.gz" : ".csv";
+        return ".csv";
     }
 
     @Override
@@ -35,7 +35,7 @@ public record CsvFormat(boolean gzip) implements FileFormat {
                 .map(Column::name)
                 .toList();
         return session.execute("COPY (" + rows.query() + ") TO " + Sql.text(file.toString())
-                + " (FORMAT csv, HEADER true, COMPRESSION " + (gzip ? "gzip" : "none")
+                + " (FORMAT csv, HEADER true, COMPRESSION none"
                 + (texts.isEmpty() ? "" : ", FORCE_QUOTE (" + Sql.names(texts) + ")") + ")");
     }
 }

@@ -2,6 +2,7 @@ package io.mobula.data.file;
 
 import io.mobula.data.IfExists;
 import io.mobula.data.sql.Session;
+import io.mobula.workflow.spi.RemoteStorage;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Path;
@@ -10,7 +11,9 @@ import java.util.List;
 /** The place of one write. Tasks put drafts there, which readers do not see, and the driver commits them. */
 public interface Destination extends Serializable {
     static Destination of(String location, IfExists ifExists) {
-        return FolderDestination.of(location, ifExists);
+        return RemoteStorage.isUrl(location)
+                ? RemoteDestination.of(location, ifExists)
+                : FolderDestination.of(location, ifExists);
     }
 
     /** Runs on the driver before any task. Failure: {@code TABLE_OUTPUT_EXISTS}. */

@@ -1,7 +1,9 @@
 package io.mobula.data.file;
 
 import io.mobula.data.sql.Session;
+import io.mobula.workflow.spi.RemoteStorage;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,12 +18,12 @@ public interface InputFile extends Serializable {
      * @param pattern a result of {@link #absolute}
      */
     static List<InputFile> list(String pattern) {
-        return LocalFiles.list(pattern);
+        return RemoteStorage.isUrl(pattern) ? RemoteFile.list(pattern) : LocalFiles.list(pattern);
     }
 
     /** The pattern in a form that means the same in every process. */
     static String absolute(String pattern) {
-        return LocalFiles.absolute(pattern);
+        return RemoteStorage.isUrl(pattern) ? pattern : LocalFiles.absolute(pattern);
     }
 
     /** The whole path or address. */
@@ -31,6 +33,9 @@ public interface InputFile extends Serializable {
 
     /** A text that changes with the content, such as the time of the last change. */
     String version();
+
+    /** Reads the file from this byte on, without a copy. */
+    InputStream open(long offset) throws IOException;
 
     /** The file on this machine. A remote file is copied into the session's folder. */
     Path fetch(Session session) throws IOException;

@@ -3,6 +3,8 @@ package io.mobula.data.file;
 import io.mobula.data.TableException;
 import io.mobula.data.sql.Session;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -12,6 +14,12 @@ record LocalFile(String name, long bytes, String version) implements InputFile {
     static LocalFile of(Path file, BasicFileAttributes attributes) {
         return new LocalFile(
                 file.toString(), attributes.size(), attributes.size() + " bytes of " + attributes.lastModifiedTime());
+    }
+
+    @Override
+    public InputStream open(long offset) throws IOException {
+        verify();
+        return Channels.newInputStream(Files.newByteChannel(Path.of(name)).position(offset));
     }
 
     @Override

@@ -46,7 +46,8 @@ public record Chain(Shard shard, Schema shardSchema, List<Link> links) implement
     Relation open(Session session, Optional<Object> actor) throws IOException {
         var rows = new Relation(shard.open(session), shardSchema);
         for (Link link : links) {
-            rows = new Relation(link.step().apply(new ShardRun(session, link.index(), actor), rows), link.output());
+            rows = new Relation(
+                    link.step().apply(new ShardRun(session, link.index(), actor, shard), rows), link.output());
         }
         return rows;
     }

@@ -11,7 +11,7 @@ record ShardWork<R>(Chain chain, int index, Sink<R> sink, long memoryBytes) impl
     public Sink.Output<R> run(Optional<Object> actor) {
         Sink.Output<R> output;
         try (Session session = Session.open(memoryBytes)) {
-            output = sink.write(new ShardRun(session, index, actor), chain.open(session, actor));
+            output = sink.write(new ShardRun(session, index, actor, chain.shard()), chain.open(session, actor));
         } catch (IOException e) {
             throw explained(Session.cannotWrite("a file of shard " + index, e));
         } catch (TableException e) {
