@@ -150,8 +150,7 @@ final class ColumnEvidence implements Serializable {
             Moment other = DateSpelling.MONTH_FIRST.parse(text);
             if (moment == null && other != null) note(Trait.MONTH_FIRST, line, text);
             if (moment != null && !moment.equals(other)) {
-                boolean dotted = text.charAt(1) == '.' || text.charAt(2) == '.'; // no country writes month.day.year
-                note(other == null || dotted ? Trait.DAY_FIRST : Trait.EITHER_ORDER, line, text);
+                note(other == null ? Trait.DAY_FIRST : Trait.EITHER_ORDER, line, text);
             }
             if (moment == null) moment = other;
         }
