@@ -1,0 +1,91 @@
+package io.mobula.data;
+
+import static io.mobula.data.TableException.Code.TABLE_FILE_CHANGED;
+import static io.mobula.data.TableException.Code.TABLE_OUTPUT_EXISTS;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mobula.workflow.spi.RemoteStorage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+public class RemoteFilesTest extends FormatFixture {
+    private static final String START = "folder://";
+
+    /** Serves local files as an object store does. */
+    public record Storage() implements RemoteStorage {
+        private static Path file(String url) {
+            return Path.of(url.substring(START.length()));
+        }
+
+        @Override
+        public String scheme() {
+            return "folder";
+        }
+
+        @Override
+        public List<Entry> list(String prefix) throws IOException {
+            try (var files = Files.walk(file(prefix).resolveSibling(""))) {
+                return files.filter(file -> Files.isRegularFile(file) && (START + file).startsWith(prefix))
+                        .map(file -> new Entry(START + file, file.toFile().length(), "1"))
+                        .toList();
+            }
+        }
+
+        @Override
+        public Optional<InputStream> open(Entry entry, long offset) throws IOException {
+            InputStream in = Files.newInputStream(file(entry.url()));
+            in.skipNBytes(offset);
+            return Optional.of(in);
+        }
+
+        @Override
+        public void put(String url, Path contents) throws IOException {
+            Files.createDirectories(file(url).resolveSibling(""));
+            Files.copy(contents, file(url), REPLACE_EXISTING);
+        }
+
+        @Override
+        public void copy(String url, String targetUrl) throws IOException {
+            put(targetUrl, file(url));
+        }
+
+        @Override
+        public void delete(String url) throws IOException {
+            Files.deleteIfExists(file(url));
+        }
+    }
+
+    @Test
+    void writesAndReadsEachFormat() {
+        DataTable table = DataTable.csv(START + save("in.csv", "a,b\nx,1\ny,2\n"));
+        String out = START + path("out");
+
+        assertEquals(2, table.writeParquet(mobula, out));
+        assertEquals("[[x, 1], [y, 2]]", text(DataTable.parquet(out)));
+        assertFails(TABLE_OUTPUT_EXISTS, () -> table.writeJsonLines(mobula, out));
+        assertEquals(2, table.writeJsonLines(mobula, out, IfExists.REPLACE));
+        assertEquals("[[x, 1], [y, 2]]", text(DataTable.jsonLines(out)));
+        assertEquals(
+                "[[" + START + path("in.csv") + ", 12]]",
+                text(DataTable.files(START + path("in.csv")).drop("bytes")));
+    }
+
+    @Test
+    void unfinishedWriteIsRefusedAndCanBeRepeated() {
+        DataTable table = DataTable.csv(save("in.csv", "a,b\nx,1\n"));
+        String out = START + path("out");
+        assertEquals(1, table.writeCsv(mobula, out));
+        save("out/_INCOMPLETE", "");
+
+        assertFails(TABLE_FILE_CHANGED, () -> DataTable.csv(out).count(mobula), "has not ended");
+
+        assertEquals(1, table.writeCsv(mobula, out));
+        assertEquals("[[x, 1]]", text(DataTable.csv(out)));
+    }
+}
