@@ -53,7 +53,8 @@ class CsvTest extends FormatFixture {
     void ambiguousDateNeedsTheOptionOrAnotherDate() {
         assertFails(TABLE_BAD_FILE, () -> read("a,b\nx,01/02/2024\n"), "'01/02/2024'", "option dates");
         assertFails(TABLE_BAD_FILE, () -> read("a,b\nx,01.02.2024\n"), "'01.02.2024'", "option dates");
-        assertEquals("[[x, 2024-01-02]]", read("a,b\nx,01/02/2024\n", Csv.detect().dates("month-first")));
+        assertEquals(
+                "[[x, 2024-01-02]]", read("a,b\nx,01/02/2024\n", Csv.detect().dates("month-first")));
         assertEquals("[[x, 2024-02-01], [y, 2024-02-13]]", read("a,b\nx,01.02.2024\ny,13.02.2024\n"));
     }
 
@@ -73,7 +74,9 @@ class CsvTest extends FormatFixture {
 
         CsvReport report = Csv.detect().inspect(file);
         assertEquals("Ort VARCHAR, Betrag DOUBLE, Tag DATE", report.schema().toString());
-        assertTrue(report.notes().toString().contains("Windows-1252"), report.notes().toString());
+        assertTrue(
+                report.notes().toString().contains("Windows-1252"),
+                report.notes().toString());
         assertEquals(text(DataTable.csv(file)), text(DataTable.csv(file, report.options())));
     }
 
@@ -132,7 +135,8 @@ class CsvTest extends FormatFixture {
     void readsWhatItWrites() {
         assertEquals(4, DataTable.parquet(parquet("in.parquet", AWKWARD)).writeCsv(mobula, path("out")));
 
-        assertEquals(query(AWKWARD), rows(DataTable.csv(path("out"), Csv.detect().keepEmptyRows())));
+        assertEquals(
+                query(AWKWARD), rows(DataTable.csv(path("out"), Csv.detect().keepEmptyRows())));
         assertEquals(query(AWKWARD), query("FROM read_csv('" + path("out/*.csv") + "', allow_quoted_nulls = false)"));
     }
 }

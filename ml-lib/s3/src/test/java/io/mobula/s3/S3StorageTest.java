@@ -37,7 +37,9 @@ class S3StorageTest {
         server.start();
         var before = (Properties) System.getProperties().clone();
         try {
-            System.setProperty("aws.endpointUrlS3", "http://127.0.0.1:" + server.getAddress().getPort());
+            System.setProperty(
+                    "aws.endpointUrlS3",
+                    "http://127.0.0.1:" + server.getAddress().getPort());
             System.setProperty("aws.accessKeyId", SeaweedServer.ACCESS_KEY);
             System.setProperty("aws.secretAccessKey", SeaweedServer.SECRET_KEY);
             System.setProperty("aws.disableEc2Metadata", "true");
@@ -54,7 +56,8 @@ class S3StorageTest {
             storage.copy("s3://bucket/draft", "s3://bucket/part");
             storage.delete("s3://bucket/draft");
             assertEquals(
-                    List.of("PUT /bucket/draft", "PUT /bucket/part from bucket/draft", "DELETE /bucket/draft"), changes);
+                    List.of("PUT /bucket/draft", "PUT /bucket/part from bucket/draft", "DELETE /bucket/draft"),
+                    changes);
         } finally {
             System.setProperties(before);
             server.stop(0);

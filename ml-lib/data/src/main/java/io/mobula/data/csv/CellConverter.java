@@ -130,7 +130,7 @@ final class CellConverter {
     }
 
     static boolean hasNanos(LocalTime time) {
-        return time.getNano() % NANOS_PER_MICRO != 0;
+        return time.toNanoOfDay() % NANOS_PER_MICRO != 0;
     }
 
     private @Nullable String moment(String text, String type) {
