@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /** Finds the sign that gives most of a file's first rows the same number of cells. */
 final class Delimiters {
-    private static final String CANDIDATES = ",;\t|";
+    private static final List<Character> CANDIDATES = List.of(',', ';', '\t', '|');
     private static final int SAMPLE_ROWS = 100;
     private static final int SAMPLE_BYTES = 1 << 20;
 
@@ -24,7 +24,7 @@ final class Delimiters {
         char best = ',';
         long bestScore = 0;
         String tie = null;
-        for (char candidate : CANDIDATES.toCharArray()) {
+        for (char candidate : CANDIDATES) {
             List<CsvRow> rows = sample(file, new Dialect(candidate, options.quoteByte(), false), options);
             if (!rows.isEmpty()
                     && isHint(rows.getFirst())

@@ -85,7 +85,7 @@ record RemoteFile(RemoteStorage storage, RemoteStorage.Entry entry) implements I
                 return readNBytes(one, 0, 1) == 0 ? -1 : Byte.toUnsignedInt(one[0]);
             }
 
-            /** The JDK's HTTP client takes a broken connection for the end of the file. */
+            // The JDK's HTTP client takes a broken connection for the end of the file.
             @Override
             public int read(byte[] bytes, int from, int length) throws IOException {
                 int count = in.read(bytes, from, length);
@@ -102,7 +102,7 @@ record RemoteFile(RemoteStorage storage, RemoteStorage.Entry entry) implements I
                 return skipped;
             }
 
-            /** Unpacking gzip goes on to the next member only if bytes are available. */
+            // Unpacking gzip goes on to the next member only if bytes are available.
             @Override
             public int available() {
                 return Math.clamp(bytes() - position, 0, 1);

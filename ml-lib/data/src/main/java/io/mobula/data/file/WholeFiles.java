@@ -63,7 +63,7 @@ public record WholeFiles(String pattern) implements Source {
                 copied |= !local.toString().equals(file.name());
             }
             return "SELECT " + (copied ? names + "[filename]" : "filename")
-                    + " AS path, size, content AS bytes FROM read_blob(" + patterns + ", hive_partitioning = false)";
+                    + " AS path, size, content AS bytes FROM read_blob(" + patterns + ")";
         }
 
         @Override

@@ -108,7 +108,8 @@ final class JdbcColumn {
     }
 
     private static String time(LocalTime time, Column column) throws SQLDataException {
-        if (time.toNanoOfDay() % NANOS_PER_MICRO != 0 && !column.type().equals("TIMESTAMP_NS")) throw rounded(time, column);
+        if (time.toNanoOfDay() % NANOS_PER_MICRO != 0 && !column.type().equals("TIMESTAMP_NS"))
+            throw rounded(time, column);
         return DateTimeFormatter.ISO_LOCAL_TIME.format(time);
     }
 
