@@ -51,6 +51,9 @@ public final class VersionedFolder {
     private record Head(Optional<StoredVersion> version, long revision) {}
 
     VersionedFolder(RunClient client, Asset asset, ArtifactStore store, String branch) {
+        if (asset.partitionSet().isPresent())
+            throw new IllegalArgumentException(
+                    "Asset " + asset.name() + " has partitions, and a folder has none. Give each folder its own asset");
         this.client = client;
         this.versions = new AssetStore(client.storage().journal());
         this.pins = new AssetPins(versions.journal());

@@ -27,6 +27,13 @@ class AssetsCommandTest {
     private static final Workflow<Void, Integer> LOAD = Workflow.durable(
             "load", (w, _) -> w.task("load").reads("raw").produces("table").run(() -> 3));
 
+    private static final Workflow<Void, String> REGIONS = Workflow.define(
+            "regions",
+            Void.class,
+            (w, _) -> w.task("count")
+                    .produces(Asset.named("regional").partitions(Partitions.added("regions")))
+                    .run(() -> Partition.current().key()));
+
     @TempDir
     private Path folder;
 
@@ -59,6 +66,26 @@ class AssetsCommandTest {
 
     private static void assertContains(String part, String text) {
         assertTrue(text.contains(part), text);
+    }
+
+    @Test
+    void partitionsAreAddedShownAndRefreshed() {
+        Workflows.on(mobula).register(REGIONS);
+        assets("add-partitions regions north south");
+        assertContains("north, south|missing", assets("partitions regional"));
+        assertContains("regional|north, south|regions|make", assets("refresh regional --dry-run"));
+        assertContains("1 of 1 done: 1 made", assets("refresh regional --partition north"));
+        assertContains("1 fresh, 0 stale, 0 blocked, 1 missing", assets("partitions regional"));
+        assertContains("1 of 1 done: 1 made", assets("refresh regional"));
+        assertContains("Nothing needs to be made", assets("refresh regional"));
+
+        JsonNode shown = JsonMapper.shared().readTree(assets("partitions regional --json"));
+        assertEquals(2, shown.get("partitions").size());
+        assertContains("regional", assets("show regional"));
+        assertContains("regional", assets(""));
+        String id = Refreshes.on(mobula).list().getLast().id();
+        assertContains(id, assets("refreshes"));
+        assertContains("succeeded", assets("refreshes " + id + " --cancel"));
     }
 
     @Test
