@@ -171,6 +171,19 @@ class JavaFunctionsTest extends TableFixture {
     }
 
     @Test
+    void aFilterLeavesTheOtherColumnsUnchanged() {
+        String input = parquet(
+                "types.parquet",
+                "SELECT row_number() OVER () AS id, bool, ubigint, date, timestamp_ns, timestamp_tz, double, dec_4_1,"
+                        + " dec38_10, uuid, varchar, blob, nested_int_array, array_of_structs, struct_of_arrays, map"
+                        + " FROM test_all_types()");
+        DataTable.parquet(input).filter(Id.class, row -> row.id() > 1).writeParquet(mobula, path("out"));
+        assertEquals(
+                query("SELECT COLUMNS(*)::VARCHAR FROM '" + input + "' WHERE id > 1"),
+                query("SELECT COLUMNS(*)::VARCHAR FROM '" + path("out") + "/*.parquet'"));
+    }
+
+    @Test
     void errorsNameTheirCause() {
         DataTable ids = ids();
         assertFails(TABLE_BAD_COLUMN, () -> ids.toList(mobula, Twice.class), "Twice.twice");
