@@ -4,6 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.apirelay.ServerProcess;
 import io.mobula.controlapi.operation.Backend;
 import io.mobula.notification.exec.NotificationWorker;
+import io.mobula.notification.lineage.exec.LineageWorker;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duties;
 import io.mobula.run.duty.Duty;
@@ -20,10 +21,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs triggers, backfills and notifications while the node says that this server is in charge. */
+/** Runs triggers, backfills, notifications and OpenLineage while the node says that this server is in charge. */
 final class DutyHost implements AutoCloseable {
     private static final List<Duty> ALL =
-            List.of(TriggerWorker.DUTY, BackfillWorker.DUTY, RefreshWorker.DUTY, NotificationWorker.DUTY);
+            List.of(TriggerWorker.DUTY, BackfillWorker.DUTY, RefreshWorker.DUTY, NotificationWorker.DUTY, LineageWorker.DUTY);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(DutyHost.class);
 

@@ -3,7 +3,6 @@ package io.mobula.run.exec;
 import io.mobula.api.spi.Journal;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.log.StepHistory;
-import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
 import java.util.Map;
 import java.util.Optional;
@@ -54,9 +53,7 @@ final class RunAssets {
 
     /** Notes an entry that an earlier decider has written, if it is about assets. */
     void inherit(StepHistory step) {
-        if (step.kind() == StepKind.VALUE
-                && (step.path().endsWith(TaskAssets.READ) || step.path().endsWith(TaskAssets.MADE)))
-            note(step.path(), decode(step.began().step().detail()), step.firstMillis());
+        TaskAssets.versionsIn(step.began()).ifPresent(versions -> note(step.path(), versions, step.firstMillis()));
     }
 
     void note(String path, Map<String, String> versions, long atMillis) {

@@ -2,6 +2,8 @@ package io.mobula.run.exec;
 
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
+import io.mobula.run.log.RunEvent;
+import io.mobula.run.log.StepKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,5 +47,12 @@ public record TaskAssets(
 
     boolean isEmpty() {
         return produces.isEmpty() && reads.isEmpty() && check.isEmpty();
+    }
+
+    /** The version of each asset in an entry about the inputs or the outputs of a step; empty for other steps. */
+    public static Optional<Map<String, String>> versionsIn(RunEvent.Began entry) {
+        boolean isEntry = entry.step().kind() == StepKind.VALUE
+                && (entry.path().endsWith(READ) || entry.path().endsWith(MADE));
+        return isEntry ? Optional.of(RunAssets.decode(entry.step().detail())) : Optional.empty();
     }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * The changes of all runs, in the order of their transactions. A follower's cursor is the number of a transaction.
@@ -121,11 +122,21 @@ public record RunFeed(Journal journal) {
 
     /** The state of a run's first end, also if it was retried or deleted since. Empty if the feed has none. */
     public Optional<RunSummary.State> firstEnd(String id) {
-        return journal.listAll(Streams.FEED.of(id, "")).stream()
-                .sorted(Comparator.comparingLong(Journal.Stream::version))
-                .map(entry -> event(entry).run().state())
+        return entries(id)
+                .map(entry -> entry.run().state())
                 .filter(RunSummary.State::hasEnded)
                 .findFirst();
+    }
+
+    /** The ends of a run that the feed has, the oldest first. */
+    public List<Event> ends(String id) {
+        return entries(id).filter(Event::isEnd).toList();
+    }
+
+    private Stream<Event> entries(String id) {
+        return journal.listAll(Streams.FEED.of(id, "")).stream()
+                .sorted(Comparator.comparingLong(Journal.Stream::version))
+                .map(RunFeed::event);
     }
 
     /** The start of a run. That of a deleted run has no input. */
@@ -182,7 +193,8 @@ public record RunFeed(Journal journal) {
         return new RunStore(journal).commit(change).isPresent();
     }
 
-    private static boolean isDropMark(Journal.Stream entry) {
+    /** Whether the stream is no entry, but the mark of a dropped one. */
+    public static boolean isDropMark(Journal.Stream entry) {
         return Streams.lastPart(entry).equals(DROPPED);
     }
 

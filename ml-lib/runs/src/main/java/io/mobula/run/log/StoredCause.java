@@ -1,5 +1,7 @@
 package io.mobula.run.log;
 
+import io.mobula.api.error.ObjectLostException;
+import io.mobula.api.spi.RunStorage;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -42,5 +44,15 @@ public record StoredCause(String kind, String source, List<String> files, Map<St
 
     public static StoredCause load(Value saved, Values values) {
         return values.load(saved) instanceof byte[] bytes ? read(new RecordReader(bytes)) : NONE;
+    }
+
+    /** The details of the cause of a run; none if it has lost the files of a large cause. */
+    public static Map<String, String> detailsOf(RunCommand.Start start, RunStorage storage) {
+        try {
+            return load(start.cause(), new Values(storage, ClassLoader.getPlatformClassLoader()))
+                    .details();
+        } catch (ObjectLostException lost) {
+            return Map.of();
+        }
     }
 }

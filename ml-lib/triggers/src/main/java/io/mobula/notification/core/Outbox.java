@@ -32,7 +32,7 @@ public record Outbox(long first, long next, long dropped, long refilledMillis, O
     private static final long MAX_ASKED_PAUSE_MILLIS = 3_600_000;
 
     /** No pause and no attempt is this long. A due time that is further away shows that the clock was set back. */
-    private static final long LONGEST_WAIT_MILLIS = MAX_ASKED_PAUSE_MILLIS + 60_000;
+    public static final long LONGEST_WAIT_MILLIS = MAX_ASKED_PAUSE_MILLIS + 60_000;
 
     /**
      * The message with the oldest events. Its content is fixed before its first attempt.
@@ -104,9 +104,13 @@ public record Outbox(long first, long next, long dropped, long refilledMillis, O
     /** @param askedMillis the pause that the receiver has asked for */
     public Outbox pause(long nowMillis, long askedMillis) {
         Sending failed = sending.orElseThrow();
-        long pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(failed.attempts() - 1, 20));
-        return with(failed.with(
-                failed.attempts(), nowMillis + Math.clamp(askedMillis, pauseMillis, MAX_ASKED_PAUSE_MILLIS), false));
+        return with(failed.with(failed.attempts(), nowMillis + pauseMillis(failed.attempts(), askedMillis), false));
+    }
+
+    /** The pause after this many failed attempts. */
+    public static long pauseMillis(int attempts, long askedMillis) {
+        long ownMillis = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(attempts - 1, 20));
+        return Math.clamp(askedMillis, ownMillis, MAX_ASKED_PAUSE_MILLIS);
     }
 
     /** Ends the pause after a failed attempt, if there is one. */

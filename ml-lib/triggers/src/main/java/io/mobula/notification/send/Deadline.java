@@ -32,6 +32,11 @@ final class Deadline implements AutoCloseable {
         }
     }
 
+    /** Leaves the connection open. */
+    void cancel() {
+        expired.cancel(false);
+    }
+
     /** Closes the connection now. */
     @Override
     public void close() {

@@ -12,8 +12,12 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLException;
 
 /** Makes one attempt to send a message. */
@@ -74,6 +78,39 @@ public final class Sender {
             Thread.currentThread().interrupt();
             receipt = Receipt.failed("The attempt was interrupted");
         }
+        return masked(receipt, secrets);
+    }
+
+    /**
+     * Posts JSON documents to a webhook in their order, and gives the receipt of each. The first that fails ends the list.
+     *
+     * @param tokenSecret the name of the secret with a bearer token
+     */
+    public static List<Receipt> post(
+            Target webhook, Optional<String> tokenSecret, List<byte[]> bodies, RunClient client) {
+        var secrets = new ChannelSecrets(client.storage().secrets());
+        var receipts = new ArrayList<Receipt>();
+        var ended = new CompletableFuture<List<Receipt>>();
+        // The look-up of a host name would block the carrier of a virtual thread.
+        Thread.ofPlatform().daemon().name("mobula-notification").start(() -> {
+            try {
+                Map<String, String> headers = tokenSecret
+                        .map(name -> Map.of(
+                                "Authorization", "Bearer " + secrets.read(name).strip()))
+                        .orElse(Map.of());
+                new HttpPost(webhook)
+                        .sendAll(url((Target.Webhook) webhook.receiver(), secrets), headers, bodies, receipts::add);
+            } catch (IOException | InterruptedException | RuntimeException failure) {
+                receipts.add(Receipt.failed(explain(failure)));
+            } catch (Error failure) {
+                ended.completeExceptionally(failure);
+            }
+            ended.complete(receipts);
+        });
+        return ended.join().stream().map(receipt -> masked(receipt, secrets)).toList();
+    }
+
+    private static Receipt masked(Receipt receipt, ChannelSecrets secrets) {
         String detail = secrets.mask().apply(receipt.detail()).strip().replaceAll("\\s+", " ");
         return new Receipt(
                 receipt.kind(), Words.shorten(PrintableText.of(detail), MOST_DETAIL_CHARS), receipt.retryAfter());

@@ -1,6 +1,5 @@
 package io.mobula.trigger.exec;
 
-import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.spi.Journal;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Wake;
@@ -8,7 +7,6 @@ import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StoredCause;
-import io.mobula.run.log.Values;
 import io.mobula.run.view.Words;
 import io.mobula.trigger.Firing;
 import io.mobula.trigger.log.PendingCause;
@@ -74,7 +72,8 @@ final class EndedRuns implements CauseFinder {
     private void handle(StoredTrigger trigger, RunFeed.Event end) {
         RunSummary summary = end.run();
         Optional<RunCommand.Start> start = feed.start(summary.id());
-        Map<String, String> earlier = start.map(this::details).orElse(Map.of());
+        Map<String, String> earlier = start.map(found -> StoredCause.detailsOf(found, client.storage()))
+                .orElse(Map.of());
         int chain = 1 + Integer.parseInt(earlier.getOrDefault("chain", "0"));
         String state = Words.of(summary.state());
         var cause = new StoredCause(
@@ -95,15 +94,5 @@ final class EndedRuns implements CauseFinder {
         var offer = new Starter.Offer(trigger, pending, trigger.state().at(end.transaction()));
         if (isCycle) starter.record(offer, Firing.Outcome.SKIPPED, "");
         else starter.offer(offer);
-    }
-
-    /** The details of the cause of a run. */
-    private Map<String, String> details(RunCommand.Start start) {
-        try {
-            var values = new Values(client.storage(), ClassLoader.getPlatformClassLoader());
-            return StoredCause.load(start.cause(), values).details();
-        } catch (ObjectLostException lost) {
-            return Map.of(); // only large causes have files, and those of times and of ended runs are small
-        }
     }
 }

@@ -1,0 +1,81 @@
+package io.mobula.notification.lineage.exec;
+
+import io.mobula.run.asset.AssetStore;
+import io.mobula.run.asset.StoredVersion;
+import java.net.URL;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes versions of assets as OpenLineage's datasets. It reads the record of each version once. */
+final class DatasetJson {
+    private static final Pattern URL = Pattern.compile("(([a-z][a-z0-9+.-]*)://[^/]+)/(.+)");
+
+    private final String namespace;
+    private final AssetStore assets;
+    private final Map<List<String>, Map<String, String>> known = new HashMap<>();
+
+    DatasetJson(String namespace, AssetStore assets) {
+        this.namespace = namespace;
+        this.assets = assets;
+    }
+
+    void addInput(ArrayNode inputs, String asset, String version) {
+        var _ = add(inputs, asset, version);
+    }
+
+    void addOutput(ArrayNode outputs, String asset, String version, Optional<String> partition) {
+        ObjectNode dataset = add(outputs, asset, version);
+        String rows = metadata(asset, version).getOrDefault("rows", "");
+        if (rows.matches("\\d{1,18}"))
+            Facets.STATISTICS.addTo(dataset, "outputFacets").put("rowCount", Long.parseLong(rows));
+    }
+
+    private ObjectNode add(ArrayNode datasets, String asset, String version) {
+        ObjectNode dataset = datasets.addObject().put("namespace", namespace).put("name", asset);
+        if (version.isEmpty()) return dataset;
+        Facets.VERSION.addTo(dataset).put("datasetVersion", version);
+        Map<String, String> facts = metadata(asset, version);
+        Optional.ofNullable(facts.get("location")).ifPresent(location -> addLocation(dataset, location, facts));
+        Optional.ofNullable(facts.get("columns")).ifPresent(columns -> addSchema(dataset, columns));
+        return dataset;
+    }
+
+    /** A symlink has the name that other tools give to the same place, so a server joins their lineage. */
+    private static void addLocation(ObjectNode dataset, String location, Map<String, String> facts) {
+        Matcher url = URL.matcher(location);
+        boolean isUrl = url.matches();
+        ObjectNode link = Facets.SYMLINKS.addTo(dataset).putArray("identifiers").addObject();
+        link.put("namespace", isUrl ? url.group(1) : "file").put("name", isUrl ? url.group(3) : location);
+        link.put("type", "LOCATION");
+        ObjectNode storage = Facets.STORAGE.addTo(dataset).put("storageLayer", isUrl ? url.group(2) : "file");
+        Optional.ofNullable(facts.get("format")).ifPresent(format -> storage.put("fileFormat", format));
+    }
+
+    /** @param columns a line for each column, with a tab before its type. Users may have another text under that key */
+    private static void addSchema(ObjectNode dataset, String columns) {
+        List<String[]> parts = columns.lines().map(line -> line.split("\t", 2)).toList();
+        if (parts.isEmpty() || parts.stream().anyMatch(column -> column.length < 2)) return;
+        ArrayNode fields = Facets.SCHEMA.addTo(dataset).putArray("fields");
+        for (String[] column : parts) fields.addObject().put("name", column[0]).put("type", column[1]);
+    }
+
+    /** Empty if the version is no longer kept. */
+    private Map<String, String> metadata(String asset, String version) {
+        Predicate<StoredVersion> isWanted = made -> made.version().equals(version);
+        return known.computeIfAbsent(
+                List.of(asset, version),
+                _ -> assets.current(asset)
+                        .filter(isWanted)
+                        .or(() ->
+                                assets.versions(asset).stream().filter(isWanted).findFirst())
+                        .map(made -> made.report().metadata())
+                        .orElse(Map.of()));
+    }
+}
