@@ -36,7 +36,7 @@
       <!-- Release 1.29 has telemetry on Linux too. If you upgrade, set ORT_DISABLE_TELEMETRY=1 for the program and the nodes. -->
       <groupId>com.microsoft.onnxruntime</groupId>
       <artifactId>onnxruntime</artifactId>
-      <version>1.26.0</version>
+      <version>${version.onnxruntime}</version>
     </dependency>
     <dependency>
       <groupId>ai.djl.huggingface</groupId>

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param each the resources that one replica reserves until it ends
  * @param maxOngoing the number of calls that a replica runs at the same time
  * @param drainTimeout the longest time that a replica gets for its open requests when it must end
+ * @param model the version of the model among its files, such as {@code delays@7}
  */
 record Blueprints(
         String deployment,
@@ -28,7 +29,12 @@ record Blueprints(
         int maxOngoing,
         SentFiles files,
         Map<String, String> environment,
-        Optional<Duration> drainTimeout) {
+        Optional<Duration> drainTimeout, Optional<String> model) {
+/** Reads the deployments of earlier releases, which have no model. */
+Blueprints(String deployment, Blueprint factory, List<RouteSpec> routes, Resources each, int maxOngoing, SentFiles files, Map<String, String> environment, Optional<Duration> drainTimeout) {
+this(deployment, factory, routes, each, maxOngoing, files, environment, drainTimeout, Optional.empty());
+}
+
     /** Reads the deployments of earlier releases, which have no limit for drains. */
     Blueprints(
             String deployment,
@@ -59,11 +65,10 @@ record Blueprints(
                 each,
                 maxOngoing,
                 files,
-                environment,
-                drainTimeout);
-    }
+                environment, drainTimeout, model);
+}
 
-    /** The refs that the factory and the routes captured. */
+/** The refs that the factory and the routes captured. */
     List<ObjectRef<?>> refs() {
         return Stream.concat(Stream.of(factory), routes.stream().map(RouteSpec::body))
                 .flatMap(Blueprint::refs)

@@ -193,7 +193,11 @@ final class DeploymentManager {
         return versions.models(fleet);
     }
 
-    boolean isEmpty() {
+    Map<Long, String> modelVersions(String name) {
+return versions.modelVersions(name);
+}
+
+boolean isEmpty() {
         return fleet.deployments().isEmpty();
     }
 

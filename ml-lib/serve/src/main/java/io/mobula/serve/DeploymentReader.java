@@ -26,7 +26,8 @@ final class DeploymentReader {
     DeploymentReader(Class<?> type, Path folder) {
         this.type = type;
         options.put("class", (d, _) -> d);
-        eachField("post", this::post);
+        options.put("model", (d, value) -> d.model(value.text()));
+eachField("post", this::post);
         eachField("post-batched", this::postBatched);
         eachField("post-stream", this::postStream);
         options.put("inference", this::inference);

@@ -68,6 +68,12 @@ public final class ServeCommand implements CommandProvider {
         }
 
         @Override
+public Map<Long, String> models(String name) {
+Mobula mobula = terminal.mobula();
+return mobula.withNamespace(Serve.NAMESPACE).find(Controller.class, Controller.NAME).map(controller -> new ModelPins(mobula, controller).kept(name)).orElse(Map.of());
+}
+
+@Override
         public List<URI> listeners() {
             return Listener.uris(terminal.mobula());
         }

@@ -31,8 +31,10 @@ public final class ServeException extends CodedException {
         /** A canary or shadow lacks a route of the version that serves. Add the route, or deploy it as a plain update. */
         ROUTE_MISSING,
         /** The cluster's deployments still run on another release of Mobula. Remove them, then deploy again. */
-        OTHER_RELEASE
-    }
+        OTHER_RELEASE,
+/** The version of a model is blocked, or no ready server can open its files. */
+MODEL_NOT_SERVABLE
+}
 
     private final Code code;
 

@@ -169,7 +169,11 @@ final class Serving implements Serve {
         return Deployment.of(name, type).on(this);
     }
 
-    /** Applies {@link FunctionCheck} to a factory or a route. */
+    ModelPins pins() {
+return new ModelPins(mobula, controller);
+}
+
+/** Applies {@link FunctionCheck} to a factory or a route. */
     void check(Serializable function) {
         FunctionCheck.check(mobula, function);
     }
@@ -231,7 +235,7 @@ final class Serving implements Serve {
         try {
             return namespace
                     .actor()
-                    .name("starter " + deployment + " " + UUID.randomUUID())
+                    .name(ModelPins.starterName(deployment, blueprints.model()))
                     .maxRestarts(-1)
                     .detached()
                     .start(() -> new Starter(session, room, made));
@@ -308,7 +312,7 @@ final class Serving implements Serve {
 
     @Override
     public void rollback(String name) {
-        reach(new VersionChanges(controller).rollBack(name));
+        reach(pins().around(name, Optional.empty(), () -> new VersionChanges(controller).rollBack(name)));
     }
 
     @Override
@@ -316,7 +320,10 @@ final class Serving implements Serve {
         synchronized (lock) {
             deployed.values().removeIf(name::equals);
         }
-        if (RetriedCalls.get(() -> controller.call(c -> c.remove(name)))) awaitGone(name);
+        ModelPins pins = pins();
+Collection<String> models = pins.kept(name).values();
+if (RetriedCalls.get(() -> controller.call(c -> c.remove(name)))) awaitGone(name);
+pins.release(name, models);
     }
 
     /** Waits for a removal that is in progress, and for the runs of the deployment's finished rollouts. */

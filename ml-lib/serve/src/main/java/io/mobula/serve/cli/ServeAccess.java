@@ -17,7 +17,10 @@ public interface ServeAccess {
     /** Empty also if the controller is of another release. */
     Optional<RolloutDetails> rollout(String name);
 
-    List<URI> listeners();
+    /** The model of each kept version of a deployment that has one, such as {@code delays@7}. */
+Map<Long, String> models(String name);
+
+List<URI> listeners();
 
     /** A warning to print after a listener that some programs cannot reach; otherwise empty. */
     String remark(URI listener, List<Cluster.Node> nodes);

@@ -128,7 +128,7 @@ public final class LocalFiles {
     }
 
     /** Deletes the lock file last, so that an interrupted deletion is finished later. After Ctrl-C, the shutdown task and the last replica both call this method. */
-    private static synchronized void delete(Path folder) {
+    public static synchronized void delete(Path folder) {
         if (Files.notExists(folder)) return;
         try (Stream<Path> all = Files.walk(folder)) {
             Path lock = folder.resolve(LOCK);

@@ -1,0 +1,122 @@
+package io.mobula.onnx;
+
+import io.mobula.onnx.OnnxSession.Port;
+
+/** Answers rows and inference requests with an ONNX model. Rows of equal shapes share a run, if the model allows it. */
+final class OnnxModel implements OpenModel<List<Tensor>> {
+    private final OnnxSession session;
+    private final Optional<FeatureEncoder> encoder;
+
+    /** Whether the first dimension of all inputs counts rows. JSON then leaves it out. */
+    private final boolean hasRows;
+
+    private final boolean takesBatches;
+
+    OnnxModel(OnnxSession session, Optional<FeatureEncoder> encoder) {
+        this.session = session;
+        this.encoder = encoder;
+        this.hasRows = !session.inputs.isEmpty()
+                && Math.abs(firstSize(session.inputs.getFirst())) == 1
+                && session.inputs.stream().allMatch(this::countsRows);
+        this.takesBatches = hasRows
+                && firstSize(session.inputs.getFirst()) == TensorSpec.ANY
+                && session.outputs.stream().allMatch(this::countsRows);
+        encoder.ifPresent(this::check);
+    }
+
+    /** 0 for a single value. */
+    private static long firstSize(Port port) {
+        return port.spec().shape().stream().findFirst().orElse(0L);
+    }
+
+    private boolean countsRows(Port port) {
+        Port first = session.inputs.getFirst();
+        return firstSize(port) == firstSize(first) && port.firstDimension().equals(first.firstDimension());
+    }
+
+    private void check(FeatureEncoder saved) {
+        List<TensorSpec> inputs = session.inputs.stream().map(Port::spec).toList();
+        long features = saved.features().size();
+        if (!hasRows
+                || inputs.size() != 1
+                || inputs.getFirst().datatype() != Datatype.FP32
+                || !inputs.getFirst().shape().equals(List.of(firstSize(session.inputs.getFirst()), features)))
+            throw new IllegalArgumentException("Its encoder gives one input of type FP32 and shape [rows, " + features
+                    + "], but the model takes " + inputs + ". Add a version with the encoder of its training");
+    }
+
+    @Override
+    public ModelSignature signature() {
+        List<TensorSpec> inputs = encoder.isPresent() ? List.of() : session.inputs.stream().map(Port::spec).toList();
+        return new ModelSignature("1", inputs, session.outputs.stream().map(Port::spec).toList());
+    }
+
+    @Override
+    public List<Tensor> read(Map<String, ?> row) {
+        if (encoder.isPresent()) return List.of(encode(encoder.get(), List.of(row)));
+        var tensors = new ArrayList<Tensor>();
+        for (Port input : session.inputs) {
+            String name = input.spec().name();
+            if (!row.containsKey(name))
+                throw new BadRequest("Input \"" + name + "\" is missing. The model takes "
+                        + session.inputs.stream().map(port -> port.spec().name()).toList());
+            tensors.add(JsonTensors.read(input.spec(), hasRows ? 1 : 0, row.get(name)));
+        }
+        return tensors;
+    }
+
+    private Tensor encode(FeatureEncoder saved, List<?> rows) {
+        try {
+            long[] shape = {rows.size(), saved.features().size()};
+            return Tensor.fp32(session.inputs.getFirst().spec().name(), shape, saved.encodeAll(rows));
+        } catch (EncoderException wrong) {
+            throw new BadRequest(String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    @Override
+    public List<Map<String, Object>> predict(List<List<Tensor>> rows) {
+        var groups = new LinkedHashMap<Object, List<Integer>>();
+        var answers = new ArrayList<Map<String, Object>>();
+        for (int i = 0; i < rows.size(); i++) {
+            Object key = takesBatches ? rows.get(i).stream().map(input -> Arrays.toString(input.shape())).toList() : i;
+            groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(i);
+            answers.add(new LinkedHashMap<>());
+        }
+        for (List<Integer> group : groups.values())
+            run(group.stream().map(rows::get).toList(), group.stream().map(answers::get).toList());
+        return answers;
+    }
+
+    private void run(List<List<Tensor>> rows, List<Map<String, Object>> answers) {
+        OnnxSession.Outputs outputs = session.run(IntStream.range(0, session.inputs.size())
+                .mapToObj(input -> JsonTensors.stack(rows.stream().map(row -> row.get(input)).toList()))
+                .toList());
+        for (Tensor output : outputs.tensors()) {
+            boolean isByRow = hasRows
+                    && session.outputs.stream().anyMatch(port -> port.spec().name().equals(output.name()) && countsRows(port));
+            Object values = JsonTensors.write(output);
+            distribute(output.name(), isByRow ? (List<?>) values : List.of(values), answers);
+        }
+        outputs.maps().forEach((name, maps) -> distribute(name, hasRows ? maps : List.of(maps), answers));
+    }
+
+    private static void distribute(String output, List<?> values, List<Map<String, Object>> answers) {
+        if (values.size() != answers.size())
+            throw new IllegalStateException("Output \"%s\" has %d rows for %d rows of input. Give its first dimension a name of its own in the model"
+                    .formatted(output, values.size(), answers.size()));
+        for (int i = 0; i < values.size(); i++) answers.get(i).put(output, values.get(i));
+    }
+
+    @Override
+    public InferResponse infer(InferRequest request) {
+        List<Tensor> inputs = encoder.map(saved -> List.of(encode(saved, TensorValues.rows(request, saved.columns()))))
+                .orElseGet(() -> session.inputs.stream().map(port -> request.input(port.spec().name())).toList());
+        return new InferResponse(Map.of(), session.run(inputs).tensors());
+    }
+
+    @Override
+    public void close() {
+        session.close();
+    }
+}

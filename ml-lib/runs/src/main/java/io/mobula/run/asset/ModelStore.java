@@ -1,0 +1,89 @@
+package io.mobula.run.asset;
+
+/**
+ * Reads the numbered versions of models, and keeps their aliases and deployments as pins. Methods block.
+ *
+ * <p>Each recorded version of a model also appends to a stream of numbers, without a condition. The number of a version
+ * is the rank of its first record there, so the journal's order decides, and writers never compete.
+ */
+public record ModelStore(Journal journal) {
+    /** The key of the metadata that makes a version one of a model. */
+    public static final String MARK = "mobula.model";
+
+    public static final String ALIAS = "alias:";
+    public static final String DEPLOYMENT = "deployment:";
+
+    /** @param pins those that are at this version */
+    public record Numbered(int number, StoredVersion stored, List<Pin> pins) {
+        /** The rest of the names of the pins that begin with the prefix. */
+        public List<String> pinned(String prefix) {
+            return pins.stream()
+                    .map(Pin::name)
+                    .filter(name -> name.startsWith(prefix))
+                    .map(name -> name.substring(prefix.length()))
+                    .toList();
+        }
+    }
+
+    /** Gives a number to the version, if it is one of a model. */
+    static void add(Transaction change, StoredVersion made) {
+        if (!made.report().metadata().containsKey(MARK)) return;
+        change.append(Streams.MODEL.of(made.asset()), new RecordWriter().text(key(made)).toBytes());
+    }
+
+    /** A prune keeps each snapshot whose id is in the journal, so the stream of numbers has only a digest of it. */
+    private static String key(StoredVersion made) {
+        return StoredVersion.digest(new RecordWriter().text(made.version()));
+    }
+
+    /** The names of all models, sorted. */
+    public List<String> names() {
+        String prefix = Streams.MODEL.of();
+        return journal.listAll(prefix).stream().map(stream -> stream.name().substring(prefix.length())).toList();
+    }
+
+    /** The kept and the pinned versions, each once and with its newest record. The one that was added last comes first. */
+    public List<Numbered> versions(String model) {
+        List<Pin> pins = new AssetPins(journal).list(model, "");
+        var found = new LinkedHashMap<String, StoredVersion>();
+        Stream.concat(
+                        new AssetStore(journal).versions(model).stream(),
+                        pins.stream().map(Pin::version).sorted(Comparator.comparingLong(StoredVersion::recordedMillis).reversed()))
+                .filter(made -> made.report().metadata().containsKey(MARK))
+                .forEach(made -> found.putIfAbsent(made.version(), made));
+        return numbered(model, List.copyOf(found.values()), pins);
+    }
+
+    /** The versions that an alias has had, in the order of these moves. */
+    public List<Numbered> versionsOf(String model, List<Pin> moves) {
+        return numbered(model, moves.stream().map(Pin::version).toList(), List.of());
+    }
+
+    /** The numbers are read last, so they cover all these versions, unless the model was forgotten meanwhile. */
+    private List<Numbered> numbered(String model, List<StoredVersion> versions, List<Pin> pins) {
+        var numbers = new HashMap<String, Integer>();
+        new RunStore(journal)
+                .read(Streams.MODEL.of(model), 0, record -> numbers.putIfAbsent(new RecordReader(record).text(), numbers.size() + 1));
+        var all = new ArrayList<Numbered>();
+        for (StoredVersion made : versions) {
+            Integer number = numbers.get(key(made));
+            if (number == null) continue;
+            all.add(new Numbered(
+                    number,
+                    made,
+                    pins.stream().filter(pin -> pin.version().version().equals(made.version())).toList()));
+        }
+        return all;
+    }
+
+    /** Pins exactly these versions of a model for a deployment. */
+    public void setDeployed(String model, String deployment, Set<Integer> numbers, long nowMillis) {
+        var pins = new AssetPins(journal);
+        String prefix = DEPLOYMENT + deployment + ":";
+        var missing = new HashSet<>(numbers);
+        for (Pin pin : pins.list(model, prefix))
+            if (!missing.remove(Integer.valueOf(pin.name().substring(prefix.length())))) pins.delete(model, pin.name());
+        for (Numbered version : missing.isEmpty() ? List.<Numbered>of() : versions(model))
+            if (missing.contains(version.number())) pins.move(new Pin(prefix + version.number(), version.stored(), nowMillis, ""));
+    }
+}

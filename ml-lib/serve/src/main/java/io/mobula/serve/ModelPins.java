@@ -1,0 +1,66 @@
+package io.mobula.serve;
+
+/**
+ * Pins the versions of models that the controller keeps for a deployment, so that a prune spares them.
+ *
+ * <p>The name of a version's starter says which model it has. So the controller stores nothing more, and one of an earlier
+ * release can serve models too.
+ */
+record ModelPins(Mobula mobula, ActorHandle<Controller> controller) {
+    private static final String MARK = " with model ";
+    private static final Logger LOG = LoggerFactory.getLogger(ModelPins.class);
+
+    static String starterName(String deployment, Optional<String> model) {
+        return "starter " + deployment + " " + UUID.randomUUID() + model.map(reference -> MARK + reference).orElse("");
+    }
+
+    static Optional<String> modelOf(ActorHandle<Starter> starter) {
+        return starter.name().filter(name -> name.contains(MARK)).map(name -> name.substring(name.indexOf(MARK) + MARK.length()));
+    }
+
+    /** The model of each kept version of a deployment, such as {@code delays@7}. None if the controller is too old to tell. */
+    Map<Long, String> kept(String deployment) {
+        try {
+            return new TreeMap<>(RetriedCalls.get(() -> controller.call(c -> c.modelVersions(deployment))));
+        } catch (ServeException failure) {
+            if (failure.code() == ServeException.Code.OTHER_RELEASE) return Map.of();
+            throw failure;
+        }
+    }
+
+    /**
+     * Makes a change to a deployment, and updates its pins.
+     *
+     * @param added the model that the change deploys. It is pinned first, so that a crash leaves a pin too many, and none too few
+     */
+    <T> T around(String deployment, Optional<String> added, Supplier<T> change) {
+        List<String> before = Stream.concat(kept(deployment).values().stream(), added.stream()).toList();
+        if (before.isEmpty()) return change.get();
+        if (added.isPresent()) pin(deployment, before, before);
+        try {
+            return change.get();
+        } finally {
+            try {
+                pin(deployment, before, kept(deployment).values());
+            } catch (MobulaException failure) {
+                LOG.warn("Deployment {} may still pin the versions {}: {}", deployment, before, failure.getMessage());
+            }
+        }
+    }
+
+    /** Removes the pins of a deployment that has had these models. */
+void release(String deployment, Collection<String> models) {
+if (!models.isEmpty()) pin(deployment, models, List.of());
+}
+
+private void pin(String deployment, Collection<String> before, Collection<String> wanted) {
+        var numbers = new TreeMap<String, Set<Integer>>();
+        for (String reference : Stream.concat(before.stream(), wanted.stream()).toList()) {
+            int at = reference.lastIndexOf('@');
+            Set<Integer> ofModel = numbers.computeIfAbsent(reference.substring(0, at), _ -> new TreeSet<>());
+            if (wanted.contains(reference)) ofModel.add(Integer.valueOf(reference.substring(at + 1)));
+        }
+        var store = new ModelStore(RunStorage.of(mobula).journal());
+        numbers.forEach((model, pinned) -> store.setDeployed(model, deployment, pinned, System.currentTimeMillis()));
+    }
+}

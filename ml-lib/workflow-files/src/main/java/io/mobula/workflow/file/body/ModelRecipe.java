@@ -1,0 +1,22 @@
+package io.mobula.workflow.file.body;
+
+/**
+ * Makes a command that writes a version of a model.
+ *
+ * @param folder the part of the command's folder that has the model
+ * @param store the address of the store for its files
+ */
+public record ModelRecipe(CommandRecipe command, String model, String folder, Expression store) implements Recipe {
+    @Override
+    public List<Expression> expressions() {
+        return Stream.concat(command.expressions().stream(), Stream.of(store)).toList();
+    }
+
+    @Override
+    public Task<?> body(Sources sources) {
+        String address = store.text(sources);
+        if (!address.contains("://") && !Path.of(address).isAbsolute())
+            throw new IllegalArgumentException("the store of a model must be an absolute path or a URL, not '" + address + "'");
+        return command.command(sources).model(model, folder, ArtifactStore.at(address)).withSecrets(command.secrets());
+    }
+}

@@ -1,0 +1,71 @@
+package io.mobula.workflow;
+
+/**
+ * One version of a {@linkplain Models model}, as it was when it was read.
+ *
+ * @param number counts from 1
+ * @param deployments those that serve this version, or keep it for a rollback
+ * @param asset the version of the model's asset, with the run that has made it, its inputs and its checks
+ */
+public record ModelVersion(
+        String model,
+        int number,
+        Map<String, Double> metrics,
+        List<String> aliases,
+        List<String> deployments,
+        AssetVersion asset) {
+    private static final String METRIC = "metric.";
+
+    /** Names exactly this version, such as {@code delays@7}. */
+    public String reference() {
+        return model + "@" + number;
+    }
+
+    /** The id of the run that has made it; empty if it was added outside a run. */
+    public Optional<String> run() {
+        return asset.producer().map(AssetVersion.Step::run);
+    }
+
+    /** The first blocking check that it has failed. */
+    public Optional<AssetCheck> blockedBy() {
+        return asset.checks().stream().filter(check -> check.stored().blocks()).findFirst();
+    }
+
+    public FolderSnapshot files() throws IOException {
+        return FolderSnapshot.of(asset).orElseThrow();
+    }
+
+    /** Writes the files into a folder that is empty or does not exist, and returns it. */
+    @CanIgnoreReturnValue
+    public Path copyTo(Path folder) throws IOException {
+        return files().copyTo(folder);
+    }
+
+    /** Marks the version in a report as one of a model. */
+    static AssetReport addTo(AssetReport report, Map<String, ? extends Number> metrics) {
+        AssetReport marked = report.withMetadata(ModelStore.MARK, "true");
+        for (var metric : new TreeMap<>(metrics).entrySet()) {
+            // The text of a float keeps 0.1f from becoming 0.10000000149.
+            double value = metric.getValue() instanceof Float small
+                    ? Double.parseDouble(small.toString())
+                    : metric.getValue().doubleValue();
+            marked = marked.withMetadata(METRIC + AssetTexts.checkName("the name of a metric", metric.getKey()), Double.toString(value));
+        }
+        return marked;
+    }
+
+    static ModelVersion of(ModelStore.Numbered version) {
+        var metrics = new TreeMap<String, Double>();
+        version.stored().report().metadata().forEach((key, value) -> {
+            if (key.startsWith(METRIC) && value.matches("NaN|-?Infinity|-?\\d+(\\.\\d+)?(E-?\\d+)?"))
+                metrics.put(key.substring(METRIC.length()), Double.valueOf(value));
+        });
+        return new ModelVersion(
+                version.stored().asset(),
+                version.number(),
+                Collections.unmodifiableMap(metrics),
+                version.pinned(ModelStore.ALIAS),
+                version.pinned(ModelStore.DEPLOYMENT).stream().map(pin -> pin.substring(0, pin.lastIndexOf(':'))).toList(),
+                AssetVersion.of(version.stored()));
+    }
+}
