@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /** Runs triggers, backfills, notifications and OpenLineage while the node says that this server is in charge. */
 final class DutyHost implements AutoCloseable {
-    private static final List<Duty> ALL =
-            List.of(TriggerWorker.DUTY, BackfillWorker.DUTY, RefreshWorker.DUTY, NotificationWorker.DUTY, LineageWorker.DUTY);
+    private static final List<Duty> ALL = List.of(
+            TriggerWorker.DUTY, BackfillWorker.DUTY, RefreshWorker.DUTY, NotificationWorker.DUTY, LineageWorker.DUTY);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(DutyHost.class);
 

@@ -1,5 +1,21 @@
 package io.mobula.onnx;
 
+import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.infer.Datatype;
+import io.mobula.serve.infer.Tensor;
+import io.mobula.serve.infer.TensorSpec;
+import io.mobula.serve.spi.TensorValues;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** Converts between tensors and the nested lists of JSON. A value that its datatype cannot hold is refused. */
 final class JsonTensors {
     private JsonTensors() {}
@@ -16,9 +32,14 @@ final class JsonTensors {
         flatten(input, value, shape, skipped, elements);
         if (input.datatype() == Datatype.BYTES) {
             for (Object element : elements) if (!(element instanceof String)) throw wrong(input, element);
-            return Tensor.strings(input.name(), shape, elements.stream().map(String.class::cast).toList());
+            return Tensor.strings(
+                    input.name(),
+                    shape,
+                    elements.stream().map(String.class::cast).toList());
         }
-        ByteBuffer bytes = ByteBuffer.allocate(elements.size() * input.datatype().elementBytes()).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer bytes = ByteBuffer.allocate(
+                        elements.size() * input.datatype().elementBytes())
+                .order(ByteOrder.LITTLE_ENDIAN);
         for (Object element : elements) put(bytes, input, element);
         return Tensor.of(input.name(), input.datatype(), shape, bytes.array());
     }
@@ -75,13 +96,17 @@ final class JsonTensors {
     }
 
     private static BadRequest wrong(TensorSpec input, Object value) {
-        String text = value instanceof String ? "a text" : value instanceof List ? "a list" : value instanceof Map ? "an object" : value.toString();
-        return new BadRequest("Input \"" + input.name() + "\" has " + text + " in place of a value of type " + input.datatype());
+        String text = value instanceof String
+                ? "a text"
+                : value instanceof List ? "a list" : value instanceof Map ? "an object" : value.toString();
+        return new BadRequest(
+                "Input \"" + input.name() + "\" has " + text + " in place of a value of type " + input.datatype());
     }
 
     private static BadRequest wrongShape(TensorSpec input, String found, int depth) {
-        return new BadRequest("Input \"%s\" has %s in dimension %d of the shape %s, where -1 is any size above 0 that all lists share"
-                .formatted(input.name(), found, depth, input.shape()));
+        return new BadRequest(
+                "Input \"%s\" has %s in dimension %d of the shape %s, where -1 is any size above 0 that all lists share"
+                        .formatted(input.name(), found, depth, input.shape()));
     }
 
     /** The elements as nested lists; a single value for a tensor without dimensions. */
@@ -102,7 +127,8 @@ final class JsonTensors {
         if (rows.size() == 1) return first;
         long[] shape = first.shape();
         shape[0] *= rows.size();
-        ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(rows.stream().mapToLong(Tensor::sizeBytes).sum()));
+        ByteBuffer all = ByteBuffer.allocate(
+                Math.toIntExact(rows.stream().mapToLong(Tensor::sizeBytes).sum()));
         rows.forEach(row -> all.put(row.buffer()));
         return Tensor.of(first.name(), first.datatype(), shape, all.array());
     }

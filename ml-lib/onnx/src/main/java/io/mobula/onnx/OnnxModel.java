@@ -1,6 +1,24 @@
 package io.mobula.onnx;
 
 import io.mobula.onnx.OnnxSession.Port;
+import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.infer.Datatype;
+import io.mobula.serve.infer.InferRequest;
+import io.mobula.serve.infer.InferResponse;
+import io.mobula.serve.infer.ModelSignature;
+import io.mobula.serve.infer.Tensor;
+import io.mobula.serve.infer.TensorSpec;
+import io.mobula.serve.spi.OpenModel;
+import io.mobula.serve.spi.TensorValues;
+import io.mobula.train.feature.EncoderException;
+import io.mobula.train.feature.FeatureEncoder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Answers rows and inference requests with an ONNX model. Rows of equal shapes share a run, if the model allows it. */
 final class OnnxModel implements OpenModel<List<Tensor>> {
@@ -47,8 +65,11 @@ final class OnnxModel implements OpenModel<List<Tensor>> {
 
     @Override
     public ModelSignature signature() {
-        List<TensorSpec> inputs = encoder.isPresent() ? List.of() : session.inputs.stream().map(Port::spec).toList();
-        return new ModelSignature("1", inputs, session.outputs.stream().map(Port::spec).toList());
+        List<TensorSpec> inputs = encoder.isPresent()
+                ? List.of()
+                : session.inputs.stream().map(Port::spec).toList();
+        return new ModelSignature(
+                "1", inputs, session.outputs.stream().map(Port::spec).toList());
     }
 
     @Override
@@ -59,7 +80,9 @@ final class OnnxModel implements OpenModel<List<Tensor>> {
             String name = input.spec().name();
             if (!row.containsKey(name))
                 throw new BadRequest("Input \"" + name + "\" is missing. The model takes "
-                        + session.inputs.stream().map(port -> port.spec().name()).toList());
+                        + session.inputs.stream()
+                                .map(port -> port.spec().name())
+                                .toList());
             tensors.add(JsonTensors.read(input.spec(), hasRows ? 1 : 0, row.get(name)));
         }
         return tensors;
@@ -79,22 +102,30 @@ final class OnnxModel implements OpenModel<List<Tensor>> {
         var groups = new LinkedHashMap<Object, List<Integer>>();
         var answers = new ArrayList<Map<String, Object>>();
         for (int i = 0; i < rows.size(); i++) {
-            Object key = takesBatches ? rows.get(i).stream().map(input -> Arrays.toString(input.shape())).toList() : i;
+            Object key = takesBatches
+                    ? rows.get(i).stream()
+                            .map(input -> Arrays.toString(input.shape()))
+                            .toList()
+                    : i;
             groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(i);
             answers.add(new LinkedHashMap<>());
         }
         for (List<Integer> group : groups.values())
-            run(group.stream().map(rows::get).toList(), group.stream().map(answers::get).toList());
+            run(
+                    group.stream().map(rows::get).toList(),
+                    group.stream().map(answers::get).toList());
         return answers;
     }
 
     private void run(List<List<Tensor>> rows, List<Map<String, Object>> answers) {
         OnnxSession.Outputs outputs = session.run(IntStream.range(0, session.inputs.size())
-                .mapToObj(input -> JsonTensors.stack(rows.stream().map(row -> row.get(input)).toList()))
+                .mapToObj(input -> JsonTensors.stack(
+                        rows.stream().map(row -> row.get(input)).toList()))
                 .toList());
         for (Tensor output : outputs.tensors()) {
             boolean isByRow = hasRows
-                    && session.outputs.stream().anyMatch(port -> port.spec().name().equals(output.name()) && countsRows(port));
+                    && session.outputs.stream()
+                            .anyMatch(port -> port.spec().name().equals(output.name()) && countsRows(port));
             Object values = JsonTensors.write(output);
             distribute(output.name(), isByRow ? (List<?>) values : List.of(values), answers);
         }
@@ -103,15 +134,18 @@ final class OnnxModel implements OpenModel<List<Tensor>> {
 
     private static void distribute(String output, List<?> values, List<Map<String, Object>> answers) {
         if (values.size() != answers.size())
-            throw new IllegalStateException("Output \"%s\" has %d rows for %d rows of input. Give its first dimension a name of its own in the model"
-                    .formatted(output, values.size(), answers.size()));
+            throw new IllegalStateException(
+                    "Output \"%s\" has %d rows for %d rows of input. Give its first dimension a name of its own in the model"
+                            .formatted(output, values.size(), answers.size()));
         for (int i = 0; i < values.size(); i++) answers.get(i).put(output, values.get(i));
     }
 
     @Override
     public InferResponse infer(InferRequest request) {
         List<Tensor> inputs = encoder.map(saved -> List.of(encode(saved, TensorValues.rows(request, saved.columns()))))
-                .orElseGet(() -> session.inputs.stream().map(port -> request.input(port.spec().name())).toList());
+                .orElseGet(() -> session.inputs.stream()
+                        .map(port -> request.input(port.spec().name()))
+                        .toList());
         return new InferResponse(Map.of(), session.run(inputs).tensors());
     }
 

@@ -11,7 +11,22 @@ import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import ai.onnxruntime.SequenceInfo;
 import ai.onnxruntime.TensorInfo;
+import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.infer.Datatype;
+import io.mobula.serve.infer.Tensor;
+import io.mobula.serve.infer.TensorSpec;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.stream.Stream;
 
 /** A model in ONNX Runtime, which takes and gives the tensors of serving. Thread safety: any thread. */
 final class OnnxSession implements AutoCloseable {
@@ -52,12 +67,14 @@ final class OnnxSession implements AutoCloseable {
             options.addConfigEntry("session.intra_op.allow_spinning", "0");
             session = environment.createSession(file.toString(), options);
         } catch (OrtException failure) {
-            throw new IOException("ONNX Runtime cannot read " + file.getFileName() + ": " + failure.getMessage(), failure);
+            throw new IOException(
+                    "ONNX Runtime cannot read " + file.getFileName() + ": " + failure.getMessage(), failure);
         }
         try {
             for (NodeInfo input : session.getInputInfo().values()) inputs.add(port(input));
             for (NodeInfo output : session.getOutputInfo().values())
-                if (!(output.getInfo() instanceof SequenceInfo sequence && sequence.sequenceOfMaps)) outputs.add(port(output));
+                if (!(output.getInfo() instanceof SequenceInfo sequence && sequence.sequenceOfMaps))
+                    outputs.add(port(output));
         } catch (OrtException | IOException failure) {
             close();
             throw new IOException(failure.getMessage(), failure);
@@ -69,7 +86,8 @@ final class OnnxSession implements AutoCloseable {
         if (!(node.getInfo() instanceof TensorInfo tensor)
                 || !TYPES.containsKey(tensor.type)
                 || tensor.onnxType.name().matches(".*UINT(16|32|64)"))
-            throw new IOException("The ready server does not support the type of " + node + ". Serve the model with a class of your own");
+            throw new IOException("The ready server does not support the type of " + node
+                    + ". Serve the model with a class of your own");
         return new Port(
                 TensorSpec.of(node.getName(), datatype(tensor), tensor.getShape()),
                 tensor.type,
@@ -85,7 +103,10 @@ final class OnnxSession implements AutoCloseable {
         var given = new LinkedHashMap<String, OnnxTensor>();
         closing.readLock().lock();
         try {
-            for (int i = 0; i < inputs.size(); i++) given.put(tensors.get(i).name(), toOnnx(tensors.get(i), inputs.get(i).type()));
+            for (int i = 0; i < inputs.size(); i++)
+                given.put(
+                        tensors.get(i).name(),
+                        toOnnx(tensors.get(i), inputs.get(i).type()));
             try (OrtSession.Result result = session.run(given)) {
                 return read(result);
             }
@@ -127,14 +148,18 @@ final class OnnxSession implements AutoCloseable {
 
     private static Tensor fromOnnx(String name, OnnxTensor tensor) throws OrtException {
         TensorInfo info = tensor.getInfo();
-        if (info.type == OnnxJavaType.STRING) return Tensor.strings(name, info.getShape(), strings(tensor.getValue()).toList());
+        if (info.type == OnnxJavaType.STRING)
+            return Tensor.strings(
+                    name, info.getShape(), strings(tensor.getValue()).toList());
         var bytes = new byte[Math.toIntExact(info.getNumElements() * info.type.size)];
         if (bytes.length > 0) tensor.getByteBuffer().get(bytes);
         return Tensor.of(name, datatype(info), info.getShape(), bytes);
     }
 
     private static Stream<String> strings(Object nested) {
-        return nested instanceof Object[] parts ? Stream.of(parts).flatMap(OnnxSession::strings) : Stream.of((String) nested);
+        return nested instanceof Object[] parts
+                ? Stream.of(parts).flatMap(OnnxSession::strings)
+                : Stream.of((String) nested);
     }
 
     @Override

@@ -29,11 +29,20 @@ record Blueprints(
         int maxOngoing,
         SentFiles files,
         Map<String, String> environment,
-        Optional<Duration> drainTimeout, Optional<String> model) {
-/** Reads the deployments of earlier releases, which have no model. */
-Blueprints(String deployment, Blueprint factory, List<RouteSpec> routes, Resources each, int maxOngoing, SentFiles files, Map<String, String> environment, Optional<Duration> drainTimeout) {
-this(deployment, factory, routes, each, maxOngoing, files, environment, drainTimeout, Optional.empty());
-}
+        Optional<Duration> drainTimeout,
+        Optional<String> model) {
+    /** Reads the deployments of earlier releases, which have no model. */
+    Blueprints(
+            String deployment,
+            Blueprint factory,
+            List<RouteSpec> routes,
+            Resources each,
+            int maxOngoing,
+            SentFiles files,
+            Map<String, String> environment,
+            Optional<Duration> drainTimeout) {
+        this(deployment, factory, routes, each, maxOngoing, files, environment, drainTimeout, Optional.empty());
+    }
 
     /** Reads the deployments of earlier releases, which have no limit for drains. */
     Blueprints(
@@ -65,10 +74,12 @@ this(deployment, factory, routes, each, maxOngoing, files, environment, drainTim
                 each,
                 maxOngoing,
                 files,
-                environment, drainTimeout, model);
-}
+                environment,
+                drainTimeout,
+                model);
+    }
 
-/** The refs that the factory and the routes captured. */
+    /** The refs that the factory and the routes captured. */
     List<ObjectRef<?>> refs() {
         return Stream.concat(Stream.of(factory), routes.stream().map(RouteSpec::body))
                 .flatMap(Blueprint::refs)

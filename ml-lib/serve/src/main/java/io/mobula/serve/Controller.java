@@ -164,11 +164,11 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
     }
 
     /** The model of each kept version of a deployment that has one, by the number that users see. */
-Map<Long, String> modelVersions(String name) throws Exception {
-return inLoop(() -> manager.modelVersions(name));
-}
+    Map<Long, String> modelVersions(String name) throws Exception {
+        return inLoop(() -> manager.modelVersions(name));
+    }
 
-ServeStatus status() throws Exception {
+    ServeStatus status() throws Exception {
         return inLoop(manager::status);
     }
 

@@ -1,5 +1,17 @@
 package io.mobula.serve;
 
+import io.mobula.api.Mobula;
+import io.mobula.serve.infer.ModelSignature;
+import io.mobula.serve.replica.LocalFiles;
+import io.mobula.workflow.AssetCheck;
+import io.mobula.workflow.ModelVersion;
+import io.mobula.workflow.Models;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /** The version of a model that a deploy has chosen, with a temporary copy of its files. */
 record DeployedModel(ModelVersion version, Path temporary) implements AutoCloseable {
     /** The name under which replicas find the files. */
@@ -10,7 +22,10 @@ record DeployedModel(ModelVersion version, Path temporary) implements AutoClosea
         ModelVersion version = Models.on(mobula).get(reference);
         Optional<AssetCheck> check = version.blockedBy();
         if (check.isPresent())
-            throw refusal(version, "It has failed the check '" + check.get().name() + "'. Deploy a version that has passed", null);
+            throw refusal(
+                    version,
+                    "It has failed the check '" + check.get().name() + "'. Deploy a version that has passed",
+                    null);
         try {
             var model = new DeployedModel(version, Files.createTempDirectory("mobula-model-"));
             try {
@@ -40,7 +55,9 @@ record DeployedModel(ModelVersion version, Path temporary) implements AutoClosea
 
     private static ServeException refusal(ModelVersion version, String why, @Nullable Throwable cause) {
         return new ServeException(
-                ServeException.Code.MODEL_NOT_SERVABLE, "Model " + version.reference() + " cannot be deployed. " + why, cause);
+                ServeException.Code.MODEL_NOT_SERVABLE,
+                "Model " + version.reference() + " cannot be deployed. " + why,
+                cause);
     }
 
     @Override

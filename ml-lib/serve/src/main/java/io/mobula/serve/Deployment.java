@@ -160,19 +160,19 @@ public final class Deployment<A> {
     }
 
     /**
- * Sends the files of a version of a {@linkplain io.mobula.workflow.Models model} to the replicas. The factory finds their folder with {@code ReplicaContext.current().file("model")}.
- *
- * <p>{@link #deploy} resolves the reference once, and stores the files with the deployment. So neither a moved alias nor a restart changes the version that serves.
- *
- * <p>Failure: {@code deploy} throws {@code WorkflowException} if there is no such version, and {@link ServeException} if it is blocked.
- *
- * @param reference such as {@code delays@champion} or {@code delays@7}
- */
-public Deployment<A> model(String reference) {
-return with(o -> o.model = Optional.of(reference));
-}
+     * Sends the files of a version of a {@linkplain io.mobula.workflow.Models model} to the replicas. The factory finds their folder with {@code ReplicaContext.current().file("model")}.
+     *
+     * <p>{@link #deploy} resolves the reference once, and stores the files with the deployment. So neither a moved alias nor a restart changes the version that serves.
+     *
+     * <p>Failure: {@code deploy} throws {@code WorkflowException} if there is no such version, and {@link ServeException} if it is blocked.
+     *
+     * @param reference such as {@code delays@champion} or {@code delays@7}
+     */
+    public Deployment<A> model(String reference) {
+        return with(o -> o.model = Optional.of(reference));
+    }
 
-/**
+    /**
      * Sets an environment variable of the replicas. The value is stored as plain text; see {@link #environmentSecret}.
      *
      * <p>On a cluster, each replica of a deployment with variables runs in a JVM of its own, with a new working folder. So {@code System.getenv}, native libraries and child processes see the variable. On an embedded node, for names that begin with {@code MOBULA_}, and if the variables contain a NUL character or exceed 32 KiB together, only {@link ReplicaContext#environment} shows it, and {@link #deploy} warns of that.
@@ -349,35 +349,39 @@ return with(o -> o.model = Optional.of(reference));
      */
     public Handle<A> deploy(ActorFactory<? extends A> factory) {
         Serving serving = Objects.requireNonNull(consistent().cluster);
-if (options.model.isEmpty()) return serving.pins().around(name, Optional.empty(), () -> start(serving, factory));
-try (var model = DeployedModel.fetch(serving.pins().mobula(), options.model.get())) {
-Optional<String> chosen = Optional.of(model.version().reference());
-Deployment<A> whole = withReadyRoutes(model).file(model.folder()).with(o -> o.model = chosen).consistent();
-return serving.pins().around(name, chosen, () -> whole.start(serving, factory));
-}
-}
+        if (options.model.isEmpty())
+            return serving.pins().around(name, Optional.empty(), () -> start(serving, factory));
+        try (var model = DeployedModel.fetch(serving.pins().mobula(), options.model.get())) {
+            Optional<String> chosen = Optional.of(model.version().reference());
+            Deployment<A> whole = withReadyRoutes(model)
+                    .file(model.folder())
+                    .with(o -> o.model = chosen)
+                    .consistent();
+            return serving.pins().around(name, chosen, () -> whole.start(serving, factory));
+        }
+    }
 
-/** Like {@link #deploy(ActorFactory)}, with the constructor without parameters as the factory. */
-public Handle<A> deploy() {
-return deployWith(NamedMethod.constructorOf(type));
-}
+    /** Like {@link #deploy(ActorFactory)}, with the constructor without parameters as the factory. */
+    public Handle<A> deploy() {
+        return deployWith(NamedMethod.constructorOf(type));
+    }
 
-@SuppressWarnings("unchecked") // the constructor is that of the deployed class
-private Handle<A> deployWith(NamedMethod constructor) {
-return (Handle<A>) ((Deployment<Object>) this).deploy(constructor::create);
-}
+    @SuppressWarnings("unchecked") // the constructor is that of the deployed class
+    private Handle<A> deployWith(NamedMethod constructor) {
+        return (Handle<A>) ((Deployment<Object>) this).deploy(constructor::create);
+    }
 
-/** Adds the routes of a {@link ModelServer}. Stored deployments refer to its two methods by their names. */
-private Deployment<A> withReadyRoutes(DeployedModel model) {
-if (type != ModelServer.class) return this;
-Route<ModelServer, List<?>, List<Object>> rows = ModelServer::answer;
-Route<ModelServer, InferRequest, InferResponse> tensors = ModelServer::infer;
-return with(new Draft.Batched(checked("/" + name), Map.class, rows))
-.with(new Draft.Inference(RouteSpec.Inference.PATH, model.signature(), tensors));
-}
+    /** Adds the routes of a {@link ModelServer}. Stored deployments refer to its two methods by their names. */
+    private Deployment<A> withReadyRoutes(DeployedModel model) {
+        if (type != ModelServer.class) return this;
+        Route<ModelServer, List<?>, List<Object>> rows = ModelServer::answer;
+        Route<ModelServer, InferRequest, InferResponse> tensors = ModelServer::infer;
+        return with(new Draft.Batched(checked("/" + name), Map.class, rows))
+                .with(new Draft.Inference(RouteSpec.Inference.PATH, model.signature(), tensors));
+    }
 
-private Handle<A> start(Serving serving, ActorFactory<? extends A> factory) {
-serving.check(factory);
+    private Handle<A> start(Serving serving, ActorFactory<? extends A> factory) {
+        serving.check(factory);
         for (Draft route : routes) serving.check(route.body());
         var paths = new ArrayList<Facts.Path>();
         var specs = new ArrayList<RouteSpec>();
@@ -413,15 +417,17 @@ serving.check(factory);
                     options.maxOngoing,
                     serving.read(name, options.files),
                     options.environment,
-                    options.drainTimeout, options.model);
+                    options.drainTimeout,
+                    options.model);
             return serving.deploy(facts, blueprints, progress);
         }
     }
 
     /** Returns this deployment, or throws {@code IllegalArgumentException} if its options contradict each other. */
     Deployment<A> consistent() {
-if (type == ModelServer.class && options.model.isEmpty())
-throw new IllegalArgumentException("Deployment " + name + " has no model. Name one, such as delays@champion");
+        if (type == ModelServer.class && options.model.isEmpty())
+            throw new IllegalArgumentException(
+                    "Deployment " + name + " has no model. Name one, such as delays@champion");
         if (options.maxQueued < options.batchMax && routes.stream().anyMatch(r -> r instanceof Draft.Batched)) {
             throw new IllegalArgumentException("Deployment " + name + ": maxQueued is " + options.maxQueued
                     + ", which is less than the batch size of " + options.batchMax

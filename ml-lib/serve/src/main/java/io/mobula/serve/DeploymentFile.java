@@ -39,7 +39,10 @@ final class DeploymentFile implements Closeable {
         root.allow(List.of("class-path", "listen", "deployments"));
         listen = root.find("listen").map(DeploymentFile::address);
         classes = new URLClassLoader(
-                root.find("class-path").map(paths -> ClassPath.of(paths, folder).toArray(URL[]::new)).orElse(new URL[0]), Serve.class.getClassLoader());
+                root.find("class-path")
+                        .map(paths -> ClassPath.of(paths, folder).toArray(URL[]::new))
+                        .orElse(new URL[0]),
+                Serve.class.getClassLoader());
         try {
             for (YamlNode.Field field : root.get("deployments").fields()) entries.add(entry(field, folder));
         } catch (RuntimeException | Error e) {
@@ -56,10 +59,11 @@ final class DeploymentFile implements Closeable {
     }
 
     private Entry entry(YamlNode.Field field, Path folder) {
-        boolean isReady = field.value().find("class").isEmpty() && field.value().find("model").isPresent();
-YamlNode name = field.value().get(isReady ? "model" : "class");
-try {
-Class<?> type = isReady ? ModelServer.class : Class.forName(name.text(), false, classes);
+        boolean isReady = field.value().find("class").isEmpty()
+                && field.value().find("model").isPresent();
+        YamlNode name = field.value().get(isReady ? "model" : "class");
+        try {
+            Class<?> type = isReady ? ModelServer.class : Class.forName(name.text(), false, classes);
             return new Entry(
                     field.key().text(),
                     new DeploymentReader(type, folder).read(field.key(), field.value()),
@@ -103,7 +107,8 @@ Class<?> type = isReady ? ModelServer.class : Class.forName(name.text(), false, 
                 serving.keep(); // not earlier, so that a first deploy that fails leaves no listener behind
                 terminal.recordChange("deploy", entry.name);
                 String model = serving.pins().kept(entry.name).get(version);
-out.println("Deployed " + entry.name + ", version " + version + (model == null ? "" : ", with model " + model) + ".");
+                out.println("Deployed " + entry.name + ", version " + version
+                        + (model == null ? "" : ", with model " + model) + ".");
                 out.flush();
             }
             if (listen.isPresent()) out.println("Listener " + serving.uri());

@@ -194,10 +194,10 @@ final class DeploymentManager {
     }
 
     Map<Long, String> modelVersions(String name) {
-return versions.modelVersions(name);
-}
+        return versions.modelVersions(name);
+    }
 
-boolean isEmpty() {
+    boolean isEmpty() {
         return fleet.deployments().isEmpty();
     }
 

@@ -27,7 +27,7 @@ final class DeploymentReader {
         this.type = type;
         options.put("class", (d, _) -> d);
         options.put("model", (d, value) -> d.model(value.text()));
-eachField("post", this::post);
+        eachField("post", this::post);
         eachField("post-batched", this::postBatched);
         eachField("post-stream", this::postStream);
         options.put("inference", this::inference);

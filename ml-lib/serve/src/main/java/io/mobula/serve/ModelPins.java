@@ -1,7 +1,25 @@
 package io.mobula.serve;
 
+import io.mobula.api.ActorHandle;
+import io.mobula.api.Mobula;
+import io.mobula.api.error.MobulaException;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.asset.ModelStore;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
- * Pins the versions of models that the controller keeps for a deployment, so that a prune spares them.
+ * Pins the versions of models that the controller keeps for a deployment, so that their asset keeps them.
  *
  * <p>The name of a version's starter says which model it has. So the controller stores nothing more, and one of an earlier
  * release can serve models too.
@@ -11,17 +29,21 @@ record ModelPins(Mobula mobula, ActorHandle<Controller> controller) {
     private static final Logger LOG = LoggerFactory.getLogger(ModelPins.class);
 
     static String starterName(String deployment, Optional<String> model) {
-        return "starter " + deployment + " " + UUID.randomUUID() + model.map(reference -> MARK + reference).orElse("");
+        return "starter " + deployment + " " + UUID.randomUUID()
+                + model.map(reference -> MARK + reference).orElse("");
     }
 
     static Optional<String> modelOf(ActorHandle<Starter> starter) {
-        return starter.name().filter(name -> name.contains(MARK)).map(name -> name.substring(name.indexOf(MARK) + MARK.length()));
+        return starter.name()
+                .filter(name -> name.contains(MARK))
+                .map(name -> name.substring(name.indexOf(MARK) + MARK.length()));
     }
 
     /** The model of each kept version of a deployment, such as {@code delays@7}. None if the controller is too old to tell. */
     Map<Long, String> kept(String deployment) {
         try {
-            return new TreeMap<>(RetriedCalls.get(() -> controller.call(c -> c.modelVersions(deployment))));
+            Map<Long, String> models = RetriedCalls.get(() -> controller.call(c -> c.modelVersions(deployment)));
+            return new TreeMap<>(models);
         } catch (ServeException failure) {
             if (failure.code() == ServeException.Code.OTHER_RELEASE) return Map.of();
             throw failure;
@@ -34,7 +56,8 @@ record ModelPins(Mobula mobula, ActorHandle<Controller> controller) {
      * @param added the model that the change deploys. It is pinned first, so that a crash leaves a pin too many, and none too few
      */
     <T> T around(String deployment, Optional<String> added, Supplier<T> change) {
-        List<String> before = Stream.concat(kept(deployment).values().stream(), added.stream()).toList();
+        List<String> before = Stream.concat(kept(deployment).values().stream(), added.stream())
+                .toList();
         if (before.isEmpty()) return change.get();
         if (added.isPresent()) pin(deployment, before, before);
         try {
@@ -49,11 +72,11 @@ record ModelPins(Mobula mobula, ActorHandle<Controller> controller) {
     }
 
     /** Removes the pins of a deployment that has had these models. */
-void release(String deployment, Collection<String> models) {
-if (!models.isEmpty()) pin(deployment, models, List.of());
-}
+    void release(String deployment, Collection<String> models) {
+        if (!models.isEmpty()) pin(deployment, models, List.of());
+    }
 
-private void pin(String deployment, Collection<String> before, Collection<String> wanted) {
+    private void pin(String deployment, Collection<String> before, Collection<String> wanted) {
         var numbers = new TreeMap<String, Set<Integer>>();
         for (String reference : Stream.concat(before.stream(), wanted.stream()).toList()) {
             int at = reference.lastIndexOf('@');

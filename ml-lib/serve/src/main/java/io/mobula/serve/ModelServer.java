@@ -1,5 +1,24 @@
 package io.mobula.serve;
 
+import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.infer.InferRequest;
+import io.mobula.serve.infer.InferResponse;
+import io.mobula.serve.infer.ModelSignature;
+import io.mobula.serve.spi.ModelFormat;
+import io.mobula.serve.spi.OpenModel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.stream.IntStream;
+
 /**
  * Serves a version of a model without code of your own. {@link Serve#model} deploys it. It answers {@code POST /NAME} in
  * batches, with one row in each request, and the Open Inference Protocol.
@@ -18,7 +37,8 @@ public final class ModelServer implements AutoCloseable {
 
     ModelServer(Path folder) throws IOException {
         var formats = new LinkedHashMap<Class<?>, ModelFormat>();
-        for (ClassLoader loader : Arrays.asList(Thread.currentThread().getContextClassLoader(), ModelServer.class.getClassLoader()))
+        for (ClassLoader loader :
+                Arrays.asList(Thread.currentThread().getContextClassLoader(), ModelServer.class.getClassLoader()))
             for (ModelFormat format : ServiceLoader.load(ModelFormat.class, loader))
                 if (format.isIn(folder)) formats.putIfAbsent(format.getClass(), format);
         if (formats.size() > 1) throw new IOException("It has models of several formats. Add a version with only one");
@@ -62,8 +82,12 @@ public final class ModelServer implements AutoCloseable {
                 refused.put(i, new Batches.Failure(wrong));
             }
         }
-        Iterator<?> results = good.isEmpty() ? Collections.emptyIterator() : model.predict(good).iterator();
-        return IntStream.range(0, rows.size()).mapToObj(i -> refused.containsKey(i) ? refused.get(i) : results.next()).toList();
+        Iterator<?> results = good.isEmpty()
+                ? Collections.emptyIterator()
+                : model.predict(good).iterator();
+        return IntStream.range(0, rows.size())
+                .mapToObj(i -> refused.containsKey(i) ? refused.get(i) : results.next())
+                .toList();
     }
 
     @Override

@@ -32,8 +32,8 @@ final class Options implements Cloneable {
     List<Path> files = List.of();
     Map<String, String> environment = Map.of();
 
-/** A reference such as {@code delays@champion}; during a deploy, that of the chosen version. */
-Optional<String> model = Optional.empty();
+    /** A reference such as {@code delays@champion}; during a deploy, that of the chosen version. */
+    Optional<String> model = Optional.empty();
 
     Options with(Consumer<Options> change) {
         try {

@@ -73,15 +73,16 @@ public interface Serve extends AutoCloseable {
     <A> Deployment<A> deployment(String name, Class<A> type);
 
     /**
- * Begins a deployment that serves a version of a {@linkplain io.mobula.workflow.Models model} with a {@link ModelServer}, under the name of the model. Set its options, and then call {@link Deployment#deploy()}.
- *
- * @param reference such as {@code delays@champion}; see {@link Deployment#model}
- */
-default Deployment<ModelServer> model(String reference) {
-return deployment(reference.replaceFirst("@[^@]*$", ""), ModelServer.class).model(reference);
-}
+     * Begins a deployment that serves a version of a {@linkplain io.mobula.workflow.Models model} with a {@link ModelServer}, under the name of the model. Set its options, and then call {@link Deployment#deploy()}.
+     *
+     * @param reference such as {@code delays@champion}; see {@link Deployment#model}
+     */
+    default Deployment<ModelServer> model(String reference) {
+        return deployment(reference.replaceFirst("@[^@]*$", ""), ModelServer.class)
+                .model(reference);
+    }
 
-/**
+    /**
      * Returns a handle on an existing deployment, of this or another program.
      *
      * <p>Failure: {@link ServeException} if no deployment has this name; {@code IllegalArgumentException} if it was deployed with another class.

@@ -1,6 +1,7 @@
 package io.mobula.serve;
 
 import io.mobula.api.Cluster;
+import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.run.cli.Actions;
 import io.mobula.serve.cli.ServeAccess;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -68,12 +70,15 @@ public final class ServeCommand implements CommandProvider {
         }
 
         @Override
-public Map<Long, String> models(String name) {
-Mobula mobula = terminal.mobula();
-return mobula.withNamespace(Serve.NAMESPACE).find(Controller.class, Controller.NAME).map(controller -> new ModelPins(mobula, controller).kept(name)).orElse(Map.of());
-}
+        public Map<Long, String> models(String name) {
+            Mobula mobula = terminal.mobula();
+            return mobula.withNamespace(Serve.NAMESPACE)
+                    .find(Controller.class, Controller.NAME)
+                    .map(controller -> new ModelPins(mobula, controller).kept(name))
+                    .orElse(Map.of());
+        }
 
-@Override
+        @Override
         public List<URI> listeners() {
             return Listener.uris(terminal.mobula());
         }

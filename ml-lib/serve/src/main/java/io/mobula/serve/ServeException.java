@@ -32,9 +32,9 @@ public final class ServeException extends CodedException {
         ROUTE_MISSING,
         /** The cluster's deployments still run on another release of Mobula. Remove them, then deploy again. */
         OTHER_RELEASE,
-/** The version of a model is blocked, or no ready server can open its files. */
-MODEL_NOT_SERVABLE
-}
+        /** The version of a model is blocked, or no ready server can open its files. */
+        MODEL_NOT_SERVABLE
+    }
 
     private final Code code;
 

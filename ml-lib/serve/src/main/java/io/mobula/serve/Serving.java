@@ -21,6 +21,7 @@ import java.io.Serializable;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -170,10 +171,10 @@ final class Serving implements Serve {
     }
 
     ModelPins pins() {
-return new ModelPins(mobula, controller);
-}
+        return new ModelPins(mobula, controller);
+    }
 
-/** Applies {@link FunctionCheck} to a factory or a route. */
+    /** Applies {@link FunctionCheck} to a factory or a route. */
     void check(Serializable function) {
         FunctionCheck.check(mobula, function);
     }
@@ -321,9 +322,9 @@ return new ModelPins(mobula, controller);
             deployed.values().removeIf(name::equals);
         }
         ModelPins pins = pins();
-Collection<String> models = pins.kept(name).values();
-if (RetriedCalls.get(() -> controller.call(c -> c.remove(name)))) awaitGone(name);
-pins.release(name, models);
+        Collection<String> models = pins.kept(name).values();
+        if (RetriedCalls.get(() -> controller.call(c -> c.remove(name)))) awaitGone(name);
+        pins.release(name, models);
     }
 
     /** Waits for a removal that is in progress, and for the runs of the deployment's finished rollouts. */

@@ -145,14 +145,14 @@ final class Versions {
     }
 
     Map<Long, String> modelVersions(String deployment) {
-var models = new LinkedHashMap<Long, String>();
-for (Version version : byNumber.values())
-if (version.facts().name().equals(deployment))
-ModelPins.modelOf(version.starter()).ifPresent(model -> models.put(version.ordinal(), model));
-return models;
-}
+        var models = new LinkedHashMap<Long, String>();
+        for (Version version : byNumber.values())
+            if (version.facts().name().equals(deployment))
+                ModelPins.modelOf(version.starter()).ifPresent(model -> models.put(version.ordinal(), model));
+        return models;
+    }
 
-/** A stream may be endless, so a removal waits for streams only as long as for other requests. */
+    /** A stream may be endless, so a removal waits for streams only as long as for other requests. */
     Optional<Duration> streamLimit(FleetState fleet, String replica) {
         if (fleet.holding(replica).filter(DeploymentState::removing).isEmpty()) return Optional.empty();
         return fleet.replica(replica)

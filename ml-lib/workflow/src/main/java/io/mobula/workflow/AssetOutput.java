@@ -4,6 +4,7 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.host.ArtifactTracker;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,20 @@ public final class AssetOutput {
         ArtifactTracker.find().ifPresent(snapshot::noteSaved);
         report.accept(snapshot::addTo);
         return this;
+    }
+
+    /**
+     * Makes a snapshot the version, like {@link #folder}, and a numbered version of the {@linkplain Models model} with the
+     * name of this asset.
+     *
+     * @param metrics up to 40 numbers that describe it, such as {@code auc}
+     */
+    @CanIgnoreReturnValue
+    public AssetOutput model(FolderSnapshot files, Map<String, ? extends Number> metrics) {
+        if (files.fileCount() == 0)
+            throw new IllegalArgumentException("A model needs at least one file, but its folder is empty");
+        report.accept(before -> ModelVersion.addTo(before, metrics));
+        return folder(files);
     }
 
     /** Adds the text of a value, such as a row count. It is cut after 500 characters. */

@@ -40,6 +40,7 @@ final class BodyValues {
         @Nullable Object[] captured = body.captured();
         return captured.length == 1
                 && (captured[0] instanceof Command
+                        || captured[0] instanceof ModelCommand
                         || captured[0] instanceof HttpCall
                         || captured[0] instanceof LoadedBody);
     }

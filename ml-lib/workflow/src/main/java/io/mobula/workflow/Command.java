@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import io.mobula.api.Secret;
 import io.mobula.api.Task;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.log.StepPaths;
 import io.mobula.workflow.internal.MapWithContents;
 import io.mobula.workflow.io.CommandRun;
@@ -193,7 +194,22 @@ public record Command(
         return new WithSecrets(this, new TreeMap<>(variables));
     }
 
+    /**
+     * This command as the maker of a {@linkplain Models model}. The step must produce the asset of that name. The numbers in
+     * a file {@code metrics.json} among the model's files become its metrics.
+     *
+     * @param folder the folder with the model's files, which the program creates within its own
+     */
+    public ModelCommand model(String name, String folder, ArtifactStore store) {
+        checkInFolder(folder);
+        return new ModelCommand(this, Map.of(), AssetTexts.checkAsset(name), folder, store);
+    }
+
     record WithSecrets(Command command, Map<String, String> secrets) implements Task<Result> {
+        Result call(CommandRun.FolderReader afterSuccess) throws IOException, InterruptedException {
+            return CommandRun.run(command, command.files, secrets, afterSuccess);
+        }
+
         @Override
         public Result call() throws IOException, InterruptedException {
             return CommandRun.run(command, command.files, secrets);

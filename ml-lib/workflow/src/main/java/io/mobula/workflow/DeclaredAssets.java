@@ -118,6 +118,7 @@ record DeclaredAssets(
         var code = new RecordWriter().number(CodeHash.of(body));
         for (Object captured : body.captured()) {
             Object call = captured instanceof Command.WithSecrets secret ? secret.command() : captured;
+            if (call instanceof ModelCommand model) call = model.command();
             if (call instanceof LoadedBody loaded) code.text(new ValueText(WiredOut::node).of(loaded.recipe()));
             if (call instanceof Command command)
                 code.list(command.words(), RecordWriter::text)

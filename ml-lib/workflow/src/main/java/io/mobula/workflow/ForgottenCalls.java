@@ -22,6 +22,7 @@ final class ForgottenCalls {
         if (result instanceof Command
                 || result instanceof HttpCall
                 || result instanceof Command.WithSecrets
+                || result instanceof ModelCommand
                 || result instanceof HttpCall.WithSecrets
                 || result instanceof HttpCall.Upload
                 || result instanceof ActorStep)

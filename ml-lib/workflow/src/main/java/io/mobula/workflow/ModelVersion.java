@@ -1,5 +1,17 @@
 package io.mobula.workflow;
 
+import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.run.asset.AssetReport;
+import io.mobula.run.asset.AssetTexts;
+import io.mobula.run.asset.ModelStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
 /**
  * One version of a {@linkplain Models model}, as it was when it was read.
  *
@@ -49,7 +61,8 @@ public record ModelVersion(
             double value = metric.getValue() instanceof Float small
                     ? Double.parseDouble(small.toString())
                     : metric.getValue().doubleValue();
-            marked = marked.withMetadata(METRIC + AssetTexts.checkName("the name of a metric", metric.getKey()), Double.toString(value));
+            marked = marked.withMetadata(
+                    METRIC + AssetTexts.checkName("the name of a metric", metric.getKey()), Double.toString(value));
         }
         return marked;
     }
@@ -65,7 +78,9 @@ public record ModelVersion(
                 version.number(),
                 Collections.unmodifiableMap(metrics),
                 version.pinned(ModelStore.ALIAS),
-                version.pinned(ModelStore.DEPLOYMENT).stream().map(pin -> pin.substring(0, pin.lastIndexOf(':'))).toList(),
+                version.pinned(ModelStore.DEPLOYMENT).stream()
+                        .map(pin -> pin.substring(0, pin.lastIndexOf(':')))
+                        .toList(),
                 AssetVersion.of(version.stored()));
     }
 }

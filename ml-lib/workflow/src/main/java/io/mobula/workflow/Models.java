@@ -1,5 +1,20 @@
 package io.mobula.workflow;
 
+import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.run.RunClient;
+import io.mobula.run.asset.AssetPins;
+import io.mobula.run.asset.AssetTexts;
+import io.mobula.run.asset.ModelStore;
+import io.mobula.run.asset.Pin;
+import io.mobula.run.asset.StoredVersion;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
 /**
  * The models of a cluster or, in an embedded program, of the user's Mobula folder. A model is an {@link Asset} whose
  * versions are numbered folders with metrics. An alias, such as {@code champion}, names one of them.
@@ -54,7 +69,9 @@ public final class Models {
 
     /** The versions that the asset keeps, and those with an alias or a deployment. The one added last comes first. */
     public List<ModelVersion> versions(String model) {
-        return store.versions(AssetTexts.checkAsset(model)).stream().map(ModelVersion::of).toList();
+        return store.versions(AssetTexts.checkAsset(model)).stream()
+                .map(ModelVersion::of)
+                .toList();
     }
 
     /** @param reference {@code NAME@ALIAS}, {@code NAME@NUMBER}, or for the version added last {@code NAME@latest} or {@code NAME} */
@@ -87,8 +104,9 @@ public final class Models {
         Pin next = pin(model, alias, number);
         while (true) {
             AssetPins.Found found = pins.find(model, next.name());
-            if (!found.pin().map(pin -> pin.version().version()).equals(seen.map(version -> version.asset().version())))
-                return false;
+            if (!found.pin()
+                    .map(pin -> pin.version().version())
+                    .equals(seen.map(version -> version.asset().version()))) return false;
             if (pins.move(next, found.revision())) return true;
         }
     }
@@ -105,19 +123,27 @@ public final class Models {
         List<ModelStore.Numbered> versions = store.versionsOf(model, moves);
         if (versions.size() != moves.size()) return List.of(); // the model is being forgotten
         return IntStream.range(0, moves.size())
-                .mapToObj(i -> new AliasMove(versions.get(i).number(), Instant.ofEpochMilli(moves.get(i).movedMillis())))
+                .mapToObj(i -> new AliasMove(
+                        versions.get(i).number(),
+                        Instant.ofEpochMilli(moves.get(i).movedMillis())))
                 .toList();
     }
 
     private Pin pin(String model, String alias, int number) {
         String name = pinName(alias);
         String selector = Integer.toString(number);
-        StoredVersion version = select(model, selector).orElseThrow(() -> unknown(model, selector)).stored();
+        StoredVersion version = select(model, selector)
+                .orElseThrow(() -> unknown(model, selector))
+                .stored();
         if (version.blockingCheck().isPresent())
             throw new WorkflowException(
                     WorkflowException.Code.ASSET_CHECK_FAILED,
                     "Version %d of model '%s' cannot get the alias %s: it has failed %s. Choose a version that has passed"
-                            .formatted(number, model, alias, version.blockingCheck().get().describe()));
+                            .formatted(
+                                    number,
+                                    model,
+                                    alias,
+                                    version.blockingCheck().get().describe()));
         return new Pin(name, version, client.now(), "");
     }
 
@@ -139,8 +165,9 @@ public final class Models {
 
     private static String pinName(String alias) {
         if (alias.matches("[A-Za-z][A-Za-z0-9._-]{0,63}") && !alias.equals(LATEST)) return ModelStore.ALIAS + alias;
-        throw new IllegalArgumentException("'" + PrintableText.of(alias)
-                + "' cannot be an alias: use a letter and then up to 63 letters, digits, '.', '_' and '-', but not 'latest'");
+        throw new IllegalArgumentException(
+                "'" + PrintableText.of(alias)
+                        + "' cannot be an alias: use a letter and then up to 63 letters, digits, '.', '_' and '-', but not 'latest'");
     }
 
     private WorkflowException unknown(String model, String selector) {

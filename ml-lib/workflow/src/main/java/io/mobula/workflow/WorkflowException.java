@@ -49,7 +49,9 @@ public final class WorkflowException extends CodedException {
         /** No version of this asset is recorded. */
         ASSET_UNKNOWN,
         /** No refresh has this id. */
-        REFRESH_UNKNOWN
+        REFRESH_UNKNOWN,
+        /** There is no such model, or it has no version with this number or alias. */
+        MODEL_UNKNOWN
     }
 
     private final Code code;

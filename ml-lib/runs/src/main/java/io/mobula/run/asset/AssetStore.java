@@ -37,6 +37,7 @@ public record AssetStore(Journal journal) {
         String stream = AssetAddress.stream(made.address());
         byte[] record = made.toBytes();
         change.setHeader(stream, record).append(stream, record);
+        ModelStore.add(change, made);
         // The same version may have been checked before, and its new results must count.
         for (CheckResult check : made.report().checks())
             change.delete(checkPrefix(made.address(), made.version()) + check.name());
@@ -120,7 +121,7 @@ public record AssetStore(Journal journal) {
                 || journal.find(Streams.PARTITION_SET.of(asset)).isPresent();
         // The asset goes first, so that a crash cannot leave a version without its failed check.
         List<String> streams = Stream.concat(
-                        Stream.of(Streams.ASSET.of(asset), Streams.PARTITION_SET.of(asset)),
+                        Stream.of(Streams.ASSET.of(asset), Streams.MODEL.of(asset), Streams.PARTITION_SET.of(asset)),
                         Stream.of(
                                         Streams.PARTITION.of(partitions),
                                         Streams.PARTITION_CHECK.of(partitions),

@@ -1,5 +1,20 @@
 package io.mobula.run.asset;
 
+import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.Transaction;
+import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.RunStore;
+import io.mobula.run.log.Streams;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
 /**
  * Reads the numbered versions of models, and keeps their aliases and deployments as pins. Methods block.
  *
@@ -28,7 +43,9 @@ public record ModelStore(Journal journal) {
     /** Gives a number to the version, if it is one of a model. */
     static void add(Transaction change, StoredVersion made) {
         if (!made.report().metadata().containsKey(MARK)) return;
-        change.append(Streams.MODEL.of(made.asset()), new RecordWriter().text(key(made)).toBytes());
+        change.append(
+                Streams.MODEL.of(made.asset()),
+                new RecordWriter().text(key(made)).toBytes());
     }
 
     /** A prune keeps each snapshot whose id is in the journal, so the stream of numbers has only a digest of it. */
@@ -39,7 +56,9 @@ public record ModelStore(Journal journal) {
     /** The names of all models, sorted. */
     public List<String> names() {
         String prefix = Streams.MODEL.of();
-        return journal.listAll(prefix).stream().map(stream -> stream.name().substring(prefix.length())).toList();
+        return journal.listAll(prefix).stream()
+                .map(stream -> stream.name().substring(prefix.length()))
+                .toList();
     }
 
     /** The kept and the pinned versions, each once and with its newest record. The one that was added last comes first. */
@@ -48,7 +67,10 @@ public record ModelStore(Journal journal) {
         var found = new LinkedHashMap<String, StoredVersion>();
         Stream.concat(
                         new AssetStore(journal).versions(model).stream(),
-                        pins.stream().map(Pin::version).sorted(Comparator.comparingLong(StoredVersion::recordedMillis).reversed()))
+                        pins.stream()
+                                .map(Pin::version)
+                                .sorted(Comparator.comparingLong(StoredVersion::recordedMillis)
+                                        .reversed()))
                 .filter(made -> made.report().metadata().containsKey(MARK))
                 .forEach(made -> found.putIfAbsent(made.version(), made));
         return numbered(model, List.copyOf(found.values()), pins);
@@ -63,7 +85,10 @@ public record ModelStore(Journal journal) {
     private List<Numbered> numbered(String model, List<StoredVersion> versions, List<Pin> pins) {
         var numbers = new HashMap<String, Integer>();
         new RunStore(journal)
-                .read(Streams.MODEL.of(model), 0, record -> numbers.putIfAbsent(new RecordReader(record).text(), numbers.size() + 1));
+                .read(
+                        Streams.MODEL.of(model),
+                        0,
+                        record -> numbers.putIfAbsent(new RecordReader(record).text(), numbers.size() + 1));
         var all = new ArrayList<Numbered>();
         for (StoredVersion made : versions) {
             Integer number = numbers.get(key(made));
@@ -71,7 +96,9 @@ public record ModelStore(Journal journal) {
             all.add(new Numbered(
                     number,
                     made,
-                    pins.stream().filter(pin -> pin.version().version().equals(made.version())).toList()));
+                    pins.stream()
+                            .filter(pin -> pin.version().version().equals(made.version()))
+                            .toList()));
         }
         return all;
     }
@@ -84,6 +111,7 @@ public record ModelStore(Journal journal) {
         for (Pin pin : pins.list(model, prefix))
             if (!missing.remove(Integer.valueOf(pin.name().substring(prefix.length())))) pins.delete(model, pin.name());
         for (Numbered version : missing.isEmpty() ? List.<Numbered>of() : versions(model))
-            if (missing.contains(version.number())) pins.move(new Pin(prefix + version.number(), version.stored(), nowMillis, ""));
+            if (missing.contains(version.number()))
+                pins.move(new Pin(prefix + version.number(), version.stored(), nowMillis, ""));
     }
 }

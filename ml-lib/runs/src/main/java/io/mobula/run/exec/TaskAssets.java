@@ -1,9 +1,9 @@
 package io.mobula.run.exec;
 
-import io.mobula.run.partition.InputMapping;
-import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepKind;
+import io.mobula.run.partition.InputMapping;
+import io.mobula.run.partition.PartitionSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -49,6 +49,8 @@ public enum Streams {
     REFRESH("refresh/"),
     /** For each step and partition that a refresh is making: the id of the run. */
     REFRESH_CLAIM("refresh-claim/"),
+    /** For each model: a record for each recorded version, from which the numbers of the versions follow. */
+    MODEL("model/"),
     /** For each cache key: the times as the header, and the value as the only record. */
     CACHE("cache/"),
     /** For each registered workflow: its {@link Registration} as the header and first record, its fingerprint, and last its code. */

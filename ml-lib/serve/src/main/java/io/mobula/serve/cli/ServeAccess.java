@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,9 +19,9 @@ public interface ServeAccess {
     Optional<RolloutDetails> rollout(String name);
 
     /** The model of each kept version of a deployment that has one, such as {@code delays@7}. */
-Map<Long, String> models(String name);
+    Map<Long, String> models(String name);
 
-List<URI> listeners();
+    List<URI> listeners();
 
     /** A warning to print after a listener that some programs cannot reach; otherwise empty. */
     String remark(URI listener, List<Cluster.Node> nodes);

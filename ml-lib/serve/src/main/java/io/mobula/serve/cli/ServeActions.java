@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,7 +36,8 @@ public record ServeActions(Console console, ServeAccess access) {
     private record Report(
             List<URI> listeners,
             List<ServeStatus.DeploymentStatus> deployments,
-            Map<String, RolloutDetails> rollouts, Map<String, Map<Long, String>> models) {}
+            Map<String, RolloutDetails> rollouts,
+            Map<String, Map<Long, String>> models) {}
 
     /** The names of a change: in the audit log, and in the message after it. */
     private record Verb(String operation, String done) {
@@ -54,16 +56,18 @@ public record ServeActions(Console console, ServeAccess access) {
             for (ServeStatus.DeploymentStatus deployment : deployments)
                 access.rollout(deployment.name()).ifPresent(details -> rollouts.put(deployment.name(), details));
             var models = new TreeMap<String, Map<Long, String>>();
-deployments.forEach(deployment -> models.put(deployment.name(), access.models(deployment.name())));
-models.values().removeIf(Map::isEmpty);
-console.printJson(new Report(access.listeners(), deployments, rollouts, models));
+            deployments.forEach(deployment -> models.put(deployment.name(), access.models(deployment.name())));
+            models.values().removeIf(Map::isEmpty);
+            console.printJson(new Report(access.listeners(), deployments, rollouts, models));
             return;
         }
         List<Cluster.Node> nodes = mobula().cluster().nodes();
         for (URI uri : access.listeners()) console.print("Listener " + uri + access.remark(uri, nodes));
-        Function<String, List<String>> remarks =
-                name -> Stream.concat(access.models(name).entrySet().stream().map(model -> "version " + model.getKey() + " has model " + model.getValue()),
-access.rollout(name).map(RolloutText::lines).orElse(List.of()).stream()).toList();
+        Function<String, List<String>> remarks = name -> Stream.concat(
+                        access.models(name).entrySet().stream()
+                                .map(model -> "version " + model.getKey() + " has model " + model.getValue()),
+                        access.rollout(name).map(RolloutText::lines).orElse(List.of()).stream())
+                .toList();
         console.terminal()
                 .out()
                 .print(status.map(there -> access.text(there, remarks)).orElse("Nothing is served on this cluster.\n"));

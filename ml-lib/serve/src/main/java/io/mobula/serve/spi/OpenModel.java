@@ -1,5 +1,11 @@
 package io.mobula.serve.spi;
 
+import io.mobula.serve.infer.InferRequest;
+import io.mobula.serve.infer.InferResponse;
+import io.mobula.serve.infer.ModelSignature;
+import java.util.List;
+import java.util.Map;
+
 /**
  * A model in memory.
  *

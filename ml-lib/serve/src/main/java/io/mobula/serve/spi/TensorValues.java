@@ -1,5 +1,17 @@
 package io.mobula.serve.spi;
 
+import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.infer.InferRequest;
+import io.mobula.serve.infer.Tensor;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
 /** Converts tensors to the values and the rows that JSON would give. */
 public final class TensorValues {
     private TensorValues() {}
@@ -17,8 +29,13 @@ public final class TensorValues {
                 boolean[] values = tensor.booleans();
                 yield IntStream.range(0, values.length).mapToObj(i -> values[i]).toList();
             }
-            case UINT64 -> Arrays.stream(tensor.longs()).mapToObj(Long::toUnsignedString).map(BigInteger::new).toList();
-            case INT8, INT16, INT32, INT64, UINT8, UINT16, UINT32 -> Arrays.stream(tensor.longs()).boxed().toList();
+            case UINT64 ->
+                Arrays.stream(tensor.longs())
+                        .mapToObj(Long::toUnsignedString)
+                        .map(BigInteger::new)
+                        .toList();
+            case INT8, INT16, INT32, INT64, UINT8, UINT16, UINT32 ->
+                Arrays.stream(tensor.longs()).boxed().toList();
         };
     }
 
@@ -28,7 +45,8 @@ public final class TensorValues {
      */
     public static List<Map<String, Object>> rows(InferRequest request, List<String> columns) {
         List<Tensor> inputs = request.inputs();
-        boolean isMatrix = inputs.size() == 1 && !columns.contains(inputs.getFirst().name());
+        boolean isMatrix =
+                inputs.size() == 1 && !columns.contains(inputs.getFirst().name());
         var rows = new ArrayList<Map<String, Object>>();
         if (isMatrix) addColumns(rows, inputs.getFirst(), columns);
         else for (String column : columns) addColumns(rows, request.input(column), List.of(column));
@@ -40,7 +58,12 @@ public final class TensorValues {
         long width = shape.length == 2 ? shape[1] : shape.length == 1 ? 1 : -1;
         if (width != columns.size() || shape[0] == 0 || (!rows.isEmpty() && shape[0] != rows.size()))
             throw new BadRequest("Input \"%s\" has shape %s, but needs [%s, %d] for the columns %s"
-                    .formatted(input.name(), Arrays.toString(shape), rows.isEmpty() ? "rows" : rows.size(), columns.size(), columns));
+                    .formatted(
+                            input.name(),
+                            Arrays.toString(shape),
+                            rows.isEmpty() ? "rows" : rows.size(),
+                            columns.size(),
+                            columns));
         while (rows.size() < shape[0]) rows.add(new HashMap<>());
         Iterator<?> values = of(input).iterator();
         for (Map<String, Object> row : rows) for (String column : columns) row.put(column, values.next());

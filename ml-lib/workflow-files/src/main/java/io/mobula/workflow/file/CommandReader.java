@@ -3,8 +3,11 @@ package io.mobula.workflow.file;
 import static io.mobula.yaml.Mistake.quote;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.mobula.workflow.Asset;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.file.body.CommandRecipe;
+import io.mobula.workflow.file.body.ModelRecipe;
+import io.mobula.workflow.file.body.Recipe;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Expression.Literal;
 import io.mobula.workflow.file.expression.Shape;
@@ -15,12 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads one step with {@code command}, {@code shell} or {@code script}, and refuses values that would become code. */
 final class CommandReader {
-    static final List<String> KEYS = List.of("env", "secrets", "files", "write", "outputs");
+    static final List<String> KEYS = List.of("env", "secrets", "files", "write", "outputs", "model");
 
     static final List<String> SHELL_KEYS =
             Stream.concat(KEYS.stream(), Stream.of("pipefail")).toList();
@@ -67,6 +71,7 @@ final class CommandReader {
         var outputs = new TreeSet<String>();
         problems.eachItem(step, "outputs", node -> outputs.add(inFolder(node)));
         Map<String, String> secrets = values.secrets(step, CommandReader::variable);
+        Optional<Function<CommandRecipe, Recipe>> model = problems.read(step, "model", node -> model(node, options));
         YamlNode main = step.get(verb.key());
         problems.check(() -> {
             if (verb == StepReader.Verb.SHELL) shell(main, problems.read(step, "pipefail", YamlNode::flag));
@@ -76,7 +81,18 @@ final class CommandReader {
         Shape shape = Shape.command(outputs);
         if (problems.count() > before) return new Step(shape, Step.BROKEN.wiring());
         var recipe = new CommandRecipe(List.copyOf(words), environment, written, files, List.copyOf(outputs), secrets);
-        return StepReader.task(options, main, recipe, shape);
+        return StepReader.task(
+                options, main, model.map(with -> with.apply(recipe)).orElse(recipe), shape);
+    }
+
+    private Function<CommandRecipe, Recipe> model(YamlNode node, StepOptions options) {
+        problems.allow(node, List.of("folder", "store"));
+        List<Asset> produced = options.assets().produces();
+        if (produced.size() != 1)
+            throw node.mistake("the step must produce exactly one asset, which is the model. Add \"produces: NAME\"");
+        String folder = inFolder(node.get("folder"));
+        Expression store = text(node.get("store"));
+        return command -> new ModelRecipe(command, produced.getFirst().name(), folder, store);
     }
 
     private Expression text(YamlNode node) {

@@ -183,6 +183,7 @@ definitions:
       files: *program
       write: *program
       outputs: *program
+      model: *program
       pipefail: [shell]
       with: [java]
       input: [workflow]
@@ -206,6 +207,12 @@ definitions:
       files: {$ref: "#/definitions/texts", description: Files beside this one that the program finds in its folder.}
       write: {type: object, description: The contents of further files in the program's folder.}
       outputs: {$ref: "#/definitions/texts", description: Files that the program writes and later steps read.}
+      model:
+        description: Saves a folder that the program writes as a version of the model that the step produces.
+        type: object
+        required: [folder, store]
+        additionalProperties: false
+        properties: {folder: *text, store: *text}
       http:
         description: "A request, or the URL of a GET."
         type: [string, object]

@@ -1,6 +1,27 @@
 package io.mobula.workflow.cli;
 
+import io.mobula.api.spi.PrintableText;
+import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
+import io.mobula.workflow.ArtifactStore;
+import io.mobula.workflow.FolderSnapshot;
+import io.mobula.workflow.ModelVersion;
+import io.mobula.workflow.Models;
+import io.mobula.workflow.io.MetricsFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,19 +41,25 @@ record ModelsActions(Console console) {
         List<Summary> all = models.names().stream()
                 .map(models::versions)
                 .filter(versions -> !versions.isEmpty())
-                .map(versions -> new Summary(versions.getFirst().model(), versions.getFirst().number(), aliases(versions)))
+                .map(versions -> new Summary(
+                        versions.getFirst().model(), versions.getFirst().number(), aliases(versions)))
                 .toList();
         if (json) console.printJson(all);
         else if (all.isEmpty()) console.print("No model has a version yet.");
         else
             console.table(
                     List.of("MODEL", "LATEST", "ALIASES"),
-                    all.stream().map(one -> List.of(one.model(), Integer.toString(one.latest()), pairs(one.aliases()))).toList());
+                    all.stream()
+                            .map(one -> List.of(one.model(), Integer.toString(one.latest()), pairs(one.aliases())))
+                            .toList());
     }
 
     @Command(name = "show", description = "Show the versions of a model, and the history of its aliases.")
     void show(
-            @Parameters(paramLabel = "NAME", description = "The name of the model, or NAME@ALIAS or NAME@NUMBER for one version.") String reference,
+            @Parameters(
+                            paramLabel = "NAME",
+                            description = "The name of the model, or NAME@ALIAS or NAME@NUMBER for one version.")
+                    String reference,
             @Option(names = "--json", description = Actions.JSON) boolean json) {
         Models models = models();
         ModelVersion named = models.get(reference);
@@ -56,9 +83,17 @@ record ModelsActions(Console console) {
     void add(
             @Parameters(paramLabel = "NAME", description = NAME) String name,
             @Parameters(paramLabel = "FOLDER", description = "The folder with the model's files.") String folder,
-            @Parameters(paramLabel = "METRIC=NUMBER", index = "2..*", description = "Metrics, besides those in the folder's metrics.json.")
-                    @Nullable List<String> pairs,
-            @Option(names = "--store", paramLabel = "PLACE", description = "The folder or s3:// URL that keeps the files. Default: that of the latest version.")
+            @Parameters(
+                            paramLabel = "METRIC=NUMBER",
+                            index = "2..*",
+                            description = "Metrics, besides those in the folder's metrics.json.")
+                    @Nullable
+                    List<String> pairs,
+            @Option(
+                            names = "--store",
+                            paramLabel = "PLACE",
+                            description =
+                                    "The folder or s3:// URL that keeps the files. Default: that of the latest version.")
                     Optional<String> store,
             @Option(names = "--json", description = Actions.JSON) boolean json) {
         Models models = models();
@@ -82,17 +117,24 @@ record ModelsActions(Console console) {
             @Parameters(paramLabel = "NAME", description = NAME) String name,
             @Parameters(paramLabel = "ALIAS", description = "The alias, such as champion.") String alias,
             @Parameters(paramLabel = "VERSION", description = "A number, another alias, or latest.") String version,
-            @Option(names = "--from", paramLabel = "NUMBER", description = "Exit with 1 unless the alias has this version now; 0 if it must be new.")
+            @Option(
+                            names = "--from",
+                            paramLabel = "NUMBER",
+                            description = "Exit with 1 unless the alias has this version now; 0 if it must be new.")
                     Optional<String> from) {
         Models models = models();
         int number = models.get(name + "@" + version).number();
         if (from.isEmpty()) {
             models.setAlias(name, alias, number);
         } else {
-            Optional<ModelVersion> seen = from.filter(text -> !text.equals("0")).map(text -> models.get(name + "@" + text));
+            Optional<ModelVersion> seen =
+                    from.filter(text -> !text.equals("0")).map(text -> models.get(name + "@" + text));
             if (!models.compareAndSetAlias(name, alias, seen, number)) {
                 console.warn("Alias " + alias + " is not moved, because it "
-                        + models.find(name + "@" + alias).map(now -> "has version " + now.number()).orElse("does not exist") + ".");
+                        + models.find(name + "@" + alias)
+                                .map(now -> "has version " + now.number())
+                                .orElse("does not exist")
+                        + ".");
                 return 1;
             }
         }
@@ -137,7 +179,8 @@ record ModelsActions(Console console) {
         try {
             metrics.put(pair.substring(0, equals), new BigDecimal(pair.substring(equals + 1)).doubleValue());
         } catch (IndexOutOfBoundsException | NumberFormatException wrong) {
-            throw new IllegalArgumentException("'" + PrintableText.of(pair) + "' is not of the form METRIC=NUMBER", wrong);
+            throw new IllegalArgumentException(
+                    "'" + PrintableText.of(pair) + "' is not of the form METRIC=NUMBER", wrong);
         }
     }
 
@@ -158,7 +201,9 @@ record ModelsActions(Console console) {
     }
 
     private static String pairs(Map<String, ?> values) {
-        return values.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).collect(Collectors.joining(" "));
+        return values.entrySet().stream()
+                .map(one -> one.getKey() + "=" + one.getValue())
+                .collect(Collectors.joining(" "));
     }
 
     private static String time(Instant time) {

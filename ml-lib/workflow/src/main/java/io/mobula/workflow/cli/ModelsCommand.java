@@ -1,5 +1,8 @@
 package io.mobula.workflow.cli;
 
+import io.mobula.run.cli.ActionCommand;
+import io.mobula.run.cli.Actions;
+
 /** The command {@code mobula models}. */
 public final class ModelsCommand extends ActionCommand {
     public ModelsCommand() {

@@ -62,11 +62,23 @@ public final class CommandRun {
      */
     public static Command.Result run(Command command, Map<String, byte[]> files, Map<String, String> secrets)
             throws IOException, InterruptedException {
+        return run(command, files, secrets, _ -> {});
+    }
+
+    /** Reads the folder of a program that has succeeded, before it is deleted. */
+    public interface FolderReader {
+        void read(Path folder) throws IOException;
+    }
+
+    public static Command.Result run(
+            Command command, Map<String, byte[]> files, Map<String, String> secrets, FolderReader afterSuccess)
+            throws IOException, InterruptedException {
         try (var group = ProcessGroup.open()) {
             var run = new CommandRun(command, group);
             run.writeInputs(files);
             try {
                 run.execute(run.builder(secrets));
+                afterSuccess.read(run.folder);
                 return run.result();
             } catch (IOException | InterruptedException failure) {
                 run.keepFiles(failure);

@@ -1,5 +1,15 @@
 package io.mobula.workflow.io;
 
+import io.mobula.api.spi.PrintableText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 /** Reads the metrics that a program has written into the folder of its model. */
 public final class MetricsFile {
     private static final String NAME = "metrics.json";

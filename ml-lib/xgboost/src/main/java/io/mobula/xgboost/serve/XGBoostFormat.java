@@ -1,5 +1,24 @@
 package io.mobula.xgboost.serve;
 
+import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.infer.Datatype;
+import io.mobula.serve.infer.InferRequest;
+import io.mobula.serve.infer.InferResponse;
+import io.mobula.serve.infer.ModelSignature;
+import io.mobula.serve.infer.Tensor;
+import io.mobula.serve.spi.ModelFormat;
+import io.mobula.serve.spi.OpenModel;
+import io.mobula.serve.spi.TensorValues;
+import io.mobula.train.feature.EncoderException;
+import io.mobula.xgboost.Predictor;
+import java.io.IOException;
+import java.nio.FloatBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
 /** Serves a folder that {@link Predictor#load} reads. */
 public final class XGBoostFormat implements ModelFormat {
     private static final String OUTPUT = "prediction";
@@ -42,7 +61,8 @@ public final class XGBoostFormat implements ModelFormat {
         public InferResponse infer(InferRequest request) {
             float[][] rows;
             try {
-                rows = predictor.predictAll(TensorValues.rows(request, predictor.encoder().columns()));
+                rows = predictor.predictAll(
+                        TensorValues.rows(request, predictor.encoder().columns()));
             } catch (EncoderException wrong) {
                 throw new BadRequest(String.valueOf(wrong.getMessage()));
             }

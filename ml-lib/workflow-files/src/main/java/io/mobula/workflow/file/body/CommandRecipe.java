@@ -34,6 +34,11 @@ public record CommandRecipe(
 
     @Override
     public Task<?> body(Sources sources) {
+        Command command = command(sources);
+        return secrets.isEmpty() ? command : command.withSecrets(secrets);
+    }
+
+    Command command(Sources sources) {
         var variables = new TreeMap<String, String>();
         environment.forEach((name, value) -> variables.put(name, argument(value, sources)));
         List<String> texts = words.stream().map(word -> argument(word, sources)).toList();
@@ -44,7 +49,7 @@ public record CommandRecipe(
                     file.getKey(),
                     Data.content(value.evaluate(sources)).orElseGet(() -> Content.of(value.text(sources))));
         }
-        return secrets.isEmpty() ? command : command.withSecrets(secrets);
+        return command;
     }
 
     private static String argument(Expression value, Sources sources) {
