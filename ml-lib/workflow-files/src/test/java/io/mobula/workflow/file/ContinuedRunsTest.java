@@ -193,7 +193,7 @@ class ContinuedRunsTest extends FileTests {
         "--retry a --from b --keep b, either",
         "--keep a, needs --retry",
         "--continue x --from a, keeps its slice",
-        "--from nowhere, cannot begin"
+        "{\"day\":\"monday\"} --from nowhere, cannot begin"
     })
     void wrongArgumentsAreNamed(String line, String expected) {
         assertRefused(expected, () -> run(2, line.split(" ", 0)));
