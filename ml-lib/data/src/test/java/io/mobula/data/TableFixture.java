@@ -10,6 +10,7 @@ import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,6 +54,18 @@ public abstract class TableFixture {
         try (Session session = Session.open(Limits.DEFAULT.memoryBytes())) {
             return session.rows(query);
         }
+    }
+
+    /** Writes the table, and returns what plain DuckDB reads from the files. */
+    protected List<List<@Nullable Object>> writtenRows(DataTable table) {
+        return query(written(table));
+    }
+
+    /** Writes the table, and returns a query for its rows. */
+    protected String written(DataTable table) {
+        String output = path("_" + UUID.randomUUID());
+        table.writeParquet(mobula, output);
+        return "FROM " + Sql.text(output + "/*.parquet");
     }
 
     protected static TableException assertFails(TableException.Code code, Executable action, String... texts) {

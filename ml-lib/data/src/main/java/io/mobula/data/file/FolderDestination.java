@@ -69,9 +69,28 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
         Path complete = Files.createDirectory(Path.of(work, "new"));
         for (Part part : parts) AtomicFile.rename(Path.of(work, part.draft()), complete.resolve(part.name()));
         checkOutput();
-        if (Files.exists(Path.of(folder))) AtomicFile.rename(Path.of(folder), Path.of(work, "old"));
-        AtomicFile.moveDurably(complete, Path.of(folder));
+        replace(Path.of(folder), complete);
         Scratch.tryToDelete(Path.of(work));
+    }
+
+    /**
+     * Replacing takes two renames. Between them, the old output has a visible name outside the hidden folder, so that a
+     * crash does not hide it and {@link #abort} does not delete it. Afterwards it lies beside {@code complete}.
+     */
+    static void replace(Path output, Path complete) throws IOException {
+        if (!Files.exists(output)) {
+            AtomicFile.moveDurably(complete, output);
+            return;
+        }
+        Path old = output.resolveSibling(output.getFileName() + ".replaced-" + UUID.randomUUID());
+        AtomicFile.rename(output, old);
+        try {
+            AtomicFile.moveDurably(complete, output);
+        } catch (IOException e) {
+            if (!Files.exists(output)) AtomicFile.rename(old, output);
+            throw e;
+        }
+        AtomicFile.rename(old, complete.resolveSibling("old"));
     }
 
     @Override
