@@ -29,6 +29,21 @@ record RoutedHandle<A>(String name, ActorHandle<Controller> controller, Mobula m
     private static final BatchGroup CALLS = BatchGroup.single(new CallKind.HandleCall());
     private static final long FIRST_TABLE_SECONDS = 10;
 
+    /** Throws unless a deployment has this name and this class. */
+    static void requireDeployed(ServeStatus status, String name, Class<?> type) {
+        ServeStatus.DeploymentStatus there = status.deployments().stream()
+                .filter(d -> d.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new ServeException(
+                        ServeException.Code.DEPLOYMENT_UNKNOWN,
+                        "No deployment has the name " + name + ". Deploy it first.",
+                        null));
+        if (!there.type().equals(type.getName())) {
+            throw new IllegalArgumentException(
+                    "Deployment " + name + " is of class " + there.type() + ", not of " + type.getName());
+        }
+    }
+
     @Override
     public <R extends @Nullable Object> ObjectRef<R> call(ActorCall<? super A, ? extends R> call) {
         DeploymentClient deployment = deployment();

@@ -294,15 +294,7 @@ final class Serving implements Serve {
 
     @Override
     public <A> Handle<A> handle(String name, Class<A> type) {
-        ServeStatus.DeploymentStatus there = status().deployments().stream()
-                .filter(d -> d.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new ServeException(
-                        Code.DEPLOYMENT_UNKNOWN, "No deployment has the name " + name + ". Deploy it first.", null));
-        if (!there.type().equals(type.getName())) {
-            throw new IllegalArgumentException(
-                    "Deployment " + name + " is of class " + there.type() + ", not of " + type.getName());
-        }
+        RoutedHandle.requireDeployed(status(), name, type);
         return new RoutedHandle<>(name, controller, mobula, Optional.empty());
     }
 

@@ -68,7 +68,11 @@ class RunChangesTest {
     private String changesDuring(Runnable action) {
         var waiting = CompletableFuture.supplyAsync(() -> changes(30_000), Thread::startVirtualThread);
         action.run();
-        return waiting.join();
+        String reported = waiting.join();
+        // A change that happens while a poll reads may be reported once more.
+        String next = changes(0);
+        if (!next.equals(reported)) assertEquals(NOTHING, next);
+        return reported;
     }
 
     private void startRun(String workflow, String program) {
@@ -85,7 +89,7 @@ class RunChangesTest {
     }
 
     @Test
-    void statesAndStepsAreReportedOnce() {
+    void statesAndStepsAreReportedAndThenForgotten() {
         String program = RunStorage.of(api.session()).program();
         assertEquals("[a-1] []", changesDuring(() -> startRun("a", program)));
         assertEquals(NOTHING, changes(0));

@@ -26,7 +26,6 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** OpenLineage as an embedded program and the command use it. {@code -Dtests.lineage.copy=FILE} collects the events. */
+/**
+ * OpenLineage as an embedded program and the command use it. With {@code -Dtests.lineage.schemas=FOLDER}, all events are
+ * also checked against the {@link PublishedSchemas} in that folder.
+ */
 @Timeout(120)
 class OpenLineageTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -95,9 +97,10 @@ class OpenLineageTest {
     @AfterEach
     void close() throws IOException {
         mobula.close();
-        String copy = System.getProperty("tests.lineage.copy");
-        if (copy != null && Files.isRegularFile(file))
-            Files.write(Path.of(copy), Files.readAllBytes(file), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        String schemas = System.getProperty("tests.lineage.schemas");
+        if (schemas == null || !Files.isRegularFile(file)) return;
+        var published = new PublishedSchemas(Path.of(schemas));
+        for (JsonNode event : written()) assertEquals(List.of(), published.violations(event), event::toString);
     }
 
     private List<JsonNode> events() throws IOException {
