@@ -5,6 +5,7 @@ import io.mobula.workflow.Wiring;
 import io.mobula.workflow.file.body.Captured;
 import io.mobula.workflow.file.body.Derivation;
 import io.mobula.workflow.file.expression.Expression;
+import io.mobula.workflow.file.expression.PartitionSources;
 import io.mobula.workflow.file.expression.Sources;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +45,10 @@ record Outs(Wiring w, Optional<Outs> outer, Map<String, Out<?>> own, List<Out<?>
 
     /** All that these expressions read, for a body. */
     Captured capture(List<Expression> expressions) {
-        return Captured.of(List.copyOf(Expression.reads(expressions)), this::get);
+        List<String> results = Expression.reads(expressions).stream()
+                .filter(name -> !PartitionSources.contains(name))
+                .toList();
+        return Captured.of(results, this::get);
     }
 
     /** The value of an expression, without a step. */

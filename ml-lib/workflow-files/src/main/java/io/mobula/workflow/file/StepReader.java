@@ -54,6 +54,11 @@ record StepReader(FileContext file, VisibleNames names) {
             this(Stream.concat(keys.stream(), moreKeys.stream()).toList());
         }
 
+        /** Whether its values are computed within a task. */
+        boolean hasBody() {
+            return keys.contains("produces") || this == VALUE || this == ASSERT;
+        }
+
         String key() {
             return YamlNode.word(this);
         }
@@ -77,12 +82,15 @@ record StepReader(FileContext file, VisibleNames names) {
         YamlNode node = field.value();
         if (!node.isMapping())
             throw field.key().mistake("a step needs keys with values, such as \"command: [ls, -l]\"");
-        var values = new ValueReader(file.problems(), names, node.has("join"));
-        StepOptions options = options(field.key().text(), node, values);
+        var ofOptions = new ValueReader(file.problems(), names, node.has("join"));
+        StepOptions options = options(field.key().text(), node, ofOptions);
         Optional<Verb> found = verb(field);
         if (found.isEmpty()) return Step.BROKEN;
         Verb verb = found.get();
         YamlNode main = node.get(verb.key());
+        ValueReader values = verb.hasBody() && options.assets().mayHavePartition()
+                ? new ValueReader(file.problems(), names.withPartition(), node.has("join"))
+                : ofOptions;
         StepOptions ofTask = options.orElse(file.defaults());
         return switch (verb) {
             case COMMAND, SHELL, SCRIPT -> new CommandReader(file, values).read(verb, node, ofTask);

@@ -3,12 +3,15 @@ package io.mobula.workflow.file;
 import static io.mobula.yaml.Mistake.quote;
 
 import io.mobula.workflow.file.expression.Checked;
+import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.expression.Names;
+import io.mobula.workflow.file.expression.PartitionSources;
 import io.mobula.workflow.file.expression.Shape;
 import io.mobula.yaml.Spelling;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +35,8 @@ final class VisibleNames implements Names {
 
         /** The size of each variable, and of all its uses together. */
         final Map<String, Integer> variableChars = new HashMap<>();
+
+        final Set<String> variablesWithPartition = new HashSet<>();
 
         long usedChars;
 
@@ -69,6 +74,13 @@ final class VisibleNames implements Names {
         return inner;
     }
 
+    /** These names and those of the step's partition, unless a map has given that name to its item. */
+    VisibleNames withPartition() {
+        VisibleNames inner = inner();
+        if (find(PartitionSources.NAME).isEmpty()) inner.own.putAll(PartitionSources.BY_NAME);
+        return inner;
+    }
+
     void declare(String name, Shape shape) {
         own.put(name, Checked.read(name, shape));
     }
@@ -77,6 +89,8 @@ final class VisibleNames implements Names {
     void define(String name, Checked value) {
         own.put(name, value);
         file.variableChars.put(name, value.expression().toString().length());
+        if (Expression.reads(List.of(value.expression())).stream().anyMatch(PartitionSources::contains))
+            file.variablesWithPartition.add(name);
     }
 
     /** The names that the expressions of the file have read so far. */
@@ -115,7 +129,11 @@ final class VisibleNames implements Names {
         if (file.usedChars > MOST_VARIABLE_CHARS && file.variableChars.containsKey(name))
             throw new IllegalArgumentException(
                     "with its variables written out, the file has more than 8 MiB. Keep data in other files");
-        return find(name).orElseThrow(() -> new IllegalArgumentException(unknown(name)));
+        Checked value = find(name).orElseThrow(() -> new IllegalArgumentException(unknown(name)));
+        if (file.variablesWithPartition.contains(name)
+                && find(PartitionSources.NAME + ".start").isEmpty())
+            throw new IllegalArgumentException(name + " reads the partition. " + unknown(PartitionSources.NAME));
+        return value;
     }
 
     @Override
@@ -133,6 +151,9 @@ final class VisibleNames implements Names {
             return "\"item\" exists only within the steps of \"for-each\", unless \"as\" renames it";
         if (name.equals("failure")) return "\"failure\" exists only within \"on-failure\"";
         if (name.equals("outcome")) return "\"outcome\" exists only within \"finally\"";
+        if (name.equals(PartitionSources.NAME))
+            return "\"partition\" exists only in the work of a task, such as its command, and not if the task produces an"
+                    + " asset without \"partitions\". Elsewhere, read cause.partition";
         if (name.equals("secrets"))
             return "an expression cannot read secrets. Give the step a variable or a header with \"secrets: {TOKEN: shop-token}\"";
         var known = new TreeSet<String>(group.isEmpty() ? GROUPS : Set.of());

@@ -174,7 +174,7 @@ final class WorkflowReader {
 
     /** A variable stands for its expression. It cannot use other variables, so expressions cannot multiply. */
     private void variables(YamlNode root, VisibleNames names) {
-        var values = new ValueReader(problems, names, false);
+        var values = new ValueReader(problems, names.withPartition(), false);
         var variables = new HashMap<String, Checked>();
         problems.eachField(
                 root, "vars", field -> variables.put("vars." + ValueReader.name(field.key()), values.variable(field)));

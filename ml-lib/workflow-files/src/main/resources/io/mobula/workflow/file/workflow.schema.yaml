@@ -262,9 +262,39 @@ definitions:
             properties:
               asset: *text
               max-age: *time
+              partitions:
+                description: Divides the asset by time, from this first date or month on, or by name.
+                type: object
+                additionalProperties: false
+                oneOf: [{required: [hours]}, {required: [days]}, {required: [weeks]}, {required: [months]},
+                        {required: [names]}, {required: [added]}]
+                properties:
+                  hours: {type: string}
+                  days: {type: string}
+                  weeks: {type: string}
+                  months: {type: string, description: "The first month, such as 2026-03."}
+                  until: {type: string, description: "A day of the last period. Default: no end."}
+                  zone: {type: string, description: "Default: the zone of the file."}
+                  names: *texts
+                  added: {type: string, description: The name of a set to which `mobula assets add-partitions` adds names.}
               new-each-time: {type: boolean, description: "Makes a new version, also if the step's output is the same."}
           - {type: array, items: *asset}
-      reads: {$ref: "#/definitions/texts", description: "The assets that the step reads, besides those of earlier steps."}
+      reads:
+        description: The assets that the step reads, besides those of earlier steps.
+        oneOf:
+          - &read
+            type: [string, number, boolean, object]
+            required: [asset]
+            additionalProperties: false
+            properties:
+              asset: *text
+              partitions:
+                description: "The partitions that it reads. Default: those of its own period or name."
+                oneOf:
+                  - {enum: [all]}
+                  - {type: object, minProperties: 1, maxProperties: 1, additionalProperties: false,
+                     properties: {last: *positive, previous: *positive}}
+          - {type: array, items: *read}
       checks:
         description: Makes the step a check of this asset. A failure blocks the asset unless the level is warn.
         type: [string, object]

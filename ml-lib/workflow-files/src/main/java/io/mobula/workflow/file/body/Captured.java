@@ -5,6 +5,7 @@ import io.mobula.api.Outcome;
 import io.mobula.api.error.TaskCancelledException;
 import io.mobula.workflow.Out;
 import io.mobula.workflow.file.expression.MissingValueException;
+import io.mobula.workflow.file.expression.PartitionSources;
 import io.mobula.workflow.file.expression.Sources;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +54,7 @@ public record Captured(
         return new Sources() {
             @Override
             public @Nullable Object read(String source) {
+                if (PartitionSources.contains(source)) return PartitionSources.read(source);
                 End end = end(source);
                 if (end == End.SUCCEEDED)
                     return present(Objects.requireNonNull(all.get(source)).get());

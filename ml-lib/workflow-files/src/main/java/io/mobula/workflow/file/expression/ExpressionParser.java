@@ -116,8 +116,10 @@ public final class ExpressionParser {
         int at = start;
         String first = name();
         if (take("(")) return call(first, at);
-        if (!Names.GROUPS.contains(first)) return at(at, () -> names.resolve(first));
-        if (!take(".")) throw unexpected("a dot and a name after " + first);
+        if (!Names.GROUPS.contains(first)) {
+            Checked whole = at(at, () -> names.resolve(first));
+            if (!PartitionSources.isKey(whole.expression()) || !take(".")) return whole;
+        } else if (!take(".")) throw unexpected("a dot and a name after " + first);
         String second = name();
         return at(at, () -> names.resolve(first + "." + second));
     }
