@@ -30,6 +30,9 @@ final class ProgramClasses {
             "io/mobula/json/JsonBinder",
             "io/mobula/yaml/YamlParser");
 
+    /** One class of each optional module that keeps clients or databases in static fields. */
+    private static final List<String> OPTIONAL_MARKERS = List.of("io/mobula/s3/S3Store", "io/mobula/data/DataTable");
+
     private static final String MOBULA = "io/mobula/";
     private static final String EXAMPLES = "io/mobula/examples/";
 
@@ -83,8 +86,17 @@ final class ProgramClasses {
 
     /** Tests share their packages with Mobula, so the name alone does not decide. */
     static boolean isMobula(ClassFiles files, String name) {
+        return liesWith(MARKERS, files, name);
+    }
+
+    /** Such a module counts as a library, also if it lies in a folder or in the program's jar. */
+    static boolean isOptionalModule(ClassFiles files, String name) {
+        return liesWith(OPTIONAL_MARKERS, files, name);
+    }
+
+    private static boolean liesWith(List<String> markers, ClassFiles files, String name) {
         return name.startsWith(MOBULA)
                 && !name.startsWith(EXAMPLES)
-                && MARKERS.stream().map(files::entry).anyMatch(files.entry(name)::equals);
+                && markers.stream().map(files::entry).anyMatch(files.entry(name)::equals);
     }
 }

@@ -138,7 +138,7 @@ final class UsedCodeFinder implements ReachedCode.Observer {
         boolean isOwn = !entry.get().startsWith("jar:")
                 || rootEntries.contains(entry.get())
                 || rootPrefixes.contains(ProgramCode.prefix(name));
-        if (!isOwn || OutsideCall.isLogging(name)) return false;
+        if (!isOwn || OutsideCall.isLogging(name) || ProgramClasses.isOptionalModule(files, name)) return false;
         homes.putIfAbsent(entry.get(), name + ".class");
         packages.add(name.substring(0, name.lastIndexOf('/') + 1));
         if (++classCount > MAX_CLASSES) widen(Extent.PROGRAM);
