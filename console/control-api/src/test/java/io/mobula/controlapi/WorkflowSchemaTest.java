@@ -115,6 +115,7 @@ class WorkflowSchemaTest {
                 "notify: {a: {webhook: 'http://localhost/', signed-with: key, trust: /ca.pem, timeout: 5s}}",
                 "notify: {a: {webhook-in-secret: url, on: [slow]}, b: {command: [echo], secrets: {A: b}}}",
                 "notify: {a: {mail: {server: 'smtp://localhost', from: a@example.com, to: b@example.com, login: {user: a, password: b}, tls: true}}}",
+                "triggers: {a: {changed: [b, c], poll-every: 1m}}",
                 "triggers: {a: {files: /in, matching: '*.csv', poll-every: 1m, overlap: allow}}",
                 "triggers: {a: {files: 's3://bucket/in', region: eu, endpoint: 'http://localhost', credentials: {key-id: a, key: b}}}",
                 "triggers: {a: {after: other, ends: [failed]}, b: {every: 1h, unless: {succeeded: other, within: 1h}}}"

@@ -7,8 +7,13 @@ import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duties;
 import io.mobula.run.log.Streams;
+import io.mobula.run.refresh.RefreshRequest;
+import io.mobula.run.refresh.RefreshRequest.Selection;
+import io.mobula.run.refresh.RefreshStore;
+import io.mobula.run.refresh.RefreshWorker;
 import io.mobula.trigger.core.Cron;
 import io.mobula.trigger.core.Schedule;
+import io.mobula.trigger.exec.BackfillRefresh;
 import io.mobula.trigger.exec.BackfillWorker;
 import io.mobula.trigger.exec.EarlierRuns;
 import io.mobula.trigger.log.BackfillItems;
@@ -61,6 +66,15 @@ public final class Backfills {
 
     /** Counts the runs that the backfill would start now. Changes nothing. */
     public Preview preview(Backfill backfill) {
+        Optional<BackfillRefresh> refresh = refresh(backfill.settings());
+        if (refresh.isPresent()) {
+            BackfillRefresh work = refresh.get();
+            return new Preview(
+                    work.workflow(),
+                    work.request().toString(),
+                    work.total(),
+                    work.plan().jobs().size());
+        }
         BackfillPlan plan = plan(backfill.settings());
         return new Preview(
                 plan.workflow(), plan.items().toString(), plan.total(), EarlierRuns.countNeeded(client, plan));
@@ -73,9 +87,16 @@ public final class Backfills {
      */
     @CanIgnoreReturnValue
     public String start(Backfill backfill) {
-        String id = store.add(plan(backfill.settings()), client.now());
-        Duties.startIfEmbedded(client, BackfillWorker.DUTY);
+        String id = refresh(backfill.settings())
+                .map(BackfillRefresh::start)
+                .orElseGet(() -> store.add(plan(backfill.settings()), client.now()));
+        continueIfEmbedded(id);
         return id;
+    }
+
+    private void continueIfEmbedded(String id) {
+        if (store.refresh(id).isPresent()) Duties.startIfEmbedded(client, RefreshWorker.DUTY);
+        Duties.startIfEmbedded(client, BackfillWorker.DUTY);
     }
 
     public BackfillStatus status(String id) {
@@ -97,7 +118,7 @@ public final class Backfills {
      */
     @CanIgnoreReturnValue
     public BackfillStatus await(String id, Consumer<BackfillStatus> progress) throws InterruptedException {
-        Duties.startIfEmbedded(client, BackfillWorker.DUTY);
+        continueIfEmbedded(id);
         for (long reported = Journal.ABSENT; ; ) {
             StoredBackfill backfill = store.require(id);
             if (backfill.version() != reported) progress.accept(backfill.status());
@@ -116,11 +137,33 @@ public final class Backfills {
 
     /** Starts no more runs. Those that are under way continue. Does nothing if the backfill has ended. */
     public void cancel(String id) {
+        store.refresh(id).ifPresent(new RefreshStore(store.journal())::cancel);
         while (true) {
             StoredBackfill backfill = store.require(id);
             if (backfill.hasEnded()
                     || store.update(backfill, backfill.progress().ended(BackfillStatus.State.CANCELLED, ""))) return;
         }
+    }
+
+    /** Present if partitions decide what is missing, and not runs. */
+    private Optional<BackfillRefresh> refresh(Backfill.Settings settings) {
+        if (settings.only() == Backfill.Only.ALL || settings.only() == Backfill.Only.FAILED) return Optional.empty();
+        Optional<TriggerDefinition> trigger =
+                settings.range() instanceof Backfill.Dates ? schedule(settings.target()) : Optional.empty();
+        String workflow = trigger.map(TriggerDefinition::workflow).orElse(settings.target());
+        Selection chosen = switch (settings.range()) {
+            case Backfill.Partitions(List<String> keys) -> new Selection(Optional.empty(), Optional.empty(), keys);
+            case Backfill.Dates dates ->
+                new Selection(Optional.of(dates.first()), Optional.of(dates.last()), List.of());
+        };
+        List<String> assets = BackfillRefresh.assets(client, workflow, chosen.keys());
+        if (assets.isEmpty()) return Optional.empty();
+        if (settings.range() instanceof Backfill.Dates dates && dates.zone().isPresent())
+            throw new IllegalArgumentException("The dates are in the zone of the partitions of asset "
+                    + assets.getFirst() + ". Leave out the zone");
+        Optional<String> input = settings.inputJson().or(() -> trigger.flatMap(TriggerDefinition::inputJson));
+        return Optional.of(BackfillRefresh.of(
+                client, workflow, new RefreshRequest(assets, chosen, input, settings.concurrency())));
     }
 
     private BackfillPlan plan(Backfill.Settings settings) {

@@ -6,7 +6,7 @@ import java.time.Instant;
  * One cause of a trigger, with its outcome.
  *
  * @param cause a description, such as "3 new files"
- * @param run the id of the run that was started, or that was in the way; may be empty
+ * @param run the id of the run that was started, or that was in the way; may be empty, as for a refresh
  */
 public record Firing(Instant time, String cause, Outcome outcome, String run) {
     public enum Outcome {

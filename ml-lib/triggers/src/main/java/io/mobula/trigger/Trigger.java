@@ -2,6 +2,7 @@ package io.mobula.trigger;
 
 import io.mobula.api.CheckReturnValue;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.view.Words;
 import io.mobula.trigger.core.Cron;
@@ -28,8 +29,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events that start a workflow: the times of a schedule, the requests of a webhook, new files, or the ends of other
- * runs. {@link Triggers#set} stores it.
+ * The events that start a workflow: the times of a schedule, the requests of a webhook, new files, the ends of other
+ * runs, or the state of assets. {@link Triggers#set} stores it.
  *
  * {@snippet :
  * Trigger nights = Trigger.cron("nights", "30 2 * * *", ZoneId.of("Europe/Berlin")).overlap(Overlap.SKIP);
@@ -43,6 +44,8 @@ public final class Trigger {
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,99}");
     private static final Duration LONGEST_TIME = Duration.ofDays(3_660);
     private static final int MOST_LOCATION_CHARS = 2_000;
+    private static final int MAX_ASSETS = 100;
+    private static final Duration POLL = Duration.ofSeconds(10);
 
     private final String name;
     private final Source source;
@@ -86,7 +89,7 @@ public final class Trigger {
      * @param location the absolute path of a folder that the control nodes see, or {@code s3://bucket/folder}
      */
     public static Trigger files(String name, String location) {
-        var files = new Source.NewFiles(location, Source.NewFiles.ALL, Duration.ofSeconds(10), S3Access.DEFAULT);
+        var files = new Source.NewFiles(location, Source.NewFiles.ALL, POLL, S3Access.DEFAULT);
         if (location.length() > MOST_LOCATION_CHARS)
             throw new IllegalArgumentException("A location has at most " + MOST_LOCATION_CHARS + " characters");
         if (location.contains("*"))
@@ -120,8 +123,33 @@ public final class Trigger {
         return new Trigger(name, source, Overlap.ALLOW);
     }
 
-    /** Default: {@code QUEUE} for schedules and files, {@code ALLOW} for webhooks and the ends of runs. */
+    /**
+     * Keeps an asset of the trigger's workflow fresh: starts a {@link io.mobula.workflow.Refresh} when the asset or one of
+     * its partitions is missing or stale. One refresh runs at a time. A job that fails is tried again within 15 minutes.
+     */
+    public static Trigger stale(String name, String asset) {
+        return new Trigger(name, new Source.Stale(AssetTexts.checkAsset(asset), POLL), Overlap.QUEUE);
+    }
+
+    /**
+     * Starts a run when each of these assets has another version than at the previous firing, or than when the trigger was
+     * set. It waits while one of them is blocked.
+     */
+    public static Trigger changed(String name, String... assets) {
+        List<String> sorted = Arrays.stream(assets)
+                .map(AssetTexts::checkAsset)
+                .distinct()
+                .sorted()
+                .toList();
+        if (sorted.isEmpty() || sorted.size() > MAX_ASSETS)
+            throw new IllegalArgumentException(
+                    "A trigger watches 1 to " + MAX_ASSETS + " assets, and not " + sorted.size());
+        return new Trigger(name, new Source.Changed(sorted, POLL), Overlap.QUEUE);
+    }
+
+    /** Default: {@code QUEUE} for schedules, files and assets, {@code ALLOW} for webhooks and the ends of runs. */
     public Trigger overlap(Overlap rule) {
+        if (source instanceof Source.Stale) throw onlyFor("triggers that start a run, and not a refresh", "overlap");
         return new Trigger(name, source, rule);
     }
 
@@ -155,11 +183,17 @@ public final class Trigger {
         return with(new Source.NewFiles(files.location(), glob, files.interval(), files.s3()));
     }
 
-    /** For files: the time between two listings. A file counts when two show it the same. Default: 10 s. */
+    /** For files and assets: the time between two looks. A file counts when two show it the same. Default: 10 s. */
     public Trigger pollEvery(Duration interval) {
-        Source.NewFiles files = newFiles("pollEvery");
-        return with(new Source.NewFiles(
-                files.location(), files.glob(), checkTime("time between listings", interval), files.s3()));
+        Duration time = checkTime("time between listings", interval);
+        return with(
+                switch (source) {
+                    case Source.NewFiles files -> new Source.NewFiles(files.location(), files.glob(), time, files.s3());
+                    case Source.Stale stale -> new Source.Stale(stale.asset(), time);
+                    case Source.Changed changed -> new Source.Changed(changed.assets(), time);
+                    case Source.Times _, Source.Webhook _, Source.RunEnds _ ->
+                        throw onlyFor("files and assets", "pollEvery");
+                });
     }
 
     /** For files in S3: the bucket's region. Default: {@code us-east-1}. */
@@ -216,12 +250,14 @@ public final class Trigger {
 
     /** The options in words, such as "overlap: queue; missed: last". */
     public String options() {
-        return "overlap: " + Words.of(overlap)
-                + switch (source) {
-                    case Source.Times times -> "; missed: " + Words.of(times.missed());
-                    case Source.NewFiles files -> "; looks every " + Words.time(files.interval());
-                    case Source.Webhook _, Source.RunEnds _ -> "";
-                };
+        String rule = "overlap: " + Words.of(overlap);
+        return switch (source) {
+            case Source.Times times -> rule + "; missed: " + Words.of(times.missed());
+            case Source.NewFiles files -> rule + "; looks every " + Words.time(files.interval());
+            case Source.Changed changed -> rule + "; looks every " + Words.time(changed.interval());
+            case Source.Stale stale -> "looks every " + Words.time(stale.interval());
+            case Source.Webhook _, Source.RunEnds _ -> rule;
+        };
     }
 
     Source source() {

@@ -7,11 +7,15 @@ import io.mobula.json.JsonRules;
 import io.mobula.run.LostRuns;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
+import io.mobula.run.asset.AssetReader;
+import io.mobula.run.asset.AssetRecipe;
+import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.duty.Duties;
 import io.mobula.run.exec.JsonInput;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.refresh.RefreshWorker;
 import io.mobula.run.view.JsonText;
 import io.mobula.trigger.core.Backlog;
 import io.mobula.trigger.exec.Starter;
@@ -109,6 +113,7 @@ public final class Triggers {
             throw new IllegalArgumentException(
                     "Trigger %s would start workflow %s after each of its own runs, without end. Use a loop in the workflow, or a schedule"
                             .formatted(trigger.name(), workflow));
+        checkAssets(trigger, workflow);
         if (trigger.source() instanceof Source.RunEnds ends) LostRuns.endThoseOf(ends.workflow(), client.storage());
         store.set(
                 new TriggerDefinition(
@@ -119,6 +124,20 @@ public final class Triggers {
                         inputJson.map(Triggers::checkInput)),
                 client.now());
         Duties.startIfEmbedded(client, TriggerWorker.DUTY);
+        if (trigger.source() instanceof Source.Stale) Duties.startIfEmbedded(client, RefreshWorker.DUTY);
+    }
+
+    private void checkAssets(Trigger trigger, String workflow) {
+        List<String> produced = new RecipeStore(store.journal())
+                .of(workflow).stream().map(AssetRecipe::asset).toList();
+        if (trigger.source() instanceof Source.Stale stale && !produced.contains(stale.asset()))
+            throw new IllegalArgumentException(
+                    "Trigger %s cannot refresh asset '%s': workflow %s is no graph that produces it. Set the trigger for the graph that does"
+                            .formatted(trigger.name(), stale.asset(), workflow));
+        if (trigger.source() instanceof Source.Changed changed && produced.containsAll(changed.assets()))
+            throw new IllegalArgumentException(
+                    "Trigger %s watches only assets that its workflow %s produces, so each run would start the next. Watch its inputs"
+                            .formatted(trigger.name(), workflow));
     }
 
     /** Throws like {@link #setJson} if the input is too large or a secret of the trigger is missing. Changes nothing. */
@@ -149,7 +168,7 @@ public final class Triggers {
             case Source.NewFiles files
             when !files.s3().keySecret().isEmpty() ->
                 List.of(files.s3().keyIdSecret(), files.s3().keySecret());
-            case Source.NewFiles _, Source.Times _, Source.RunEnds _ -> List.of();
+            case Source.NewFiles _, Source.Times _, Source.RunEnds _, Source.Stale _, Source.Changed _ -> List.of();
         };
     }
 
@@ -269,8 +288,19 @@ public final class Triggers {
                                 ? unknownTrigger(arrival.name())
                                 : unknownWorkflow(arrival.name()))
                         .orElse("");
-            case Source.Webhook _, Source.NewFiles _ -> "";
+            case Source.Changed changed -> unknownAsset(changed.assets());
+            case Source.Webhook _, Source.NewFiles _, Source.Stale _ -> "";
         };
+    }
+
+    private String unknownAsset(List<String> names) {
+        var reader = new AssetReader(store.journal(), client.now());
+        return names.stream()
+                .filter(name -> reader.partitions(name).isEmpty()
+                        && reader.current(name).isEmpty())
+                .findFirst()
+                .map(name -> "It watches the asset " + name + ", which has no version yet")
+                .orElse("");
     }
 
     private String unknownTrigger(String name) {

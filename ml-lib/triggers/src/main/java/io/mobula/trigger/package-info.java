@@ -1,5 +1,5 @@
 /**
- * Starts workflows by schedules, webhooks, new files and the ends of other runs. Start at
+ * Starts workflows by schedules, webhooks, new files, the ends of other runs and the state of assets. Start at
  * {@link io.mobula.trigger.Triggers}.
  *
  * <h2>Concepts</h2>

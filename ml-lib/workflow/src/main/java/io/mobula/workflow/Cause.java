@@ -22,6 +22,7 @@ public record Cause(Kind kind, String source, List<String> files, Map<String, St
         /** A time of a schedule has come. {@code w.scheduledFor()} returns it. */
         SCHEDULE,
         WEBHOOK,
+        /** New data has arrived: files, or new versions of assets, for which {@code files} is empty. */
         FILES,
         /** Another run has ended. */
         RUN,
@@ -59,7 +60,7 @@ public record Cause(Kind kind, String source, List<String> files, Map<String, St
         return details.getOrDefault("state", "");
     }
 
-    /** The partition of a backfill; empty for other causes, and for a backfill of times. */
+    /** The partition of a backfill or a refresh; empty for other causes, and for a backfill of times. */
     public String partition() {
         return details.getOrDefault("partition", "");
     }

@@ -86,6 +86,10 @@ class AssetsCommandTest {
         String id = Refreshes.on(mobula).list().getLast().id();
         assertContains(id, assets("refreshes"));
         assertContains("succeeded", assets("refreshes " + id + " --cancel"));
+
+        assertContains("regional[south] has version 7", assets("record regional --partition south --version 7"));
+        assets("check regional complete failed --partition south");
+        assertContains("south|blocked|7", assets("partitions regional"));
     }
 
     @Test

@@ -59,7 +59,7 @@ public enum Streams {
     DUTY("duty/"),
     /** For each trigger: its waiting causes, and the files and requests that it has seen. */
     TRIGGER_DATA("trigger/"),
-    /** For each backfill: its progress as the header, and its definition as the only record. */
+    /** For each backfill: its progress as the header, and its definition as the only record unless a refresh does its work. */
     BACKFILL("backfill/"),
     /** For each workflow and webhook that starts it: the workflow's name. Its decider does not retire. */
     STANDBY("standby/"),

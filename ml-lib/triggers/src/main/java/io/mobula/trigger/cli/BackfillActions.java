@@ -43,7 +43,8 @@ record BackfillActions(Console console) {
             @Option(names = "--to", paramLabel = "DATE", description = "The last day.") Optional<String> to,
             @Option(names = "--partitions", paramLabel = "A,B", description = "The partitions, in place of dates.")
                     Optional<String> partitions,
-            @Option(names = "--missing", description = "Only those that have no run.") boolean missing,
+            @Option(names = "--missing", description = "Only those without a run, or without a fresh partition.")
+                    boolean missing,
             @Option(names = "--failed", description = "Only those whose latest run has failed.") boolean failed,
             @Option(
                             names = "--concurrency",

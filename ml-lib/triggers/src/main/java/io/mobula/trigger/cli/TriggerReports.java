@@ -28,7 +28,9 @@ record TriggerReports(Console console, Instant now) {
     private List<String> row(TriggerStatus status) {
         String last = status.history().stream()
                 .findFirst()
-                .map(firing -> firing.outcome() == Firing.Outcome.STARTED ? firing.run() : outcome(firing))
+                .map(firing -> firing.outcome() != Firing.Outcome.STARTED
+                        ? outcome(firing)
+                        : firing.run().isEmpty() ? firing.cause() : firing.run())
                 .orElse("");
         String next =
                 status.nextTimes().stream().findFirst().map(this::distance).orElse("");
@@ -70,10 +72,13 @@ record TriggerReports(Console console, Instant now) {
         console.print(
                 switch (firing.outcome()) {
                     case STARTED ->
-                        "Run %1$s has started. `mobula runs show %1$s` shows its state.".formatted(firing.run());
+                        firing.run().isEmpty()
+                                ? firing.cause() + " has started. `mobula assets refreshes` shows its state."
+                                : "Run %1$s has started. `mobula runs show %1$s` shows its state."
+                                        .formatted(firing.run());
                     case QUEUED -> "The run is queued, and starts after run " + firing.run() + ".";
-                    case SKIPPED, REPEATED, NOT_NEEDED ->
-                        "No run has started, because run " + firing.run() + " has not ended.";
+                    case NOT_NEEDED -> "Nothing has started: " + firing.cause() + ".";
+                    case SKIPPED, REPEATED -> "No run has started, because run " + firing.run() + " has not ended.";
                 });
     }
 

@@ -52,6 +52,8 @@ record TriggerTrial(Console console, Optional<String> from) {
             case Source.Times _ -> times(status.trigger());
             case Source.NewFiles files -> files(files, mobula.secrets());
             case Source.RunEnds ends -> runs(ends, client);
+            case Source.Stale stale -> new AssetTrial(console, mobula).stale(stale);
+            case Source.Changed changed -> new AssetTrial(console, mobula).changed(name, changed);
             case Source.Webhook(String secret) -> webhook(name, secret, exampleBody(status, client));
         }
         if (!status.problem().isEmpty()) console.print("Problem: " + status.problem() + ".");

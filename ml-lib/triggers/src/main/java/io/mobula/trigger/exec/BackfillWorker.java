@@ -58,7 +58,12 @@ public final class BackfillWorker implements Worker {
         Optional<StoredBackfill> found = store.find(id).filter(backfill -> !backfill.hasEnded());
         if (found.isEmpty()) return Wake.NEVER;
         StoredBackfill backfill = found.get();
-        if (cachedPlan == null) cachedPlan = store.plan(id);
+        if (cachedPlan == null) {
+            Optional<String> refresh = store.refresh(id);
+            if (refresh.isPresent()) return BackfillRefresh.follow(store, backfill, refresh.get());
+            if (store.require(id).hasEnded()) return Wake.NEVER; // since it was read, so it may have had a refresh
+            cachedPlan = store.plan(id);
+        }
         BackfillPlan plan = cachedPlan;
         BackfillProgress progress = countEnded(backfill.progress());
         boolean isHopeless =

@@ -97,7 +97,9 @@ public final class Starter {
                     inputJson.or(trigger.definition()::inputJson).orElse("null"));
             var cause = new StoredCause(Cause.Kind.MANUAL.name(), name, List.of(), Map.of());
             var pending = new PendingCause(trigger.uniqueKey(), "fired by hand", client.now(), inputJson, cause);
-            Optional<Firing> firing = offer(new Offer(trigger, pending, trigger.state()));
+            Optional<Firing> firing = trigger.definition().source() instanceof Source.Stale stale
+                    ? new StaleAsset(client, stale).fire(trigger, inputJson)
+                    : offer(new Offer(trigger, pending, trigger.state()));
             if (firing.isPresent()) return firing.get();
         }
     }

@@ -74,6 +74,8 @@ public final class TriggerWorker implements Worker {
                 case Source.Times times -> new ScheduledTimes(client, starter, times, client.now());
                 case Source.RunEnds ends -> new EndedRuns(client, starter, ends);
                 case Source.NewFiles files -> new ChangedFiles(client, starter, files);
+                case Source.Stale stale -> new StaleAsset(client, stale);
+                case Source.Changed changed -> new ChangedAssets(client, starter, changed);
                 case Source.Webhook _ -> new WebhookUpkeep(client);
             };
         }

@@ -1,5 +1,7 @@
 package io.mobula.trigger.log;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
@@ -24,23 +26,48 @@ public record BackfillStore(Journal journal) {
     /** Stores a new backfill, returns its id, and deletes old ones that have ended. */
     public String add(BackfillPlan plan, long nowMillis) {
         while (true) {
-            long number = 1
-                    + journal.find(COUNTER)
-                            .map(stream -> new RecordReader(stream.header()).number())
-                            .orElse(0L);
-            String id = "backfill-" + number;
+            long number = nextNumber();
             var facts = new StoredBackfill.Facts(plan.workflow(), plan.items().toString(), plan.total(), nowMillis);
-            BackfillProgress progress = BackfillProgress.at(plan.items().start());
-            Transaction change = new StoredBackfill(id, facts, progress, Journal.ABSENT)
-                    .write(progress)
-                    .append(Streams.BACKFILL.of(id), plan.toBytes())
-                    .setHeader(Duty.stream(KIND, id), new byte[0])
-                    .setHeader(COUNTER, new RecordWriter().number(number).toBytes());
-            for (StoredBackfill old : list())
-                if (old.hasEnded() && nowMillis - old.facts().startedMillis() > KEPT.toMillis())
-                    change.delete(Streams.BACKFILL.of(old.id()));
-            if (new RunStore(journal).commit(change).isPresent()) return id;
+            Transaction change = addition(
+                            number, facts, BackfillProgress.at(plan.items().start()))
+                    .append(Streams.BACKFILL.of(id(number)), plan.toBytes());
+            if (new RunStore(journal).commit(change).isPresent()) return id(number);
         }
+    }
+
+    public long nextNumber() {
+        return 1
+                + journal.find(COUNTER)
+                        .map(stream -> new RecordReader(stream.header()).number())
+                        .orElse(0L);
+    }
+
+    public static String id(long number) {
+        return KIND + "-" + number;
+    }
+
+    /** A transaction that stores a backfill which has no plan, because this refresh does its work. */
+    public Transaction addition(long number, StoredBackfill.Facts facts, String refresh) {
+        return addition(number, facts, BackfillProgress.at(0))
+                .setHeader(Duty.stream(KIND, id(number)), refresh.getBytes(UTF_8));
+    }
+
+    private Transaction addition(long number, StoredBackfill.Facts facts, BackfillProgress progress) {
+        Transaction change = new StoredBackfill(id(number), facts, progress, Journal.ABSENT)
+                .write(progress)
+                .setHeader(Duty.stream(KIND, id(number)), new byte[0])
+                .setHeader(COUNTER, new RecordWriter().number(number).toBytes());
+        for (StoredBackfill old : list())
+            if (old.hasEnded() && facts.startedMillis() - old.facts().startedMillis() > KEPT.toMillis())
+                change.delete(Streams.BACKFILL.of(old.id()));
+        return change;
+    }
+
+    /** The id of the refresh that does the work of a backfill. Empty if it has a plan of its own, or has ended. */
+    public Optional<String> refresh(String id) {
+        return journal.find(Duty.stream(KIND, id))
+                .map(stream -> new String(stream.header(), UTF_8))
+                .filter(text -> !text.isEmpty());
     }
 
     public Optional<StoredBackfill> find(String id) {

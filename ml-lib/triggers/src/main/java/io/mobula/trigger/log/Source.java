@@ -76,6 +76,32 @@ public sealed interface Source {
         }
     }
 
+    /** @param interval the time between two looks */
+    record Stale(String asset, Duration interval) implements Source {
+        @Override
+        public Object subject() {
+            return List.of("stale", asset);
+        }
+
+        @Override
+        public String toString() {
+            return "stale " + asset;
+        }
+    }
+
+    /** @param assets sorted */
+    record Changed(List<String> assets, Duration interval) implements Source {
+        @Override
+        public Object subject() {
+            return List.of("changed", assets);
+        }
+
+        @Override
+        public String toString() {
+            return "changed " + String.join(" and ", assets);
+        }
+    }
+
     /** @param ends sorted */
     record RunEnds(String workflow, List<RunSummary.State> ends) implements Source {
         @Override

@@ -68,6 +68,12 @@ public final class TriggerCodec {
                 out.text(s3.region()).text(s3.endpoint()).text(s3.keyIdSecret()).text(s3.keySecret());
             }
             case Source.RunEnds ends -> out.number(4).text(ends.workflow()).list(ends.ends(), RecordWriter::constant);
+            case Source.Stale(String asset, Duration interval) ->
+                out.number(5).text(asset).number(interval.toMillis());
+            case Source.Changed changed ->
+                out.number(6)
+                        .list(changed.assets(), RecordWriter::text)
+                        .number(changed.interval().toMillis());
         }
     }
 
@@ -83,6 +89,8 @@ public final class TriggerCodec {
                         Duration.ofMillis(in.number()),
                         new S3Access(in.text(), in.text(), in.text(), in.text()));
             case 4 -> new Source.RunEnds(in.text(), in.list(_ -> in.constant(RunSummary.State.values())));
+            case 5 -> new Source.Stale(in.text(), Duration.ofMillis(in.number()));
+            case 6 -> new Source.Changed(in.list(RecordReader::text), Duration.ofMillis(in.number()));
             default -> throw RecordReader.unreadable("it is a trigger of the unknown kind " + kind);
         };
     }

@@ -8,9 +8,10 @@ import java.util.stream.Stream;
  * The progress of a trigger.
  *
  * @param position for a schedule, the time up to which all is handled; for the ends of runs, the cursor in the feed; for
- *     files, the time before which they count as old, until the first listing sets it to {@link #LISTED}
+ *     files, the time before which they count as old, until the first listing sets it to {@link #LISTED}; for a stale
+ *     asset, the start of the latest refresh that has left out no failed job
  * @param lastCauseMillis 0 if it has had none
- * @param lastRun the id of the run that it has started last; may be empty
+ * @param lastRun the id of the run or refresh that it has started last; may be empty
  * @param history the newest first
  */
 public record TriggerState(
@@ -43,6 +44,10 @@ public record TriggerState(
 
     public TriggerState causedAt(long millis) {
         return new TriggerState(paused, position, millis, lastRun, waiting, problem, history);
+    }
+
+    public TriggerState withLastRun(String id) {
+        return new TriggerState(paused, position, lastCauseMillis, id, waiting, problem, history);
     }
 
     public TriggerState withWaiting(long first, long end) {

@@ -6,6 +6,7 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.asset.AssetReader;
 import io.mobula.run.duty.Duty;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
@@ -94,6 +95,9 @@ public record TriggerStore(Journal journal) {
                     .isEmpty()) {
                 state = state.at(present(definition.source(), nowMillis));
                 change.delete(knownFiles(name));
+                if (definition.source() instanceof Source.Changed changed)
+                    SeenVersions.current(changed.assets(), new AssetReader(journal, nowMillis))
+                            .write(change, name);
             }
             if (old.isPresent()) change.delete(standby(old.get().definition()));
             if (definition.source() instanceof Source.Webhook)

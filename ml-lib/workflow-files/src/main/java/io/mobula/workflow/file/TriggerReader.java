@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Reads the section {@code triggers}. */
 record TriggerReader(ValueReader values, String workflow, InputCheck input) {
-    private static final List<String> KINDS = List.of("cron", "every", "webhook", "files", "after");
+    private static final List<String> KINDS = List.of("cron", "every", "webhook", "files", "after", "stale", "changed");
     private static final List<String> OPTIONS =
             List.of("overlap", "missed", "unless", "matching", "poll-every", "region", "endpoint", "credentials");
     private static final List<String> KEYS = Stream.of(KINDS, OPTIONS, List.of("zone", "ends", "input"))
@@ -111,6 +111,9 @@ record TriggerReader(ValueReader values, String workflow, InputCheck input) {
             }
             case "webhook" -> Trigger.webhook(name, values.fixed(main));
             case "files" -> Trigger.files(name, values.fixed(main));
+            case "stale" -> Trigger.stale(name, values.fixed(main));
+            case "changed" ->
+                Trigger.changed(name, main.items().stream().map(values::fixed).toArray(String[]::new));
             default -> {
                 if (values.fixed(main).equals(workflow))
                     throw main.mistake("each run would start the next one, without end. Use a schedule");

@@ -79,8 +79,13 @@ properties:
     additionalProperties:
       type: object
       additionalProperties: false
-      oneOf: [{required: [cron]}, {required: [every]}, {required: [webhook]}, {required: [files]}, {required: [after]}]
-      dependencies: {zone: [cron], ends: [after], matching: [files], poll-every: [files]}
+      oneOf: [{required: [cron]}, {required: [every]}, {required: [webhook]}, {required: [files]}, {required: [after]},
+              {required: [stale]}, {required: [changed]}]
+      dependencies:
+        zone: [cron]
+        ends: [after]
+        matching: [files]
+        poll-every: {anyOf: [{required: [files]}, {required: [stale]}, {required: [changed]}]}
       properties:
         cron: {type: string, description: "Five fields: minute, hour, day, month, weekday."}
         zone: {type: string}
@@ -93,6 +98,8 @@ properties:
         endpoint: {type: string}
         credentials: {type: object, required: [key-id, key], additionalProperties: false, properties: {key-id: *text, key: *text}}
         after: {type: string, description: The name of another workflow.}
+        stale: {type: string, description: An asset of this workflow. It is refreshed when it is missing or stale.}
+        changed: {$ref: "#/definitions/texts", description: Starts a run when all these assets have new versions.}
         ends: {oneOf: [&end {enum: [succeeded, failed, cancelled]}, {type: array, items: *end}]}
         unless:
           description: Starts a run only if a trigger has not fired, or a workflow has not succeeded, within a time.

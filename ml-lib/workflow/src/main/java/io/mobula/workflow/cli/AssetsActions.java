@@ -5,6 +5,7 @@ import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
 import io.mobula.workflow.Asset;
 import io.mobula.workflow.AssetCheck;
+import io.mobula.workflow.AssetOutput;
 import io.mobula.workflow.AssetPartitions;
 import io.mobula.workflow.AssetStatus;
 import io.mobula.workflow.AssetVersion;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +39,7 @@ import picocli.CommandLine.Parameters;
 public record AssetsActions(Console console, Function<String, WorkflowException> unknown) {
     private static final Pattern AGE = Pattern.compile("(\\d{1,9})([smhd])");
     private static final String NAME = "The name of the asset.";
+    private static final String PARTITION = "The partition, if the asset has partitions.";
 
     private record Details(AssetStatus asset, List<AssetVersion> versions) {}
 
@@ -83,7 +86,8 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
                             names = "--max-age",
                             paramLabel = "TIME",
                             description = "The age at which it is stale, such as 30m, 12h or 7d.")
-                    Optional<String> maxAge) {
+                    Optional<String> maxAge,
+            @Option(names = "--partition", paramLabel = "KEY", description = PARTITION) Optional<String> partition) {
         Asset named = Asset.named(name);
         Asset asset = maxAge.map(text -> named.maxAge(age(text))).orElse(named);
         var metadata = new LinkedHashMap<String, String>();
@@ -94,12 +98,16 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
                         "'" + PrintableText.of(pair) + "' is not of the form KEY=VALUE. Give a version with --version");
             metadata.put(parts[0], parts[1]);
         }
-        AssetVersion made = assets().record(asset, output -> {
+        Consumer<AssetOutput> details = output -> {
             version.ifPresent(output::version);
             metadata.forEach(output::metadata);
-        });
+        };
+        AssetVersion made = partition.isPresent()
+                ? assets().record(asset, partition.get(), details)
+                : assets().record(asset, details);
         console.terminal().recordChange("recordAsset", asset.name());
-        console.print("Asset " + asset.name() + " has version " + made.version() + ".");
+        console.print("Asset " + asset.name()
+                + partition.map(key -> "[" + key + "]").orElse("") + " has version " + made.version() + ".");
     }
 
     @Command(name = "check", description = "Record a check of the latest version.")
@@ -110,14 +118,16 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
             @Option(names = "--warn", description = "A failure only warns, and does not block the asset.")
                     boolean warns,
             @Option(names = "--message", paramLabel = "TEXT", description = "A text about the result.")
-                    Optional<String> message) {
+                    Optional<String> message,
+            @Option(names = "--partition", paramLabel = "KEY", description = PARTITION) Optional<String> partition) {
         if (!Set.of("passed", "failed").contains(verdict))
             throw new IllegalArgumentException(
                     "The result of a check is passed or failed, not '" + PrintableText.of(verdict) + "'");
         var check = new AssetCheck(
                 name, warns ? CheckLevel.WARN : CheckLevel.BLOCK, verdict.equals("passed"), message.orElse(""));
         Assets assets = assets();
-        assets.check(asset, check);
+        if (partition.isPresent()) assets.check(asset, partition.get(), check);
+        else assets.check(asset, check);
         console.terminal().recordChange("checkAsset", asset);
         assets.find(asset).ifPresent(status -> console.print("The check is recorded. " + AssetTables.headline(status)));
     }

@@ -1,0 +1,106 @@
+package io.mobula.trigger.exec;
+
+import io.mobula.api.spi.Journal;
+import io.mobula.run.RunClient;
+import io.mobula.run.asset.AssetAddress;
+import io.mobula.run.asset.AssetReader;
+import io.mobula.run.asset.AssetRecipe;
+import io.mobula.run.asset.RecipeStore;
+import io.mobula.run.duty.Wake;
+import io.mobula.run.partition.Periods;
+import io.mobula.run.refresh.RefreshPlan;
+import io.mobula.run.refresh.RefreshProgress;
+import io.mobula.run.refresh.RefreshProgress.Outcome;
+import io.mobula.run.refresh.RefreshRequest;
+import io.mobula.run.refresh.RefreshStore;
+import io.mobula.trigger.BackfillStatus;
+import io.mobula.trigger.log.BackfillProgress;
+import io.mobula.trigger.log.BackfillStore;
+import io.mobula.trigger.log.StoredBackfill;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A backfill of the missing partitions of a workflow's assets. A refresh does the work, and the backfill shows its progress.
+ */
+public record BackfillRefresh(RunClient client, String workflow, RefreshRequest request, RefreshPlan plan) {
+    /** The assets of a workflow that have partitions by time or, for keys, all of these keys. Empty if runs must decide. */
+    public static List<String> assets(RunClient client, String workflow, List<String> keys) {
+        Journal journal = client.storage().journal();
+        List<AssetRecipe> partitioned = new RecipeStore(journal)
+                .of(workflow).stream()
+                        .filter(recipe -> recipe.partitions()
+                                .filter(set -> !keys.isEmpty() || set instanceof Periods)
+                                .isPresent())
+                        .toList();
+        var reader = new AssetReader(journal, client.now());
+        List<String> fitting = partitioned.stream()
+                .map(AssetRecipe::asset)
+                .filter(asset ->
+                        keys.stream().allMatch(key -> reader.find(asset, key).isPresent()))
+                .toList();
+        // The plan refuses the keys that an asset lacks, and names those that it has.
+        return fitting.isEmpty() ? partitioned.stream().map(AssetRecipe::asset).toList() : fitting;
+    }
+
+    /** Throws {@link IllegalArgumentException} if the request cannot be carried out. */
+    public static BackfillRefresh of(RunClient client, String workflow, RefreshRequest request) {
+        var plan = new RefreshPlan(client.storage().journal(), request, client.now());
+        if (request.addresses(plan.reader()).isEmpty())
+            throw new IllegalArgumentException("No period of " + request + " has ended. Choose other dates");
+        RefreshStore.checkStartable(client, plan);
+        return new BackfillRefresh(client, workflow, request, plan);
+    }
+
+    /** The jobs, and the partitions that were asked for and need none. */
+    public int total() {
+        var fresh = new HashSet<>(request.addresses(plan.reader()));
+        plan.jobs()
+                .forEach(job -> job.assets().forEach(asset -> fresh.remove(AssetAddress.of(asset, job.partition()))));
+        return plan.jobs().size() + fresh.size();
+    }
+
+    /** Stores the backfill and its refresh in one transaction, and returns the id of the backfill. */
+    public String start() {
+        Journal journal = client.storage().journal();
+        var backfills = new BackfillStore(journal);
+        var facts = new StoredBackfill.Facts(workflow, request.toString(), total(), client.now());
+        while (true) {
+            long number = backfills.nextNumber();
+            if (new RefreshStore(journal)
+                    .tryAdd(request, plan, Set.of(), refresh -> backfills.addition(number, facts, refresh))
+                    .isPresent()) return BackfillStore.id(number);
+        }
+    }
+
+    /** Copies the progress of the refresh to its backfill. */
+    static Wake follow(BackfillStore store, StoredBackfill backfill, String id) {
+        Optional<RefreshStore.Stored> refresh = new RefreshStore(store.journal()).find(id);
+        BackfillProgress next = refresh.map(
+                        found -> progress(found, backfill.facts().total()))
+                .orElse(backfill.progress().ended(BackfillStatus.State.CANCELLED, id + " was deleted"));
+        if (next.equals(backfill.progress()))
+            return Wake.NEVER.orOn(store.journal()
+                    .changed(RefreshStore.stream(id), refresh.orElseThrow().version()));
+        store.update(backfill, next);
+        return Wake.AT_ONCE;
+    }
+
+    private static BackfillProgress progress(RefreshStore.Stored refresh, int total) {
+        RefreshProgress from = refresh.progress();
+        var counts = new BackfillProgress.Counts(
+                from.count(Outcome.MADE),
+                from.count(Outcome.FAILED) + from.count(Outcome.LEFT_OUT),
+                from.count(Outcome.UNCHANGED) + Math.max(0, total - from.total()));
+        return new BackfillProgress(
+                BackfillStatus.State.valueOf(from.state().name()),
+                0,
+                counts,
+                from.running.stream().map(RefreshProgress.Running::run).toList(),
+                refresh.hasEnded() && !from.problems.isEmpty()
+                        ? "`mobula assets refreshes " + refresh.id() + "` says what was not made"
+                        : from.note());
+    }
+}

@@ -1,0 +1,134 @@
+package io.mobula.trigger.exec;
+
+import io.mobula.api.spi.Transaction;
+import io.mobula.run.RegisteredWorkflows;
+import io.mobula.run.RunClient;
+import io.mobula.run.duty.Wake;
+import io.mobula.run.refresh.RefreshPlan;
+import io.mobula.run.refresh.RefreshProgress;
+import io.mobula.run.refresh.RefreshRequest;
+import io.mobula.run.refresh.RefreshStore;
+import io.mobula.trigger.Firing;
+import io.mobula.trigger.log.Source;
+import io.mobula.trigger.log.StoredTrigger;
+import io.mobula.trigger.log.TriggerState;
+import io.mobula.trigger.log.TriggerStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Starts a refresh when a part of an asset can be made, and the trigger's previous refresh has ended. Jobs that have failed
+ * are left out for a while, so that they neither repeat without pause nor hold back the others.
+ */
+final class StaleAsset implements CauseFinder {
+    private static final Duration RETRY_PAUSE = Duration.ofMinutes(15);
+
+    private final RunClient client;
+    private final Source.Stale source;
+    private final RefreshStore refreshes;
+    private String problem = "";
+
+    StaleAsset(RunClient client, Source.Stale source) {
+        this.client = client;
+        this.source = source;
+        this.refreshes = new RefreshStore(client.storage().journal().monotonic());
+    }
+
+    @Override
+    public Optional<Wake> next(StoredTrigger trigger) {
+        problem = "";
+        try {
+            if (triesToStart(trigger)) return Optional.empty();
+        } catch (RegisteredWorkflows.Refusal ofWorkflow) {
+            throw ofWorkflow;
+        } catch (IllegalArgumentException impossible) {
+            problem = String.valueOf(impossible.getMessage());
+        }
+        return Optional.of(Wake.NEVER.orAt(client.now() + source.interval().toMillis()));
+    }
+
+    private boolean triesToStart(StoredTrigger trigger) {
+        Optional<RefreshStore.Stored> last = refreshes.find(trigger.state().lastRun());
+        if (last.isPresent() && !last.get().hasEnded()) return false;
+        boolean isRecent = client.now() - trigger.state().position() < RETRY_PAUSE.toMillis();
+        String remedy = ". It tries again within %d minutes, or at once with `mobula triggers fire %s`"
+                .formatted(RETRY_PAUSE.toMinutes(), trigger.name());
+        if (isRecent
+                && last.filter(one -> one.progress().state() == RefreshProgress.State.CANCELLED)
+                        .isPresent()) {
+            problem = last.orElseThrow().id() + " was cancelled" + remedy;
+            return false;
+        }
+        Set<String> failed = last.filter(_ -> isRecent)
+                .map(one -> refreshes.failedJobs(one.id()))
+                .orElse(Set.of());
+        RefreshRequest request = request(trigger.definition().inputJson());
+        RefreshPlan plan = plan(request);
+        Map<String, String> obstacles = plan.obstacles(failed);
+        if (obstacles.size() < plan.jobs().size()) {
+            Set<String> leftOut = failed.stream().filter(obstacles::containsKey).collect(Collectors.toSet());
+            var _ = start(trigger, request, plan, leftOut);
+            return true;
+        }
+        plan.jobs().stream()
+                .findFirst()
+                .ifPresent(job -> problem = "It cannot make " + job + ": " + obstacles.get(job.id())
+                        + (failed.contains(job.id())
+                                ? ". `mobula runs list --state failed` has the run" + remedy
+                                : ""));
+        return false;
+    }
+
+    /** Starts a refresh now, also of the jobs that have just failed. Empty if the trigger has changed since it was read. */
+    Optional<Firing> fire(StoredTrigger trigger, Optional<String> inputJson) {
+        RefreshRequest request = request(inputJson.or(trigger.definition()::inputJson));
+        RefreshPlan plan = plan(request);
+        if (!plan.jobs().isEmpty()) return start(trigger, request, plan, Set.of());
+        Firing firing = firing("asset " + source.asset() + " has nothing to make", Firing.Outcome.NOT_NEEDED);
+        return Optional.of(firing)
+                .filter(_ -> new TriggerStore(refreshes.journal())
+                        .update(trigger, trigger.state().after(firing)));
+    }
+
+    private Optional<Firing> start(
+            StoredTrigger trigger, RefreshRequest request, RefreshPlan plan, Set<String> leftOut) {
+        RefreshStore.checkStartable(client, plan);
+        TriggerState state =
+                (leftOut.isEmpty() ? trigger.state().at(client.now()) : trigger.state()).causedAt(client.now());
+        return refreshes
+                .tryAdd(
+                        request,
+                        plan,
+                        leftOut,
+                        id -> trigger.write(
+                                new Transaction(), state.after(started(id)).withLastRun(id)))
+                .map(this::started);
+    }
+
+    private Firing started(String refresh) {
+        return firing(refresh + " of " + source.asset(), Firing.Outcome.STARTED);
+    }
+
+    private Firing firing(String cause, Firing.Outcome outcome) {
+        return new Firing(Instant.ofEpochMilli(client.now()), cause, outcome, "");
+    }
+
+    private RefreshRequest request(Optional<String> inputJson) {
+        return new RefreshRequest(
+                List.of(source.asset()), RefreshRequest.Selection.ALL, inputJson, RefreshRequest.DEFAULT_CONCURRENCY);
+    }
+
+    private RefreshPlan plan(RefreshRequest request) {
+        return new RefreshPlan(client.storage().journal(), request, client.now());
+    }
+
+    @Override
+    public String problem() {
+        return problem;
+    }
+}

@@ -1,0 +1,47 @@
+package io.mobula.trigger.log;
+
+import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.Transaction;
+import io.mobula.run.asset.AssetReader;
+import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.Streams;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The versions of the assets that a trigger watches, at its latest firing or when it was set.
+ *
+ * @param byAsset lacks the assets without a version
+ */
+public record SeenVersions(Map<String, String> byAsset) {
+    public static SeenVersions current(List<String> assets, AssetReader reader) {
+        var versions = new TreeMap<String, String>();
+        for (String asset : assets) reader.version(asset).ifPresent(version -> versions.put(asset, version));
+        return new SeenVersions(versions);
+    }
+
+    public static SeenVersions stored(Journal journal, String trigger) {
+        return new SeenVersions(journal.find(stream(trigger))
+                .<Map<String, String>>map(stream -> new RecordReader(stream.header()).map(RecordReader::text))
+                .orElse(Map.of()));
+    }
+
+    /** Whether the asset has a version here, and had another or none there. */
+    public boolean hasChanged(String asset, SeenVersions earlier) {
+        return byAsset.containsKey(asset) && !byAsset.get(asset).equals(earlier.byAsset.get(asset));
+    }
+
+    @CanIgnoreReturnValue
+    public Transaction write(Transaction change, String trigger) {
+        return change.setHeader(
+                stream(trigger),
+                new RecordWriter().map(byAsset, RecordWriter::text).toBytes());
+    }
+
+    private static String stream(String trigger) {
+        return Streams.TRIGGER_DATA.of(trigger, "versions");
+    }
+}

@@ -1,0 +1,168 @@
+package io.mobula.trigger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.Retry;
+import io.mobula.workflow.Asset;
+import io.mobula.workflow.AssetCheck;
+import io.mobula.workflow.Assets;
+import io.mobula.workflow.CheckLevel;
+import io.mobula.workflow.Partition;
+import io.mobula.workflow.Partitions;
+import io.mobula.workflow.Refresh;
+import io.mobula.workflow.Refreshes;
+import io.mobula.workflow.Workflow;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Triggers and backfills that look at assets. The rig's clock begins on 1 March 2026, so three days have ended. */
+@Timeout(120)
+class AssetTriggersTest {
+    private static final Queue<String> RAN = new ConcurrentLinkedQueue<>();
+    private static final Set<String> FAILING = ConcurrentHashMap.newKeySet();
+    private static final LocalDate FIRST = LocalDate.of(2026, 2, 26);
+    private static final Duration LOOK = Duration.ofSeconds(10);
+
+    private static final Workflow<Void, String> LOAD = Workflow.define(
+            "load",
+            Void.class,
+            (w, _) -> w.task("day")
+                    .retry(Retry.none())
+                    .produces(Asset.named("daily").partitions(Partitions.days(FIRST, ZoneOffset.UTC)))
+                    .run(() -> {
+                        String day = Partition.current().key();
+                        RAN.add(day.substring(5));
+                        if (FAILING.contains(day)) throw new IllegalStateException("no data");
+                        return day;
+                    }));
+
+    private TriggerRig rig;
+    private Assets assets;
+    private Refreshes refreshes;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        RAN.clear();
+        FAILING.clear();
+        rig = new TriggerRig(folder);
+        rig.workflows.register(LOAD);
+        assets = Assets.on(rig.program);
+        refreshes = Refreshes.on(rig.program);
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private static List<String> taken() {
+        List<String> days = RAN.stream().sorted().toList();
+        RAN.clear();
+        return days;
+    }
+
+    /** The days that the trigger has tried to make after this time. */
+    private List<String> triedAfter(Duration time) throws InterruptedException {
+        rig.advance("fresh", time);
+        refreshes.await(refreshes.list().getFirst().id(), _ -> {});
+        return taken();
+    }
+
+    @Test
+    void aStaleAssetIsRefreshedAndAFailedDayPauses() throws InterruptedException {
+        FAILING.add("2026-02-27");
+        rig.clock.addAndGet(Duration.ofDays(1).minusMinutes(5).toMillis());
+        rig.set(Trigger.stale("fresh", "daily"), LOAD);
+        assertEquals(List.of("02-26", "02-27", "02-28"), triedAfter(LOOK));
+
+        assertEquals(List.of(), triedAfter(LOOK));
+        String problem = rig.triggers.status("fresh").problem();
+        assertTrue(problem.startsWith("It cannot make daily[2026-02-27]: it has failed"), problem);
+        assertEquals(List.of("03-01"), triedAfter(Duration.ofMinutes(5)));
+        assertEquals(List.of(), triedAfter(LOOK));
+        assertEquals(List.of("02-27"), triedAfter(Duration.ofMinutes(10)));
+
+        FAILING.clear();
+        assertEquals(Firing.Outcome.STARTED, rig.triggers.fire("fresh").outcome());
+        assertEquals(List.of("02-27"), triedAfter(LOOK));
+        assertEquals(List.of(), triedAfter(Duration.ofHours(1)));
+        assertEquals("", rig.triggers.status("fresh").problem());
+        assertEquals(4, refreshes.list().size());
+        assertEquals(Firing.Outcome.NOT_NEEDED, rig.triggers.fire("fresh").outcome());
+    }
+
+    private int runsAfter(String asset, String version) {
+        assets.record(Asset.named(asset), out -> out.version(version));
+        rig.advance("both", LOOK);
+        return rig.causes().size();
+    }
+
+    @Test
+    void aRunStartsWhenBothAssetsHaveChanged() {
+        assets.record(Asset.named("a"), out -> out.version("0"));
+        rig.set(Trigger.changed("both", "a", "b"), TriggerRig.ECHO);
+        assertEquals(0, runsAfter("b", "1"));
+        assertEquals(0, runsAfter("a", "0"));
+        assertEquals(1, runsAfter("a", "1"));
+        assertEquals(1, runsAfter("a", "2"));
+        assertEquals(1, runsAfter("a", "3"));
+
+        assets.check("a", new AssetCheck("complete", CheckLevel.BLOCK, false, ""));
+        assertEquals(1, runsAfter("b", "2"));
+        assertTrue(rig.triggers.status("both").problem().contains("asset a has failed"));
+        assertEquals(2, runsAfter("a", "4"));
+    }
+
+    @Test
+    void triggersThatCannotWorkAreRefused() {
+        assertThrows(IllegalArgumentException.class, () -> rig.triggers.set(Trigger.stale("t", "other"), LOAD));
+        assertThrows(IllegalArgumentException.class, () -> rig.triggers.set(Trigger.changed("t", "daily"), LOAD));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> Trigger.stale("t", "daily").overlap(Overlap.SKIP));
+    }
+
+    @Test
+    void partitionsDecideWhatABackfillLacks() throws InterruptedException {
+        assets.record(Asset.named("daily"), "2026-02-27", _ -> {}); // no run has made it
+        Backfills backfills = Backfills.on(rig.program);
+        Backfill all = Backfill.ofDates("load", FIRST, FIRST.plusDays(2));
+        Backfill missing = all.only(Backfill.Only.MISSING);
+        assertEquals(2, backfills.preview(missing).runs());
+
+        BackfillStatus status = backfills.await(backfills.start(missing), _ -> {});
+        assertEquals(BackfillStatus.State.SUCCEEDED, status.state());
+        assertEquals(List.of(3, 2, 1), List.of(status.total(), status.succeeded(), status.leftOut()));
+        assertEquals(List.of("02-26", "02-28"), taken());
+        assertEquals(0, backfills.preview(missing).runs());
+
+        backfills.await(backfills.start(all), _ -> {});
+        assertEquals(List.of("02-26", "02-27", "02-28"), taken());
+    }
+
+    @Test
+    void refreshesAtOnceMakeEachPartitionOnce() throws InterruptedException {
+        rig.clock.addAndGet(Duration.ofDays(17).toMillis());
+        Refresh refresh = Refresh.of("daily").concurrency(3);
+        int made = 0;
+        for (String id : List.of(refreshes.start(refresh), refreshes.start(refresh), refreshes.start(refresh)))
+            made += refreshes.await(id, _ -> {}).jobs().made();
+        List<String> days = taken();
+        assertEquals(
+                List.of(20, 20, 20), List.of(made, days.size(), Set.copyOf(days).size()));
+    }
+}
