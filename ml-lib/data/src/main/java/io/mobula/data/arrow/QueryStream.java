@@ -1,7 +1,5 @@
 package io.mobula.data.arrow;
 
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import org.duckdb.DuckDBConnection;
@@ -33,36 +31,13 @@ public final class QueryStream implements AutoCloseable {
             // Offsets of 64 bits, so that the texts of a batch may have more than 2 GB.
             statement.execute("SET arrow_output_version = '1.0'; SET arrow_large_buffer_size = true; "
                     + "SET arrow_lossless_conversion = " + (types == Types.LOSSLESS));
-            stream = DriverAccess.export(connection, start(statement, query), batchRows);
+            stream = DriverAccess.export(connection, statement.executeQuery(query), batchRows);
             long schema = buffers.zeros(ArrowType.STRUCT_BYTES);
             check(Native.fill(Native.getLong(stream), stream, schema));
             type = ArrowType.take(schema);
         } catch (SQLException | RuntimeException e) {
             close();
             throw e;
-        }
-    }
-
-    /**
-     * The driver loses the text of an error in the first megabytes of a streamed result. A second run without a result
-     * finds it, unless the query reads a {@link JavaStream}, which is used up.
-     */
-    private static ResultSet start(Statement statement, String query) throws SQLException {
-        Connection connection = statement.getConnection();
-        try {
-            return statement.executeQuery(query);
-        } catch (SQLException e) {
-            if (!String.valueOf(e.getMessage()).endsWith("Invalid result set")) throw e;
-            if (Thread.currentThread().isInterrupted()) throw e;
-            try (Statement again = connection.createStatement()) {
-                again.execute("EXPLAIN ANALYZE " + query);
-            } catch (SQLException cause) {
-                if (!String.valueOf(cause.getMessage()).contains("stream has been released")) throw cause;
-            }
-            throw new SQLException(
-                    "A SQL expression has failed, and DuckDB has not said why. "
-                            + "To see the cause, end the table with writeParquet right after the expression.",
-                    e);
         }
     }
 

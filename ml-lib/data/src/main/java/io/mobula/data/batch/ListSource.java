@@ -52,6 +52,11 @@ public record ListSource(RowWriter writer, List<?> rows) implements Source {
 
     private record Part(RowWriter writer, List<?> part) implements Shard {
         @Override
+        public boolean isRepeatable() {
+            return true;
+        }
+
+        @Override
         public String open(Session session) {
             List<ArrowType> types = JavaRows.arrowTypes(session, writer.declared(), QueryStream.Types.LOSSLESS);
             Iterator<?> left = part.iterator();

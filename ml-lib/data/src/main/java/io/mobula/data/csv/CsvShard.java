@@ -6,9 +6,7 @@ import io.mobula.data.sql.Session;
 import io.mobula.data.text.PlainCsv;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 
 /** The pieces of CSV files that one task reads. */
 record CsvShard(List<CsvPiece> pieces, Schema schema) implements Shard {
@@ -31,10 +29,8 @@ record CsvShard(List<CsvPiece> pieces, Schema schema) implements Shard {
     }
 
     @Override
-    public Optional<String> version() {
-        return Optional.of(pieces.stream()
-                .map(piece -> piece.layout().file().input().version() + piece)
-                .collect(Collectors.joining("\n")));
+    public boolean isRepeatable() {
+        return true;
     }
 
     @Override

@@ -1,12 +1,16 @@
 package io.mobula.data.file;
 
 import io.mobula.data.IfExists;
+import io.mobula.data.plan.WorkFolder;
 import io.mobula.data.sql.Session;
+import io.mobula.workflow.StepContext;
 import io.mobula.workflow.spi.RemoteStorage;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 /** The place of one write. Tasks put drafts there, which readers do not see, and the driver commits them. */
 public interface Destination extends Serializable {
@@ -14,6 +18,18 @@ public interface Destination extends Serializable {
         return RemoteStorage.isUrl(location)
                 ? RemoteDestination.of(location, ifExists)
                 : FolderDestination.of(location, ifExists);
+    }
+
+    /** The folder of the drafts, if it lasts longer than this process. Runs on the driver after {@link #begin}. */
+    default Optional<WorkFolder> workFolder() throws IOException {
+        return Optional.empty();
+    }
+
+    /** A name for the folder of the drafts. All attempts of a workflow step get the same one. */
+    static String writeId() {
+        return StepContext.find()
+                .map(StepContext::idempotencyKey)
+                .orElseGet(() -> UUID.randomUUID().toString());
     }
 
     /** Runs on the driver before any task. Failure: {@code TABLE_OUTPUT_EXISTS}. */

@@ -1,17 +1,24 @@
 package io.mobula.data.file;
 
+import io.mobula.api.error.MobulaException;
+import io.mobula.api.error.TaskFailedException;
 import io.mobula.data.plan.Job;
+import io.mobula.data.plan.ResumableSink;
 import io.mobula.data.plan.ShardRun;
 import io.mobula.data.plan.Sink;
 import io.mobula.data.plan.Stage;
+import io.mobula.data.plan.WorkFolder;
 import io.mobula.data.sql.Relation;
 import io.mobula.data.sql.Session;
+import io.mobula.workflow.StepContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 
 /** Writes a table as one file for each shard that has rows, and commits them together. */
 public final class FileOutput {
@@ -20,18 +27,33 @@ public final class FileOutput {
     /** Returns the number of rows. */
     public static long write(Job job, Stage stage, FileFormat format, Destination destination) {
         format.check(stage.schema());
-        boolean committed = false;
+        boolean isStep = StepContext.find().isPresent();
+        boolean mustAbort = true;
         try {
             destination.begin();
-            List<Sink.Output<String>> drafts = job.run("write", stage, new Drafts(format, destination));
-            destination.commit(parts(drafts, format));
-            committed = true;
-            return drafts.stream().mapToLong(Sink.Output::rows).sum();
+            Optional<WorkFolder> work = isStep ? destination.workFolder() : Optional.empty();
+            if (work.isPresent()) job.resumeIn(work.get());
+            try {
+                List<Sink.Output<String>> drafts = job.run("write", stage, new Drafts(format, destination));
+                destination.commit(parts(drafts, format));
+                mustAbort = false;
+                return drafts.stream().mapToLong(Sink.Output::rows).sum();
+            } catch (RuntimeException e) {
+                mustAbort = work.isEmpty() || !isInterruption(e);
+                throw e;
+            }
         } catch (IOException e) {
             throw Session.cannotWrite(destination, e);
         } finally {
-            if (!committed) destination.abort();
+            if (mustAbort) destination.abort();
         }
+    }
+
+    /** After any other failure, the user may repair something that no key covers, such as a service. */
+    private static boolean isInterruption(RuntimeException failure) {
+        return Thread.currentThread().isInterrupted()
+                || failure instanceof CancellationException
+                || (failure instanceof MobulaException && !(failure instanceof TaskFailedException));
     }
 
     /** Whether a write may have made a file of this name. */
@@ -53,7 +75,22 @@ public final class FileOutput {
     }
 
     /** Each attempt writes a draft of its own, so one that was given up cannot damage the one that counts. */
-    private record Drafts(FileFormat format, Destination destination) implements Sink<String> {
+    private record Drafts(FileFormat format, Destination destination) implements ResumableSink<String> {
+        @Override
+        public Object settings() {
+            return format;
+        }
+
+        @Override
+        public List<File> files(Output<String> output) {
+            return List.of(new File(output.value(), output.rows(), 0));
+        }
+
+        @Override
+        public String result(List<File> files) {
+            return files.getFirst().name();
+        }
+
         @Override
         public Output<String> write(ShardRun run, Relation rows) throws IOException {
             String draft = run.index() + "-" + UUID.randomUUID() + format.extension();

@@ -3,12 +3,14 @@ package io.mobula.data.file;
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.data.IfExists;
 import io.mobula.data.TableException;
+import io.mobula.data.plan.WorkFolder;
 import io.mobula.data.sql.Scratch;
 import io.mobula.data.sql.Session;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
 record FolderDestination(String folder, String work, IfExists ifExists) implements Destination {
     static FolderDestination of(String location, IfExists ifExists) {
         Path folder = Path.of(LocalFiles.absolute(location)).normalize();
-        Path work = folder.resolveSibling("." + folder.getFileName() + ".writing-" + UUID.randomUUID());
+        Path work = folder.resolveSibling("." + folder.getFileName() + ".writing-" + Destination.writeId());
         return new FolderDestination(folder.toString(), work.toString(), ifExists);
     }
 
@@ -24,6 +26,33 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
     public void begin() throws IOException {
         checkOutput();
         Files.createDirectories(Path.of(work));
+    }
+
+    @Override
+    public Optional<WorkFolder> workFolder() {
+        return Optional.of(new Drafts(Path.of(work)));
+    }
+
+    private record Drafts(Path folder) implements WorkFolder {
+        @Override
+        public boolean has(String name) {
+            return Files.exists(folder.resolve(name));
+        }
+
+        @Override
+        public String read(String name) throws IOException {
+            return Files.readString(folder.resolve(name));
+        }
+
+        @Override
+        public void write(String name, String text) throws IOException {
+            AtomicFile.shared(folder.resolve(name)).write(text);
+        }
+
+        @Override
+        public Optional<Path> path() {
+            return Optional.of(folder);
+        }
     }
 
     private void checkOutput() throws IOException {
@@ -50,12 +79,7 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
 
     @Override
     public Path draftFile(Session session, String draft) {
-        if (!Files.isDirectory(Path.of(work))) {
-            throw new TableException(
-                    TableException.Code.TABLE_WRITE_FAILED,
-                    "A task cannot find the folder " + work + " that the program has made. Write to a folder that all"
-                            + " nodes share under the same path, or to S3.");
-        }
+        WorkFolder.requireShared(Path.of(work));
         return Path.of(work, draft);
     }
 
@@ -66,7 +90,7 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
 
     @Override
     public void commit(List<Part> parts) throws IOException {
-        Path complete = Files.createDirectory(Path.of(work, "new"));
+        Path complete = Files.createDirectory(Path.of(work, "new-" + UUID.randomUUID()));
         for (Part part : parts) AtomicFile.rename(Path.of(work, part.draft()), complete.resolve(part.name()));
         checkOutput();
         replace(Path.of(folder), complete);
@@ -90,7 +114,7 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
             if (!Files.exists(output)) AtomicFile.rename(old, output);
             throw e;
         }
-        AtomicFile.rename(old, complete.resolveSibling("old"));
+        AtomicFile.rename(old, complete.resolveSibling(old.getFileName()));
     }
 
     @Override

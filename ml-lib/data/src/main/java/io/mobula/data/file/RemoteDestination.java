@@ -2,16 +2,16 @@ package io.mobula.data.file;
 
 import io.mobula.data.IfExists;
 import io.mobula.data.TableException;
+import io.mobula.data.plan.WorkFolder;
 import io.mobula.data.sql.Session;
 import io.mobula.workflow.spi.RemoteStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.UUID;
+import java.util.Optional;
 import java.util.stream.Gatherers;
 
 /**
@@ -30,12 +30,17 @@ record RemoteDestination(RemoteStorage storage, String folder, String drafts, If
     static RemoteDestination of(String url, IfExists ifExists) {
         String folder = url.endsWith("/") ? url : url + "/";
         return new RemoteDestination(
-                RemoteStorage.of(url), folder, folder + DRAFTS + UUID.randomUUID() + "/", ifExists);
+                RemoteStorage.of(url), folder, folder + DRAFTS + Destination.writeId() + "/", ifExists);
     }
 
     @Override
     public void begin() throws IOException {
         var _ = oldParts();
+    }
+
+    @Override
+    public Optional<WorkFolder> workFolder() throws IOException {
+        return Optional.of(new RemoteDrafts(storage, drafts));
     }
 
     /** The names of the files that this write replaces. It may always replace a write that did not end. */
@@ -74,12 +79,7 @@ record RemoteDestination(RemoteStorage storage, String folder, String drafts, If
     public void commit(List<Part> parts) throws IOException {
         var outdated = new HashSet<>(oldParts());
         parts.forEach(part -> outdated.remove(part.name()));
-        Path marker = Files.createTempFile("mobula-table", ".marker");
-        try {
-            storage.put(folder + INCOMPLETE, marker);
-        } finally {
-            Files.delete(marker);
-        }
+        RemoteDrafts.put(storage, folder + INCOMPLETE, "");
         forEach(parts, part -> storage.copy(drafts + part.draft(), folder + part.name()));
         forEach(List.copyOf(outdated), name -> storage.delete(folder + name));
         storage.delete(folder + INCOMPLETE);

@@ -11,10 +11,8 @@ import io.mobula.data.sql.Sql;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
 
 /** One row for each file of a pattern, with its contents. */
 public record WholeFiles(String pattern) implements Source {
@@ -72,10 +70,8 @@ public record WholeFiles(String pattern) implements Source {
         }
 
         @Override
-        public Optional<String> version() {
-            return Optional.of(files.stream()
-                    .map(file -> file.name() + " " + file.version())
-                    .collect(Collectors.joining("\n")));
+        public boolean isRepeatable() {
+            return true;
         }
 
         @Override

@@ -43,7 +43,7 @@ record StagingSink(Database database, String staging, List<Column> targets) impl
         session.execute("CREATE TEMP TABLE " + converted + " AS SELECT " + values + rows.from());
         String attempt = UUID.randomUUID().toString();
         long count = database.with(Mobula.current(), "insert rows", connection -> {
-            try (Statement reading = session.connection().createStatement();
+            try (Statement reading = session.handOver();
                     ResultSet result = reading.executeQuery("FROM " + converted)) {
                 return insert(connection, result, attempt);
             }

@@ -12,7 +12,6 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -105,11 +104,8 @@ record JsonShard(List<Piece> pieces, JsonShape shape, Schema schema) implements 
     }
 
     @Override
-    public Optional<String> version() {
-        return Optional.of(schema
-                + pieces.stream()
-                        .map(piece -> piece.file().input().version() + piece)
-                        .collect(Collectors.joining("\n")));
+    public boolean isRepeatable() {
+        return true;
     }
 
     @Override

@@ -11,9 +11,7 @@ import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 
 /** A range of rows in one large file, or several small files. */
 record ParquetShard(Schema schema, List<Range> ranges) implements Shard {
@@ -44,11 +42,8 @@ record ParquetShard(Schema schema, List<Range> ranges) implements Shard {
     }
 
     @Override
-    public Optional<String> version() {
-        return Optional.of(ranges.stream()
-                .map(range ->
-                        range.file().name() + "\0" + range.file().version() + "\0" + range.start() + "-" + range.end())
-                .collect(Collectors.joining("\0", schema + "\0", "")));
+    public boolean isRepeatable() {
+        return true;
     }
 
     @Override

@@ -30,8 +30,12 @@ public sealed interface Block extends Serializable {
     /** Runs on the driver when no task needs this block, or the others of its task. */
     default void free() {}
 
-    /** A block of an embedded node, which would keep objects on the heap. */
-    record InFile(String file, long rows, long bytes) implements Block {
+    /**
+     * A block of an embedded node, which would keep objects on the heap, or of a workflow step.
+     *
+     * @param isKept whether it lies in the {@link WorkFolder}, where a later attempt may need it
+     */
+    record InFile(String file, long rows, long bytes, boolean isKept) implements Block {
         @Override
         public Path fetch(Session session) {
             return Path.of(file);
@@ -39,7 +43,7 @@ public sealed interface Block extends Serializable {
 
         @Override
         public void free() {
-            Scratch.tryToDelete(Path.of(file));
+            if (!isKept) Scratch.tryToDelete(Path.of(file));
         }
     }
 

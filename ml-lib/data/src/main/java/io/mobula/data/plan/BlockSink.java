@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 /**
  * Stores the rows of each shard as a fixed number of blocks.
  *
- * @param folder the place of the files on an embedded node
+ * @param folder the place of the files; without one, the blocks go to the object store
  * @param part a SQL expression that gives each row the number of its block
  */
 record BlockSink(Optional<String> folder, String part, int parts) implements Sink<List<Block>> {
@@ -29,6 +29,11 @@ record BlockSink(Optional<String> folder, String part, int parts) implements Sin
 
     /** The blocks of each shard, in order. They are freed with the job. */
     static Iterator<Output<List<Block>>> start(Job job, String label, Stage stage, String part, int parts) {
+        Optional<Path> kept = job.workFolder().flatMap(WorkFolder::path);
+        if (kept.isPresent()) {
+            return job.run(label, stage, new KeptBlocks(kept.get().toString(), part, parts))
+                    .iterator();
+        }
         if (!RunStorage.of(job.mobula()).isEmbedded()) {
             var sink = new BlockSink(Optional.empty(), part, parts);
             return job.start(
@@ -41,13 +46,8 @@ record BlockSink(Optional<String> folder, String part, int parts) implements Sin
         try {
             Path folder = Scratch.create();
             job.onClose(() -> Scratch.tryToDelete(folder));
-            var sink = new BlockSink(Optional.of(folder.toString()), part, parts);
-            return job.start(
-                    label,
-                    stage.chains(),
-                    _ -> sink,
-                    ShardTasks.Ahead.UNBOUNDED,
-                    (_, result) -> ShardTasks.get(result));
+            return job.run(label, stage, new BlockSink(Optional.of(folder.toString()), part, parts))
+                    .iterator();
         } catch (IOException e) {
             throw Session.cannotWrite("a temporary folder", e);
         }
@@ -111,7 +111,7 @@ record BlockSink(Optional<String> folder, String part, int parts) implements Sin
         long rows = session.number("SELECT count(*) FROM " + database + TABLE);
         session.execute("CHECKPOINT " + database); // unlike DETACH, it reports a full disk
         session.execute("DETACH " + database);
-        if (folder.isPresent()) return new Block.InFile(file.toString(), rows, Files.size(file));
+        if (folder.isPresent()) return new Block.InFile(file.toString(), rows, Files.size(file), false);
         try (var channel = FileChannel.open(file)) {
             return new Block.InMemory(
                     channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), Arena.ofAuto()), rows);

@@ -95,6 +95,11 @@ public record Blocks(Schema schema, List<Block> blocks, Optional<String> filter)
     }
 
     @Override
+    public boolean isRepeatable() {
+        return blocks.stream().allMatch(block -> block instanceof Block.InFile file && file.isKept());
+    }
+
+    @Override
     public String open(Session session) throws IOException {
         if (blocks.isEmpty()) return Sql.empty(schema);
         if (blocks.size() <= MAX_OPEN_FILES) {

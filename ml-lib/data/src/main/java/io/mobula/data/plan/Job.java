@@ -2,13 +2,17 @@ package io.mobula.data.plan;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.data.sql.Session;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +28,8 @@ public final class Job implements AutoCloseable {
     private final IdentityHashMap<Plan, Stage> stages = new IdentityHashMap<>();
     private final Deque<Runnable> cleanups = new ArrayDeque<>();
     private @Nullable Session session;
+    private Optional<WorkFolder> workFolder = Optional.empty();
+    private @Nullable ShardKeys keys;
 
     public Job(Mobula mobula, Limits limits) {
         this.mobula = mobula;
@@ -45,6 +51,20 @@ public final class Job implements AutoCloseable {
             onClose(session::close);
         }
         return session;
+    }
+
+    /** From now on, notes finished shards in this folder, and reuses those that it holds. */
+    public void resumeIn(WorkFolder folder) throws IOException {
+        keys = new ShardKeys(RunStorage.of(mobula));
+        workFolder = Optional.of(folder);
+    }
+
+    Optional<WorkFolder> workFolder() {
+        return workFolder;
+    }
+
+    <R> Optional<FinishedShards<R>> finishedShards(List<Chain> chains, IntFunction<Sink<R>> sinks) {
+        return workFolder.map(folder -> new FinishedShards<>(folder, Objects.requireNonNull(keys), chains, sinks));
     }
 
     /** Opens each plan once, so a table that is used twice sees the same files both times. */

@@ -53,6 +53,13 @@ final class Progress {
         return console != null && console.isTerminal() && !"dumb".equals(System.getenv("TERM"));
     }
 
+    /** Counts the shards of an earlier attempt. That is always reported. */
+    void reused(int count) {
+        finished += count;
+        if (count == 0) return;
+        out.printf(Locale.ROOT, "%s: %,d of %,d shards are reused from an interrupted attempt%n", label, count, shards);
+    }
+
     void finished(long shardRows) {
         finished++;
         rows += shardRows;

@@ -4,7 +4,6 @@ import io.mobula.data.TableException;
 import io.mobula.data.sql.Session;
 import java.io.IOException;
 import java.io.Serializable;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The part of a source that one task reads. It travels to the task, and gives the same rows in every attempt. */
@@ -18,11 +17,11 @@ public interface Shard extends Serializable {
     }
 
     /**
-     * A text that changes whenever the rows change, such as a file's path, size and time together with the options for
-     * reading it. Without one, an interrupted job computes this shard again.
+     * Whether equal shards have equal rows, also in another process. A shard of files holds their versions for that.
+     * Otherwise an interrupted step computes this shard again.
      */
-    default Optional<String> version() {
-        return Optional.empty();
+    default boolean isRepeatable() {
+        return false;
     }
 
     /** Runs in the task after the rows were read, also if that failed. Throws if the input has changed meanwhile. */

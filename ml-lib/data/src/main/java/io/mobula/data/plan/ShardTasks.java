@@ -41,6 +41,8 @@ final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
     private final Ahead ahead;
     private final Reader<R> reader;
     private final Progress progress;
+    private final Optional<FinishedShards<R>> notes;
+    private final Map<Integer, Sink.Output<R>> earlier;
     private final Map<ObjectRef<Sink.Output<R>>, Integer> running = new LinkedHashMap<>();
     private final Map<Integer, Sink.Output<R>> finished = new HashMap<>();
 
@@ -60,6 +62,9 @@ final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
         this.ahead = ahead;
         this.reader = reader;
         this.progress = Progress.onStandardError(label, chains.size());
+        this.notes = job.finishedShards(chains, sinks);
+        this.earlier = notes.map(FinishedShards::earlier).orElse(Map.of());
+        progress.reused(earlier.size());
     }
 
     @Override
@@ -70,6 +75,7 @@ final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
     @Override
     public Sink.Output<R> next() {
         if (!hasNext()) throw new NoSuchElementException();
+        if (earlier.containsKey(taken)) finished.put(taken, earlier.get(taken));
         while (!finished.containsKey(taken)) {
             submitMore();
             for (var ref :
@@ -81,6 +87,7 @@ final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
                     continue;
                 }
                 Sink.Output<R> output = reader.read(chains.get(index), ref);
+                notes.ifPresent(shards -> shards.add(index, output));
                 finished.put(index, output);
                 progress.finished(chains.get(index).shard().rows().orElse(output.rows()));
             }
@@ -94,6 +101,10 @@ final class ShardTasks<R> implements Iterator<Sink.Output<R>> {
     private void submitMore() {
         while (!repeats.isEmpty() || submitted < chains.size()) {
             int index = repeats.isEmpty() ? submitted : repeats.first();
+            if (earlier.containsKey(index)) {
+                submitted++;
+                continue;
+            }
             Chain chain = chains.get(index);
             // A pool may hold every CPU, so it never runs beside tasks or another pool.
             if (!chain.pool().equals(pool)) {

@@ -10,8 +10,8 @@ record ShardWork<R>(Chain chain, int index, Sink<R> sink, long memoryBytes) impl
     @Override
     public Sink.Output<R> run(Optional<Object> actor) {
         Sink.Output<R> output;
-        try (Session session = Session.open(memoryBytes)) {
-            output = sink.write(new ShardRun(session, index, actor, chain.shard()), chain.open(session, actor));
+        try {
+            output = compute(actor);
         } catch (IOException e) {
             throw explained(Session.cannotWrite("a file of shard " + index, e));
         } catch (TableException e) {
@@ -19,6 +19,22 @@ record ShardWork<R>(Chain chain, int index, Sink<R> sink, long memoryBytes) impl
         }
         chain.shard().verify();
         return output;
+    }
+
+    private Sink.Output<R> compute(Optional<Object> actor) throws IOException {
+        try (Session session = Session.open(memoryBytes)) {
+            return compute(session, actor);
+        } catch (TableException e) {
+            if (!Session.hidesCause(e)) throw e;
+        }
+        try (Session session = Session.open(memoryBytes)) {
+            session.stopStreaming();
+            return compute(session, actor);
+        }
+    }
+
+    private Sink.Output<R> compute(Session session, Optional<Object> actor) throws IOException {
+        return sink.write(new ShardRun(session, index, actor, chain.shard()), chain.open(session, actor));
     }
 
     private TableException explained(TableException failure) {

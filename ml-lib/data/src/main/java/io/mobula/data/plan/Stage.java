@@ -4,7 +4,6 @@ import io.mobula.data.Schema;
 import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -76,8 +75,8 @@ public final class Stage {
         }
 
         @Override
-        public Optional<String> version() {
-            return Optional.of("empty");
+        public boolean isRepeatable() {
+            return true;
         }
     }
 }

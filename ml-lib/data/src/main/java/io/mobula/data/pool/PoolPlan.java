@@ -55,6 +55,11 @@ public record PoolPlan(Plan input, Step step, ActorSet actors) implements Plan {
 
     private record Piece(Blocks whole, long from, long count) implements Shard {
         @Override
+        public boolean isRepeatable() {
+            return whole.isRepeatable();
+        }
+
+        @Override
         public String open(Session session) throws IOException {
             return "SELECT * FROM (" + whole.open(session) + ") LIMIT " + count + " OFFSET " + from;
         }

@@ -41,7 +41,6 @@ final class Databases {
                 Scratch.root().resolve(UUID.randomUUID().toString()).toString());
         // The blocks of a shuffle are read once, and compressing them takes longer than writing them.
         settings.setProperty("force_compression", "uncompressed");
-        settings.setProperty("jdbc_stream_results", "true");
         try {
             var database = (DuckDBConnection) new DuckDBDriver().connect("jdbc:duckdb:", settings);
             try (Statement statement = database.createStatement()) {

@@ -48,6 +48,7 @@ public final class Session implements AutoCloseable {
     private final Deque<AutoCloseable> results = new ArrayDeque<>();
     private volatile @Nullable RuntimeException callbackFailure;
     private boolean failed;
+    private boolean streams = true;
     private int names;
 
     private Session(DuckDBConnection database, long memoryBytes, Path folder) {
@@ -125,11 +126,22 @@ public final class Session implements AutoCloseable {
         try {
             Statement statement = connection().createStatement();
             statements.add(statement);
+            if (streams) statement.execute("SET SESSION jdbc_stream_results = true");
             connections.add(database.duplicate());
             return statement;
         } catch (SQLException e) {
             throw failure(e);
         }
+    }
+
+    /** Makes {@link #handOver} compute whole results first. That costs memory, but never hides the cause of an error. */
+    public void stopStreaming() {
+        streams = false;
+    }
+
+    /** Whether the driver has lost the text of this error, as it does in the first megabyte of a streamed result. */
+    public static boolean hidesCause(TableException failure) {
+        return failure.detail().contains("Invalid result set");
     }
 
     /** A name for a temporary table or view that this session has not used. It needs no quotes. */
