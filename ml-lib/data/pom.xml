@@ -33,5 +33,12 @@
       <artifactId>mobula-runtime</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-runs</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -63,6 +63,31 @@ class OperatorsTest extends TableFixture {
     }
 
     @Test
+    void shardsSendOnlyTheStatesOfSimpleAggregates() {
+        DataTable sums = table.groupBy("name").aggregate("count(*) AS n", "sum(id) / avg(x) AS s");
+        long sent = sums.run(
+                mobula, (_, stage) -> stage.chains().getFirst().shard().rows().orElseThrow());
+
+        assertTrue(sent < ROWS / 10, sent + " rows");
+    }
+
+    @Test
+    void statesOfManyTypesSurviveAShuffle() {
+        String aggregates =
+                "min(name), list_sum(max([k, 1])), sum(x::DECIMAL(9,2)), avg(k), count(k) FILTER (x > 99), bool_or(k > 0),"
+                        + " round(stddev(x), 6), round(corr(x, id), 6), max(DATE '2020-01-01' + k), bit_xor(id)";
+        String[] terms = aggregates.split("(?<=\\)), (?=[a-z_]+\\()", -1);
+        for (String key : List.of("id % 1500", "k")) {
+            assertSameRows(
+                    "SELECT " + key + ", " + aggregates + all + "GROUP BY 1",
+                    table.withColumn("g", key).groupBy("g").aggregate(terms));
+        }
+        assertSameRows(
+                "SELECT k, max(x)" + all + "WHERE id < 0 GROUP BY k",
+                table.where("id < 0").groupBy("k").aggregate("max(x)"));
+    }
+
+    @Test
     void distinct() {
         assertSameRows(
                 "SELECT DISTINCT k, name" + all, table.select("k", "name").distinct());

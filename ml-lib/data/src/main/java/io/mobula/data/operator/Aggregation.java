@@ -2,6 +2,7 @@ package io.mobula.data.operator;
 
 import io.mobula.data.Schema;
 import io.mobula.data.TableException;
+import io.mobula.data.sql.Relation;
 import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * themselves go to the buckets. For example, the states of {@code count(DISTINCT x)} would count a value once for each
  * shard.
  */
-record Aggregation(Schema output, Query onShard, List<Query> onBucket) {
+record Aggregation(Schema output, Query whole, Query onShard, List<Query> onBucket) {
     /** Aggregates whose states are small, and give the same result in any order. */
     private static final Set<String> COMBINABLE = Set.of(
             "count",
@@ -57,8 +58,8 @@ record Aggregation(Schema output, Query onShard, List<Query> onBucket) {
         if (output.columns().size() != keys.size() + texts.size()) {
             throw Expression.refuse(String.join(", ", texts), "must give one column for each argument");
         }
-        return withStates(session, input, keys, expressions, groupBy, output)
-                .orElseGet(() -> new Aggregation(output, usedColumns(input, keys, expressions), List.of(whole)));
+        return withStates(session, input, keys, expressions, whole, output)
+                .orElseGet(() -> new Aggregation(output, whole, usedColumns(input, keys, expressions), List.of(whole)));
     }
 
     private static Optional<Aggregation> withStates(
@@ -66,7 +67,7 @@ record Aggregation(Schema output, Query onShard, List<Query> onBucket) {
             Schema input,
             List<String> keys,
             List<Expression> expressions,
-            String groupBy,
+            Query whole,
             Schema output) {
         var states = new ArrayList<String>();
         var combined = new ArrayList<String>();
@@ -83,9 +84,10 @@ record Aggregation(Schema output, Query onShard, List<Query> onBucket) {
             results.add(Expression.sql(session, tree));
         }
         try {
-            var onShard = new Query(list(keys, states), groupBy);
-            var combine = new Query(list(keys, combined), groupBy);
-            Schema values = combine.schema(session, onShard.schema(session, input));
+            var onShard = new Query(list(keys, states), whole.clauses());
+            var combine = new Query(list(keys, combined), whole.clauses());
+            // The name of a state's type lacks its aggregate, so only the query itself can stand for the states.
+            Schema values = session.describe(combine.query(new Relation(onShard.query(Relation.empty(input)), input)));
             var named = new ArrayList<String>();
             for (String result : results) {
                 // An aggregate that is left would see the combined rows instead of the input.
@@ -94,7 +96,7 @@ record Aggregation(Schema output, Query onShard, List<Query> onBucket) {
             }
             var finish = new Query(list(keys, named), "");
             return finish.schema(session, values).equals(output)
-                    ? Optional.of(new Aggregation(output, onShard, List.of(combine, finish)))
+                    ? Optional.of(new Aggregation(output, whole, onShard, List.of(combine, finish)))
                     : Optional.empty();
         } catch (TableException noStateForThisType) {
             return Optional.empty();

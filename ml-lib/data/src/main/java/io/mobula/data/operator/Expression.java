@@ -8,6 +8,7 @@ import io.mobula.data.sql.Sql;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,11 +17,16 @@ import tools.jackson.databind.node.ObjectNode;
 record Expression(String text, ObjectNode tree) {
     private static final String QUERY = "/statements/0/node";
 
+    /** The tree of {@code SELECT 1}, which nobody changes. Each call of the parser costs a query. */
+    private static volatile @Nullable JsonNode plainStatement;
+
     /** Refuses text that is more than one expression, and expressions that would see only the rows of one shard. */
     static Expression parse(Session session, String text) {
         ObjectNode query = query(session, "SELECT ", text);
         JsonNode items = query.path("select_list");
-        if (items.size() != 1 || !sameBut("select_list", query, query(session, "SELECT ", "1"))) {
+        if (items.size() != 1
+                || !sameBut("select_list", query, (ObjectNode)
+                        plainStatement(session).at(QUERY))) {
             throw refuse(text, "is not a single expression");
         }
         return checked(text, items.get(0));
@@ -65,6 +71,15 @@ record Expression(String text, ObjectNode tree) {
         return (ObjectNode) parsed.at(QUERY);
     }
 
+    private static JsonNode plainStatement(Session session) {
+        JsonNode statement = plainStatement;
+        if (statement == null) {
+            statement = serialize(session, "SELECT 1");
+            plainStatement = statement;
+        }
+        return statement;
+    }
+
     private static JsonNode serialize(Session session, String sql) {
         return JsonMapper.shared().readTree(call(session, "json_serialize_sql", sql));
     }
@@ -86,7 +101,7 @@ record Expression(String text, ObjectNode tree) {
 
     /** The SQL of a tree, without its alias. */
     static String sql(Session session, ObjectNode tree) {
-        JsonNode statement = serialize(session, "SELECT 1");
+        JsonNode statement = plainStatement(session).deepCopy();
         ((ObjectNode) statement.at(QUERY))
                 .putArray("select_list")
                 .add(tree.deepCopy().put("alias", ""));

@@ -2,6 +2,7 @@ package io.mobula.data.operator;
 
 import io.mobula.data.Schema;
 import io.mobula.data.plan.Blocks;
+import io.mobula.data.plan.Chain;
 import io.mobula.data.plan.Job;
 import io.mobula.data.plan.Plan;
 import io.mobula.data.plan.Stage;
@@ -22,19 +23,35 @@ public record Group(Plan input, List<String> keys, List<String> aggregates) impl
                 : keys.stream().map(key -> schema.column(key).name()).toList();
         Aggregation aggregation = Aggregation.of(job.session(), schema, names, aggregates);
         return new Stage(aggregation.output(), () -> {
-            Stage stage = rows.then(job, aggregation.onShard());
-            if (stage.chains().size() > 1) stage = gather(job, stage, names);
-            for (Query query : aggregation.onBucket()) stage = stage.then(job, query);
-            return stage.chains();
+            if (rows.chains().size() == 1) {
+                return rows.thenEach(aggregation.output(), _ -> aggregation.whole())
+                        .chains();
+            }
+            return buckets(job, rows.then(job, aggregation.onShard()), names).stream()
+                    .map(bucket -> finish(bucket, schema, aggregation))
+                    .toList();
         });
     }
 
     /** A stage in which all rows with equal keys are in one shard. */
     static Stage gather(Job job, Stage rows, List<String> keys) {
-        Blocks stored = Blocks.store(job, "group", rows);
-        List<Blocks> buckets =
-                Shuffle.byKeys(job, stored, keys, keys.isEmpty() ? 1 : Shuffle.buckets(job, stored.bytes()));
+        List<Blocks> buckets = buckets(job, rows, keys);
         return Stage.ofShards(rows.schema(), () -> buckets);
+    }
+
+    private static List<Blocks> buckets(Job job, Stage rows, List<String> keys) {
+        Blocks stored = Blocks.store(job, "group", rows);
+        return Shuffle.byKeys(job, stored, keys, keys.isEmpty() ? 1 : Shuffle.buckets(job, stored.bytes()));
+    }
+
+    /** The queries need only the SQL of their input, so the schemas between them are not looked up. */
+    private static Chain finish(Blocks bucket, Schema input, Aggregation aggregation) {
+        Schema output = aggregation.output();
+        if (bucket.blocks().isEmpty())
+            return Chain.of(new Blocks(input, List.of()), input).then(aggregation.whole(), 0, output);
+        Chain chain = Chain.of(bucket, bucket.schema());
+        for (Query query : aggregation.onBucket()) chain = chain.then(query, 0, output);
+        return chain;
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.mobula.data.plan.ShardRun;
 import io.mobula.data.plan.Sink;
 import io.mobula.data.plan.Source;
 import io.mobula.data.sql.Relation;
-import io.mobula.data.sql.Session;
 import io.mobula.data.sql.UnitedSchema;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,7 +40,7 @@ public record ParquetSource(String pattern, IfColumnsDiffer rule) implements Sou
     }
 
     private static List<Footer> footers(Job job, List<InputFile> files) {
-        if (files.size() <= MAX_FILES_PER_TASK) return read(job.session(), files);
+        if (files.size() <= MAX_FILES_PER_TASK) return Footer.read(job.session(), files);
         List<List<InputFile>> lists = files.stream()
                 .gather(Gatherers.windowFixed(MAX_FILES_PER_TASK))
                 .map(List::copyOf)
@@ -59,12 +58,8 @@ public record ParquetSource(String pattern, IfColumnsDiffer rule) implements Sou
     private record Footers(List<InputFile> files) implements Sink<List<Footer>> {
         @Override
         public Output<List<Footer>> write(ShardRun run, Relation none) {
-            return new Output<>(read(run.session(), files), 0);
+            return new Output<>(Footer.read(run.session(), files), 0);
         }
-    }
-
-    private static List<Footer> read(Session session, List<InputFile> files) {
-        return files.stream().map(file -> Footer.read(session, file)).toList();
     }
 
     private static List<ParquetShard> shards(Schema schema, List<Footer> footers, long shardBytes) {

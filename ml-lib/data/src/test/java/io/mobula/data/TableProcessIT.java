@@ -1,0 +1,89 @@
+package io.mobula.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.TaskContext;
+import io.mobula.api.resource.Bytes;
+import io.mobula.cluster.TestCluster;
+import java.io.IOException;
+import java.io.Serializable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Tables on a cluster whose nodes are separate processes. */
+@Tag("drill")
+@Timeout(600)
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+class TableProcessIT extends TableFixture {
+    private static final String VICTIM = "node-2";
+    private static final int ROWS = 60_000;
+    private static final long LOOK_EVERY_NANOS = 5_000_000;
+
+    record Id(long id) {}
+
+    /** Stops the victim's tasks from the given row on, until the node was killed. */
+    private record Trap(String reached, String killed, long fromId) implements Serializable {
+        boolean pass(Id row) throws IOException, InterruptedException {
+            if (row.id() >= fromId && TaskContext.current().node().equals(VICTIM) && Files.notExists(Path.of(killed))) {
+                Files.writeString(Path.of(reached), "");
+                new CountDownLatch(1).await();
+            }
+            return true;
+        }
+
+        /** Waits until a task is caught, and kills its node. */
+        void spring(TestCluster cluster, CompletableFuture<Long> write) throws IOException {
+            while (Files.notExists(Path.of(reached))) {
+                assertTrue(!write.isDone(), () -> "No task was caught among " + write.join() + " rows");
+                LockSupport.parkNanos(LOOK_EVERY_NANOS);
+            }
+            Files.createFile(Path.of(killed));
+            cluster.kill(VICTIM);
+        }
+    }
+
+    @Test
+    void aKilledNodeChangesNoRow() throws Exception {
+        String file = parquet("in.parquet", "SELECT id, hash(id) % 997 AS k FROM range(" + ROWS + ") t(id)");
+        DataTable rows = DataTable.parquet(file).shardSize(Bytes.kibi(96));
+        try (TestCluster cluster = TestCluster.start(2)) {
+            var inMap = new Trap(path("map"), path("map-killed"), ROWS / 3);
+            assertRows(
+                    cluster,
+                    inMap,
+                    rows.filter(Id.class, inMap::pass)
+                            .groupBy("k")
+                            .aggregate("max(id) AS id", "count(*) AS n")
+                            .sort("k"),
+                    "SELECT k, max(id), count(*) FROM '" + file + "' GROUP BY k ORDER BY k");
+
+            // The node takes blocks of both rounds with it, while the buckets are read.
+            var inShuffle = new Trap(path("shuffle"), path("shuffle-killed"), 0);
+            assertRows(
+                    cluster,
+                    inShuffle,
+                    rows.sort("k").shardSize(Bytes.kibi(512)).filter(Id.class, inShuffle::pass),
+                    "FROM '" + file + "' ORDER BY k, id");
+        }
+    }
+
+    private void assertRows(TestCluster cluster, Trap trap, DataTable table, String expected) throws Exception {
+        String out = trap.reached() + "-out";
+        try (Mobula driver = cluster.connect()) {
+            CompletableFuture<Long> write =
+                    CompletableFuture.supplyAsync(() -> table.writeParquet(driver, out), Thread::startVirtualThread);
+            trap.spring(cluster, write);
+            assertEquals(query(expected).size(), write.get());
+        }
+        assertEquals(query(expected), query("FROM '" + out + "/*.parquet'"));
+    }
+}
