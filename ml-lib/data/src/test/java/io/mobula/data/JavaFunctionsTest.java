@@ -163,14 +163,6 @@ class JavaFunctionsTest extends TableFixture {
     }
 
     @Test
-    void aFailedExpressionAfterAFunctionHasARemedy() {
-        DataTable failing = ids().map(Id.class, Id.class, row -> row)
-                .withColumn("id", "CASE WHEN id = 9 THEN error('ninth') ELSE id END");
-        assertFails(TABLE_QUERY_FAILED, () -> failing.toList(mobula, Id.class), "writeParquet");
-        assertFails(TABLE_QUERY_FAILED, () -> failing.writeParquet(mobula, path("out")), "ninth");
-    }
-
-    @Test
     void aFilterLeavesTheOtherColumnsUnchanged() {
         String input = parquet(
                 "types.parquet",

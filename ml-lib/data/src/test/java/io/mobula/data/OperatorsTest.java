@@ -74,7 +74,7 @@ class OperatorsTest extends TableFixture {
     @Test
     void statesOfManyTypesSurviveAShuffle() {
         String aggregates =
-                "min(name), list_sum(max([k, 1])), sum(x::DECIMAL(9,2)), avg(k), count(k) FILTER (x > 99), bool_or(k > 0),"
+                "min(name), list_max(max([k, 1])), sum(x::DECIMAL(9,2)), avg(k), count(k) FILTER (x > 99), bool_or(k > 0),"
                         + " round(stddev(x), 6), round(corr(x, id), 6), max(DATE '2020-01-01' + k), bit_xor(id)";
         String[] terms = aggregates.split("(?<=\\)), (?=[a-z_]+\\()", -1);
         for (String key : List.of("id % 1500", "k")) {
