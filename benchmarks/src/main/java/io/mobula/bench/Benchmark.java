@@ -77,7 +77,13 @@ record Benchmark(String name, Unit unit, String description) {
 
     /** All benchmarks that run by default, except for the whole programs. */
     static final List<Benchmark> ALL = Stream.of(
-                    BESIDE_RAY, BatchedRequests.ALL, TrainingRuns.ALL, TriggerCosts.ALL, IdleCluster.ALL, DURABLE)
+                    BESIDE_RAY,
+                    BatchedRequests.ALL,
+                    TrainingRuns.ALL,
+                    TriggerCosts.ALL,
+                    RefreshTimes.ALL,
+                    IdleCluster.ALL,
+                    DURABLE)
             .flatMap(List::stream)
             .toList();
 
