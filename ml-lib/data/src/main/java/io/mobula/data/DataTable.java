@@ -409,7 +409,11 @@ public final class DataTable implements Serializable {
     }
 
     static DataTable from(Source source) {
-        return new DataTable(new Plan.Read(source), Limits.DEFAULT);
+        return from(new Plan.Read(source));
+    }
+
+    static DataTable from(Plan plan) {
+        return new DataTable(plan, Limits.DEFAULT);
     }
 
     DataTable then(Step step) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.data.plan.Limits;
 import io.mobula.data.sql.Session;
@@ -27,8 +28,8 @@ public abstract class TableFixture {
     protected Path folder;
 
     @BeforeAll
-    static void connect() {
-        mobula = Mobula.connect();
+    static void connect(@TempDir Path directory) {
+        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(directory));
     }
 
     @AfterAll

@@ -12,8 +12,12 @@ import io.mobula.api.Mobula;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
 import io.mobula.workflow.ArtifactStore;
+import io.mobula.workflow.AssetLocation;
+import io.mobula.workflow.Cache;
+import io.mobula.workflow.Catalog;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
+import io.mobula.workflow.spi.RemoteStorage;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,6 +84,47 @@ public class S3StoreProcessIT extends ArtifactStoreContract {
     @AfterAll
     static void stop() throws InterruptedException {
         if (server.isPresent()) server.get().stop();
+    }
+
+    @Test
+    void oneWorkflowRunsOnAFolderAndOnS3(@TempDir Path folder) throws IOException {
+        Workflow<Void, String> read = Workflow.define(
+                "read",
+                Void.class,
+                (w, _) -> w.task("read")
+                        .cache(Cache.forTime(Duration.ofDays(1)))
+                        .reads("raw")
+                        .run(() -> contents(Catalog.input("raw").path())));
+        Catalog local = Catalog.at(folder.toString()).with("raw", AssetLocation.of("raw.txt"));
+        Catalog remote = local.root("s3://" + BUCKET + "/" + prefix);
+        Files.writeString(folder.resolve("raw.txt"), "on disk");
+        var before = (Properties) System.getProperties().clone();
+        System.setProperty("aws.endpointUrlS3", endpoint().toString());
+        System.setProperty("aws.accessKeyId", SeaweedServer.ACCESS_KEY);
+        System.setProperty("aws.secretAccessKey", SeaweedServer.SECRET_KEY);
+        System.setProperty("aws.disableEc2Metadata", "true");
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder.resolve("journal")));
+                S3Client client = client()) {
+            assertEquals(
+                    "on disk",
+                    Workflows.on(mobula).start(read.catalog(local), null).result());
+            for (String text : List.of("first", "other")) {
+                client.putObject(put -> put.bucket(BUCKET).key(prefix + "/raw.txt"), RequestBody.fromString(text));
+                assertEquals(
+                        text,
+                        Workflows.on(mobula).start(read.catalog(remote), null).result());
+            }
+        } finally {
+            System.setProperties(before);
+        }
+    }
+
+    private static String contents(String path) throws IOException {
+        if (!RemoteStorage.isUrl(path)) return Files.readString(Path.of(path));
+        RemoteStorage storage = RemoteStorage.of(path);
+        try (var in = storage.open(storage.list(path).getFirst(), 0).orElseThrow()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     /** Triggers list objects without the SDK, so the server judges their signature here. */

@@ -13,6 +13,9 @@ import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.PartitionStore;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.workflow.catalog.LocatedData;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -113,6 +116,24 @@ public final class Assets {
         return store.current(AssetTexts.checkAsset(name))
                 .flatMap(made -> made.report().hidden(TablePreview.KEY))
                 .map(TablePreview::parse);
+    }
+
+    /**
+     * Hashes the files of each source of a {@link Catalog} that a step has read, and records a version of those that have
+     * changed. Their readers are then stale. A step does this itself for the sources that it reads.
+     *
+     * @return the names of the changed assets
+     */
+    @CanIgnoreReturnValue
+    public List<String> observe() {
+        try {
+            return LocatedData.observe(client.storage(), client.now()).stream()
+                    .map(StoredVersion::asset)
+                    .distinct()
+                    .toList();
+        } catch (IOException failure) {
+            throw new UncheckedIOException("Could not hash the files of a source: " + failure, failure);
+        }
     }
 
     /** Records that data from outside has changed, with a version that no other record has. */

@@ -30,17 +30,34 @@ record RunOptions(
     /** Stands for the function if the run has this choice. Stored options cannot get a further component. */
     record WithAfterFailure(Serializable function, AfterFailure choice) implements Serializable {}
 
+    /** Stands for the function, or for its {@link WithAfterFailure}, if the workflow has a catalog. */
+    record WithCatalog(Serializable function, Catalog catalog) implements Serializable {}
+
     /** The options of a function as a workflow stores it. */
     static RunOptions of(Serializable stored) {
         return stored instanceof RunOptions options ? options : new RunOptions(stored, null, null, null, null);
     }
 
     Serializable userFunction() {
-        return function instanceof WithAfterFailure wrapped ? wrapped.function : function;
+        return withinCatalog() instanceof WithAfterFailure wrapped ? wrapped.function : withinCatalog();
+    }
+
+    private Serializable withinCatalog() {
+        return function instanceof WithCatalog wrapped ? wrapped.function : function;
+    }
+
+    private Optional<Catalog> catalog() {
+        return function instanceof WithCatalog wrapped ? Optional.of(wrapped.catalog) : Optional.empty();
+    }
+
+    RunOptions withCatalog(Catalog other) {
+        return new RunOptions(new WithCatalog(withinCatalog(), other), pool, poolKey, slotsPerKey, priority);
     }
 
     RunOptions withAfterFailure(AfterFailure choice) {
-        return new RunOptions(new WithAfterFailure(userFunction(), choice), pool, poolKey, slotsPerKey, priority);
+        var changed =
+                new RunOptions(new WithAfterFailure(userFunction(), choice), pool, poolKey, slotsPerKey, priority);
+        return catalog().map(changed::withCatalog).orElse(changed);
     }
 
     RunOptions withPool(Pool other) {
@@ -63,17 +80,21 @@ record RunOptions(
         Policy policy = pool == null ? Policy.NONE : Policy.NONE.withPool(pool.limit());
         if (slotsPerKey != null) policy = policy.withSlotsPerKey(slotsPerKey);
         if (priority != null) policy = policy.with(TaskOptions.of(priority));
-        if (function instanceof WithAfterFailure wrapped) policy = policy.with(wrapped.choice.option());
-        return new Program(steps, policy, Optional.ofNullable(poolKey));
+        if (withinCatalog() instanceof WithAfterFailure wrapped) policy = policy.with(wrapped.choice.option());
+        return new Program(steps, policy, Optional.ofNullable(poolKey), catalog());
     }
 
     /** Executes the steps of a workflow with the options. */
-    record Program(WorkflowProgram steps, Policy policy, Optional<Fn<?, String>> poolKey) implements WorkflowProgram {
+    record Program(WorkflowProgram steps, Policy policy, Optional<Fn<?, String>> poolKey, Optional<Catalog> catalog)
+            implements WorkflowProgram {
         @Override
         public Value run(Scope scope, Value input) {
             Policy all = poolKey.map(key -> policy.with(keyOption(key, scope, input)))
                     .orElse(policy);
-            return Blocks.workflow(scope, all, inner -> steps.run(inner, input));
+            Scope own = catalog.map(given -> scope.withCatalog(
+                            new RunCatalog(given, scope.values().storage())))
+                    .orElse(scope);
+            return Blocks.workflow(own, all, inner -> steps.run(inner, input));
         }
 
         private static <I extends @Nullable Object> TaskOptions keyOption(Fn<I, String> key, Scope scope, Value input) {
@@ -82,7 +103,9 @@ record RunOptions(
 
         @Override
         public Fingerprint fingerprint() {
-            Fingerprint all = steps.fingerprint().with("policies of the run", false, policy);
+            Fingerprint plain = steps.fingerprint().with("policies of the run", false, policy);
+            Fingerprint all = catalog.map(given -> plain.with("catalog", true, given.facts()))
+                    .orElse(plain);
             return poolKey.map(key -> all.with("pool key of the run", true, key))
                     .orElse(all);
         }

@@ -137,6 +137,12 @@ public final class Workflow<I extends @Nullable Object, O extends @Nullable Obje
         return with(RunOptions.of(function).withAfterFailure(Objects.requireNonNull(choice)));
     }
 
+    /** Returns a workflow whose assets lie where the catalog says. Each run and each registration records the catalog. */
+    @CheckReturnValue
+    public Workflow<I, O> catalog(Catalog catalog) {
+        return with(RunOptions.of(function).withCatalog(Objects.requireNonNull(catalog)));
+    }
+
     private Workflow<I, O> with(RunOptions options) {
         return new Workflow<>(name, inputClass, options);
     }

@@ -1,6 +1,7 @@
 package io.mobula.data.csv;
 
 import io.mobula.api.spi.SimilarWord;
+import io.mobula.workflow.AssetLocation;
 import java.io.Serializable;
 import java.nio.charset.Charset;
 import java.util.Collections;
@@ -28,20 +29,7 @@ public record CsvOptions(
         implements Serializable {
     public static final String DAY_FIRST = "day-first";
     public static final String MONTH_FIRST = "month-first";
-    public static final List<String> KEYS = List.of(
-            "delimiter",
-            "quote",
-            "encoding",
-            "titleRows",
-            "footerRows",
-            "header",
-            "names",
-            "decimal",
-            "dates",
-            "nulls",
-            "types",
-            "keepEmptyRows",
-            "skipBadRows");
+    public static final List<String> KEYS = AssetLocation.CSV_KEYS;
 
     private static final int MAX_OUTER_ROWS = 10_000;
 

@@ -1,6 +1,7 @@
 package io.mobula.data.file;
 
 import io.mobula.data.TableException;
+import io.mobula.workflow.spi.Glob;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;

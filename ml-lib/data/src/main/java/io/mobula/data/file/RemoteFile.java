@@ -3,6 +3,7 @@ package io.mobula.data.file;
 import io.mobula.data.TableException;
 import io.mobula.data.TableException.Code;
 import io.mobula.data.sql.Session;
+import io.mobula.workflow.spi.Glob;
 import io.mobula.workflow.spi.RemoteStorage;
 import java.io.FilterInputStream;
 import java.io.IOException;

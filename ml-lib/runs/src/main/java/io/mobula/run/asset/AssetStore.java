@@ -7,6 +7,8 @@ import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.partition.StoredPartition;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -48,6 +50,18 @@ public record AssetStore(Journal journal) {
         var record = new RecordWriter();
         CheckResult.write(record, check);
         change.setHeader(checkPrefix(asset, version) + check.name(), record.toBytes());
+    }
+
+    /** Records a version of data from outside. It keeps the maximum age of the version before. */
+    public void addSource(String asset, Optional<StoredPartition> partition, AssetReport report, long nowMillis) {
+        String address = AssetAddress.of(asset, partition);
+        Optional<Duration> maxAge = current(address).flatMap(StoredVersion::maxAge);
+        var change = new Transaction();
+        add(
+                change,
+                new StoredVersion(asset, report, nowMillis, maxAge, Optional.empty(), Map.of(), partition, Map.of()));
+        runs().commit(change);
+        trim(address);
     }
 
     /** The newest version, with all its checks. */

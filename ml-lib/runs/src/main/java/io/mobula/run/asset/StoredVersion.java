@@ -83,7 +83,7 @@ public record StoredVersion(
                 asset, report.withLater(checks), recordedMillis, maxAge, producer, inputs, partition, mappings);
     }
 
-    byte[] toBytes() {
+    public byte[] toBytes() {
         return writeTo(new RecordWriter()).toBytes();
     }
 
@@ -100,7 +100,7 @@ public record StoredVersion(
                 .map(mappings, InputMapping::write);
     }
 
-    static StoredVersion read(byte[] record) {
+    public static StoredVersion read(byte[] record) {
         return read(new RecordReader(record));
     }
 

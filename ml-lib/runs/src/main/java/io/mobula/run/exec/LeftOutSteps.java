@@ -113,7 +113,7 @@ public final class LeftOutSteps {
         });
     }
 
-    /** Whether the asset has a version that steps may read. */
+    /** Whether the asset has a version that steps may read, and whose files are still at its location. */
     public static boolean exists(Scope scope, String asset) {
         Optional<String> address = RunPartition.address(scope, asset);
         // The step that reads it knows which partitions it needs, and checks them.
@@ -122,7 +122,7 @@ public final class LeftOutSteps {
                 .assets
                 .store
                 .current(address.get())
-                .filter(made -> made.blockingCheck().isEmpty())
+                .filter(made -> made.blockingCheck().isEmpty() && TaskPlaces.isIntact(scope, made))
                 .isPresent();
     }
 

@@ -74,6 +74,9 @@ public final class Scope {
     /** The partitions of the steps in this scope that produce no asset. */
     Optional<PartitionSet> partitions = Optional.empty();
 
+    /** The catalog of the workflow around this scope. */
+    Optional<AssetPlaces> places = Optional.empty();
+
     private String path = "";
     private AtomicInteger generation;
 
@@ -240,6 +243,7 @@ public final class Scope {
         var copy = new Scope(run, program, cancellation, undos, generation);
         copy.options = options;
         copy.pools = pools;
+        copy.places = places;
         copy.round = round;
         copy.setUse = setUse;
         copy.partitions = partitions;
@@ -260,6 +264,12 @@ public final class Scope {
     public Scope partitionedBy(PartitionSet set) {
         Scope copy = at(path);
         copy.partitions = Optional.of(set);
+        return copy;
+    }
+
+    public Scope withCatalog(AssetPlaces catalog) {
+        Scope copy = at(path);
+        copy.places = Optional.of(catalog);
         return copy;
     }
 

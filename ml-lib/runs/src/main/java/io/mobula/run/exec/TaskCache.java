@@ -2,6 +2,7 @@ package io.mobula.run.exec;
 
 import io.mobula.run.cache.ArgumentDigests;
 import io.mobula.run.cache.CacheKey;
+import io.mobula.run.cache.SharedCache;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunEvent;
@@ -10,6 +11,7 @@ import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,12 +37,14 @@ final class TaskCache {
     private final Scope scope;
     private final TaskCode.Saved code;
     private final AssetOutputs outputs;
+    private final TaskPlaces places;
     private final StepCache store;
     private final List<String> warnings = new ArrayList<>();
     private Optional<CacheKey> key = Optional.empty();
     private boolean isKeyMade;
 
-    TaskCache(Scope scope, TaskCode.Saved code, AssetOutputs outputs) {
+    TaskCache(Scope scope, TaskCode.Saved code, AssetOutputs outputs, TaskPlaces places) {
+        this.places = places;
         this.scope = scope;
         this.code = code;
         this.outputs = outputs;
@@ -84,12 +88,27 @@ final class TaskCache {
 
     private Optional<Hit> find(String text) {
         return store.find(text, scope.options.cache().orElseThrow().age(), scope.run.now())
-                .filter(this::isUsable)
+                .filter(entry -> isUsable(entry) && places.hasItsOutputs())
                 .flatMap(entry -> outputs.reuse(text).map(versions -> {
                     var events = new ArrayList<>(versions);
                     for (ArtifactUse use : entry.artifacts()) events.add(new RunEvent.Used(scope.path(), use));
                     return new Hit(entry.value(), events);
                 }));
+    }
+
+    /** A result that another program or cluster has stored. Its artifacts count as saved by this step. */
+    Optional<SharedCache.Entry> findShared() {
+        if (scope.places.isEmpty()) return Optional.empty();
+        for (String hash : key.map(CacheKey::hashes).orElse(List.of())) {
+            Duration age = scope.options.cache().orElseThrow().age();
+            Optional<SharedCache.Entry> entry =
+                    new SharedResults(scope, places).find(text(hash), age).filter(found -> isUsable(found.result()));
+            if (entry.isEmpty()) continue;
+            SharedCache.Entry own = entry.get().from(new ArtifactUse.Origin(scope.run.id, scope.path()));
+            store.put(own.key(), own.result(), age, own.madeMillis());
+            return Optional.of(own);
+        }
+        return Optional.empty();
     }
 
     private boolean isUsable(StepCache.Entry entry) {
@@ -114,11 +133,17 @@ final class TaskCache {
     Optional<String> keyOf(StepCache.Entry result) {
         // An attempt of an earlier decider may have read other files.
         if (!isKeyMade && scope.options.files().isEmpty()) makeKey();
-        return key.filter(CacheKey::hasSameFiles).map(made -> text(made.hashFor(result)));
+        return key.filter(made -> made.hasSameFiles() && places.hasSameInputs())
+                .map(made -> text(made.hashFor(result)));
     }
 
     void put(String key, StepCache.Entry entry) {
-        store.put(key, entry, scope.options.cache().orElseThrow().age(), scope.run.now());
+        Duration age = scope.options.cache().orElseThrow().age();
+        store.put(key, entry, age, scope.run.now());
+        new SharedResults(scope, places).put(key, entry).ifPresent(why -> {
+            warnings.add("does not share its result, because " + why);
+            takeWarnings().forEach(scope.run.writer::append);
+        });
     }
 
     private String text(String hash) {
@@ -126,6 +151,7 @@ final class TaskCache {
                 .text(hash)
                 .list(scope.options.cache().orElseThrow().keys(), RecordWriter::text);
         outputs.addTo(all);
+        places.addTo(all);
         return all.sha256();
     }
 }

@@ -1,9 +1,12 @@
 package io.mobula.run.exec;
 
 import io.mobula.api.Retry;
+import io.mobula.run.asset.AssetReport;
+import io.mobula.run.cache.SharedCache;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.core.Demand;
 import io.mobula.run.core.Request;
+import io.mobula.run.host.AssetReports;
 import io.mobula.run.host.Hosts;
 import io.mobula.run.host.Result;
 import io.mobula.run.host.Work;
@@ -18,6 +21,7 @@ import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -54,6 +58,7 @@ public final class TaskStep {
     private final TaskCode.Saved code;
     private final AssetInputs inputs;
     private final AssetOutputs outputs;
+    private final TaskPlaces places;
     private final TaskCache cache;
 
     private TaskStep(
@@ -65,7 +70,8 @@ public final class TaskStep {
         this.identity = identity;
         this.policy = policy;
         this.code = code.save(scope, run.identity.startedMillis() + " " + identity.repeats());
-        this.cache = new TaskCache(scope, this.code, outputs);
+        this.places = new TaskPlaces(scope, policy.assets(), inputs);
+        this.cache = new TaskCache(scope, this.code, outputs, places);
     }
 
     /**
@@ -145,6 +151,8 @@ public final class TaskStep {
         resolveInputs(step);
         cache.makeKey();
         Optional<TaskCache.Hit> cached = identity.repeats() == 0 ? cache.find() : Optional.empty();
+        if (cached.isEmpty() && identity.repeats() == 0)
+            return cache.findShared().map(entry -> reuse(step, entry)).orElseGet(() -> launch(step));
         if (cached.isEmpty()) return launch(step);
         var hit = new RunEvent.Succeeded(scope.path(), cached.get().value(), true, run.now());
         var events = new ArrayList<RunEvent>(List.of(step.began()));
@@ -153,6 +161,17 @@ public final class TaskStep {
         events.addAll(cached.get().events());
         run.writer.append(events.toArray(RunEvent[]::new));
         return step.after(hit);
+    }
+
+    /** Ends the step with a result from another journal, and records its versions in this one. */
+    private StepHistory reuse(StepHistory step, SharedCache.Entry entry) {
+        run.writer.append(step.began());
+        for (ArtifactUse use : entry.result().artifacts()) run.writer.append(new RunEvent.Used(scope.path(), use));
+        var reports = new HashMap<String, AssetReport>();
+        entry.versions().forEach(made -> reports.put(made.asset(), made.report()));
+        var hit = new RunEvent.Succeeded(scope.path(), entry.result().value(), true, run.now());
+        return step.after(outputs.record(hit, new AssetReports(reports, false), entry.key())
+                .end());
     }
 
     private StepHistory retry(StepHistory step) {
@@ -169,7 +188,7 @@ public final class TaskStep {
 
     /** Finds the versions of the assets that the attempt reads. Fails the step if it may not read them. */
     private void resolveInputs(StepHistory attempt) {
-        Optional<Failure> refusal = inputs.resolve();
+        Optional<Failure> refusal = places.resolve();
         if (refusal.isEmpty()) return;
         run.writer.append(attempt.began(), failure(refusal.get(), Optional.empty()));
         throw new StepFailure(refusal.get());
@@ -182,7 +201,7 @@ public final class TaskStep {
         Demand demand = scope.options.demand();
         var work = new Work(
                 label,
-                run.hooks().body(scope.path(), code.body()),
+                run.hooks().body(scope.path(), places.around(code.body())),
                 scope.program,
                 demand,
                 policy.timeout(),

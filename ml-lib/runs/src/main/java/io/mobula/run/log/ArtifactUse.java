@@ -18,12 +18,12 @@ public record ArtifactUse(String name, String sha256, long sizeBytes, String loc
         return store.equals(Value.NOTHING);
     }
 
-    static void write(RecordWriter out, ArtifactUse use) {
+    public static void write(RecordWriter out, ArtifactUse use) {
         out.text(use.name).text(use.sha256).number(use.sizeBytes).text(use.location);
         out.text(use.origin.run).text(use.origin.step).value(use.store);
     }
 
-    static ArtifactUse read(RecordReader in) {
+    public static ArtifactUse read(RecordReader in) {
         return new ArtifactUse(
                 in.text(), in.text(), in.number(), in.text(), new Origin(in.text(), in.text()), in.value());
     }

@@ -83,7 +83,7 @@ public final class RecordReader {
         return bytes.hasRemaining();
     }
 
-    private byte[] bytes() {
+    public byte[] bytes() {
         var value = new byte[length()];
         bytes.get(value);
         return value;

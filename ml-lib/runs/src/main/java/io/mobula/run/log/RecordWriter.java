@@ -67,7 +67,7 @@ public final class RecordWriter {
         return list(files, (_, file) -> text(file.sha256()).number(file.sizeBytes()));
     }
 
-    private RecordWriter bytes(byte[] value) {
+    public RecordWriter bytes(byte[] value) {
         number(value.length);
         reserve(value.length);
         System.arraycopy(value, 0, buffer, size, value.length);

@@ -105,6 +105,10 @@ record AssetOptions(List<Asset> produces, List<String> reads, Optional<Check> ch
         return node.checked(() -> Asset.named(values.fixed(node)).name());
     }
 
+    AssetOptions reading(List<String> all) {
+        return new AssetOptions(produces, all, check, partitioning);
+    }
+
     GraphTask declare(GraphTask task) {
         GraphTask declared = task.produces(produces.toArray(Asset[]::new)).reads(reads.toArray(String[]::new));
         for (var input : partitioning.mappings().entrySet())

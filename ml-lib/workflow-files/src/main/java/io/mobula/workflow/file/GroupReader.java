@@ -46,13 +46,14 @@ record GroupReader(FileContext file) {
             fields.put(name, field);
             names.declare(STEPS + name, Shape.ANY);
         }
-        var order = new StepOrder(fields, file.problems());
+        AssetOrder assets = file.reader().hasCatalog() ? new AssetOrder(fields) : AssetOrder.NONE;
+        var order = new StepOrder(fields, assets, file.problems());
         var steps = new LinkedHashMap<String, Step>();
         for (String name : order.sorted()) {
             YamlNode.Field field = Objects.requireNonNull(fields.get(name));
             YamlNode stepNode = field.value();
             Step step = file.problems()
-                    .attempt(() -> new StepReader(file, names).read(field))
+                    .attempt(() -> new StepReader(file, names).read(field, assets.before(field)))
                     .orElse(Step.BROKEN);
             steps.put(STEPS + name, step);
             names.declare(STEPS + name, step.shape());

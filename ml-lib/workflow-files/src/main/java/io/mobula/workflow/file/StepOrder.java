@@ -36,9 +36,9 @@ final class StepOrder {
     private final List<String> sorted = new ArrayList<>();
 
     /** Reports cycles. Their steps are sorted as if one dependency were missing. */
-    StepOrder(Map<String, YamlNode.Field> steps, Problems problems) {
+    StepOrder(Map<String, YamlNode.Field> steps, AssetOrder assets, Problems problems) {
         steps.forEach((name, step) -> {
-            var named = new TreeSet<String>();
+            var named = new TreeSet<>(assets.before(step));
             addAwaited(step.value(), named);
             addRead(step.value(), named);
             named.retainAll(steps.keySet());
@@ -94,7 +94,7 @@ final class StepOrder {
         return names;
     }
 
-    private static List<YamlNode.Field> innerSteps(YamlNode owner) {
+    static List<YamlNode.Field> innerSteps(YamlNode owner) {
         if (!owner.isMapping()) return List.of();
         return GROUPS.stream()
                 .flatMap(key -> owner.find(key).stream())

@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -35,6 +36,7 @@ record StepReader(FileContext file, VisibleNames names) {
         SCRIPT(CommandReader.KEYS, AssetOptions.KEYS),
         HTTP(List.of(), AssetOptions.KEYS),
         JAVA(List.of("with"), AssetOptions.KEYS),
+        TABLE(List.of("produces", "reads")),
         SIGNAL(List.of()),
         SLEEP(List.of()),
         WORKFLOW(List.of("input")),
@@ -78,12 +80,13 @@ record StepReader(FileContext file, VisibleNames names) {
     private static final Map<String, PolicyReader.Change> NO_RETRY =
             Map.of("retry", PolicyReader.set(Retry.none(), Policies::retry));
 
-    Step read(YamlNode.Field field) {
+    /** @param producers the steps that produce its inputs, for which it waits without naming them */
+    Step read(YamlNode.Field field, Set<String> producers) {
         YamlNode node = field.value();
         if (!node.isMapping())
             throw field.key().mistake("a step needs keys with values, such as \"command: [ls, -l]\"");
         var ofOptions = new ValueReader(file.problems(), names, node.has("join"));
-        StepOptions options = options(field.key().text(), node, ofOptions);
+        StepOptions options = options(field.key().text(), node, ofOptions, producers);
         Optional<Verb> found = verb(field);
         if (found.isEmpty()) return Step.BROKEN;
         Verb verb = found.get();
@@ -96,6 +99,7 @@ record StepReader(FileContext file, VisibleNames names) {
             case COMMAND, SHELL, SCRIPT -> new CommandReader(file, values).read(verb, node, ofTask);
             case HTTP -> task(ofTask, main, new HttpReader(values, file.inputs()).read(main), Shape.ANSWER);
             case JAVA -> new JavaReader(values, file.reader().classes()).read(node, ofTask);
+            case TABLE -> new TableReader(file, values).read(main, ofTask);
             case SIGNAL -> signal(main, options, values);
             case SLEEP -> {
                 Duration time = main.duration();
@@ -150,9 +154,10 @@ record StepReader(FileContext file, VisibleNames names) {
                             + (verb == Verb.HTTP && key.text().equals("secrets") ? ". Indent it below \"http\"" : "")));
     }
 
-    private StepOptions options(String name, YamlNode node, ValueReader values) {
+    private StepOptions options(String name, YamlNode node, ValueReader values, Set<String> producers) {
         Problems problems = file.problems();
         var after = new TreeSet<String>();
+        producers.forEach(step -> after.add(VisibleNames.STEPS + step));
         problems.eachItem(
                 node,
                 "after",

@@ -37,7 +37,8 @@ public final class WorkflowCommand implements CommandProvider {
         return Actions.of(
                 this,
                 WorkflowActions.class,
-                console ->
-                        new WorkflowActions(console, (path, jars) -> WorkflowFile.read(path, new ProgramLoader(jars))));
+                console -> new WorkflowActions(
+                        console,
+                        (path, jars, environment) -> WorkflowFile.read(path, new ProgramLoader(jars), environment)));
     }
 }

@@ -5,6 +5,7 @@ import io.mobula.workflow.file.loaded.LoadedFile;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -26,11 +27,20 @@ public final class WorkflowFile {
      *
      * <p>Failure: {@link WorkflowFileException} with all mistakes, also if a file cannot be read.
      */
-    @SuppressWarnings("unchecked") // the workflow checks its input itself
     public static Workflow<Map<String, Object>, @Nullable Object> load(Path file) {
+        return load(file, Optional.empty());
+    }
+
+    /** Like {@link #load(Path)}, with one of the environments of the file's catalog. */
+    public static Workflow<Map<String, Object>, @Nullable Object> load(Path file, String environment) {
+        return load(file, Optional.of(environment));
+    }
+
+    @SuppressWarnings("unchecked") // the workflow checks its input itself
+    private static Workflow<Map<String, Object>, @Nullable Object> load(Path file, Optional<String> environment) {
         ClassLoader loader = Objects.requireNonNullElse(
                 Thread.currentThread().getContextClassLoader(), WorkflowFile.class.getClassLoader());
-        LoadedFile loaded = read(file, new ProgramLoader(loader));
+        LoadedFile loaded = read(file, new ProgramLoader(loader), environment);
         loaded.warnings().forEach(LoggerFactory.getLogger(WorkflowFile.class)::warn);
         Workflow<?, ?> workflow = loaded.workflow();
         return (Workflow<Map<String, Object>, @Nullable Object>) workflow;
@@ -38,7 +48,7 @@ public final class WorkflowFile {
 
     /** Throws {@link WorkflowFileException} with all mistakes. */
     @SuppressWarnings("unchecked") // the class is used only to convert JSON
-    static LoadedFile read(Path path, ProgramLoader classes) {
+    static LoadedFile read(Path path, ProgramLoader classes, Optional<String> environment) {
         FileSet files = FileSet.beside(path);
         Path main = Objects.requireNonNullElse(path.getFileName(), path);
         var reader = new WorkflowReader(files, classes);
@@ -50,9 +60,10 @@ public final class WorkflowFile {
                 classes.owner(),
                 hasInput ? model.input().example() : "null");
         Class<?> input = hasInput ? Object.class : Void.class;
+        Workflow<Object, Object> workflow = Workflow.define(model.name(), (Class<Object>) input, definition);
         return new LoadedFile(
                 path,
-                Workflow.define(model.name(), (Class<Object>) input, definition),
+                reader.readCatalog(main, environment).map(workflow::catalog).orElse(workflow),
                 model.input(),
                 model.zone(),
                 model.attachments(),

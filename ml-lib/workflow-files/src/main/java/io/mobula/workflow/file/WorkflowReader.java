@@ -1,7 +1,9 @@
 package io.mobula.workflow.file;
 
 import io.mobula.run.exec.KeepsDecimals;
+import io.mobula.workflow.Catalog;
 import io.mobula.workflow.Workflow;
+import io.mobula.workflow.catalog.CatalogFile;
 import io.mobula.workflow.file.body.CauseFields;
 import io.mobula.workflow.file.body.InputCheck;
 import io.mobula.workflow.file.body.InputField;
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
 final class WorkflowReader {
     private static final List<String> KEYS = Stream.of(
                     List.of("name", "inputs", "vars", "zone", "class-path", "defaults", "triggers", "notify", "steps"),
+                    List.of("catalog"),
                     GroupReader.BLOCK_KEYS,
                     PolicyReader.KEYS)
             .flatMap(List::stream)
@@ -55,6 +58,8 @@ final class WorkflowReader {
 
     private final Map<InnerKey, Optional<Inner>> inners = new HashMap<>();
 
+    private Optional<YamlNode> catalog = Optional.empty();
+
     WorkflowReader(FileSet files, ProgramLoader classes) {
         this.problems = new Problems(files.isOnDisk());
         this.files = files;
@@ -71,6 +76,29 @@ final class WorkflowReader {
 
     ProgramLoader classes() {
         return classes;
+    }
+
+    /** Whether the outermost file has a catalog. Then steps wait for the producers of their inputs. */
+    boolean hasCatalog() {
+        return catalog.isPresent();
+    }
+
+    /**
+     * Reads the catalog of the outermost file. A run stores the result, so deciders do not call this. Throws {@link
+     * WorkflowFileException} with all mistakes.
+     */
+    Optional<Catalog> readCatalog(Path main, Optional<String> environment) {
+        Path file = files.onDisk(main);
+        if (catalog.isEmpty() && environment.isPresent())
+            problems.add(new Mistake(
+                    Place.startOf(file.toString()), "an environment is given, but the file has no \"catalog\""));
+        Optional<Catalog> read = catalog.flatMap(node -> problems.attempt(() -> node.checked(() -> node.isSingle()
+                        ? CatalogFile.read(file.resolveSibling(node.text()), environment, problems::add)
+                        : Optional.of(new CatalogFile(file.toAbsolutePath().resolveSibling(""), problems::add)
+                                .read(node, environment)))))
+                .flatMap(found -> found);
+        problems.throwAll();
+        return read;
     }
 
     /** Throws {@link WorkflowFileException} with all mistakes. */
@@ -117,6 +145,10 @@ final class WorkflowReader {
             YamlNode root = YamlParser.parse(files.onDisk(path).toString(), bytes, problems::add);
             if (!root.isMapping()) throw root.mistake("a workflow file needs the keys \"name\" and \"steps\"");
             problems.allow(root, KEYS);
+            if (outerZone.isEmpty()) catalog = root.find("catalog");
+            else if (root.has("catalog"))
+                problems.add(root.get("catalog")
+                        .mistake("an inner workflow uses the catalog of the outermost file. Move the key there"));
             return read(path, root, outerZone);
         } finally {
             open.remove(path);

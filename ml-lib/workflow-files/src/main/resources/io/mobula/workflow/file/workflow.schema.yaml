@@ -25,6 +25,27 @@ properties:
   vars: {type: object, propertyNames: *name, description: Named values. Expressions read them as vars.NAME.}
   zone: {type: string, description: "The time zone of dates and cron expressions. Default: UTC."}
   class-path: {$ref: "#/definitions/texts", description: The jars with the records of the steps "java".}
+  catalog:
+    description: The locations of assets, or the name of a file that has them.
+    type: [string, object]
+    additionalProperties: false
+    properties:
+      root: &root {type: string, description: "The folder or s3:// address at which relative paths begin."}
+      store: &store {type: string, description: The store for tables without an entry.}
+      share-cache: &shares {type: boolean, description: Keeps the results of cached steps in the store too.}
+      assets: &entries
+        type: object
+        additionalProperties:
+          type: [string, object]
+          required: [path]
+          additionalProperties: false
+          properties: {path: {type: string}, format: {enum: [csv, json-lines, parquet, bytes]}, csv: {type: object}}
+      environments:
+        type: object
+        additionalProperties:
+          type: object
+          additionalProperties: false
+          properties: {root: *root, store: *store, share-cache: *shares, assets: *entries}
   defaults:
     description: "The policies of each command, HTTP call and record that does not set them."
     type: object
@@ -178,6 +199,7 @@ definitions:
       - &script {required: [script]}
       - required: [http]
       - required: [java]
+      - required: [table, produces]
       - required: [signal]
       - required: [sleep]
       - required: [workflow]
@@ -235,6 +257,31 @@ definitions:
           body: *text
       java: {type: string, description: The class of a record that is a Task or an Action.}
       with: {type: object, description: The components of the record.}
+      table:
+        description: Computes the asset that the step produces from other assets. The keys apply in this order.
+        type: object
+        required: [read]
+        additionalProperties: false
+        dependencies: {actors: [map], batch: [map], group-by: [compute]}
+        properties:
+          read: *text
+          join:
+            type: [object, array]
+            items:
+              type: object
+              required: [asset, "on"]
+              additionalProperties: false
+              properties: {asset: *text, "on": {type: [string, array, object]}, kind: {enum: [inner, left]}, drop: *texts}
+          add: *textMap
+          where: *text
+          map: {type: string, description: A class that maps lists of records on a pool of actors.}
+          actors: *positive
+          batch: *positive
+          group-by: *texts
+          compute: *textMap
+          select: *texts
+          distinct: {type: boolean}
+          sort: *texts
       signal:
         description: Waits for a signal.
         type: [string, object]

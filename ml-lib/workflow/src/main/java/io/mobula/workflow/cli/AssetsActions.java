@@ -14,6 +14,12 @@ import io.mobula.workflow.CheckLevel;
 import io.mobula.workflow.Refresh;
 import io.mobula.workflow.Refreshes;
 import io.mobula.workflow.WorkflowException;
+import io.mobula.workflow.catalog.FolderScan;
+import io.mobula.workflow.spi.TableProvider;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -108,6 +114,33 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
         console.terminal().recordChange("recordAsset", asset.name());
         console.print("Asset " + asset.name()
                 + partition.map(key -> "[" + key + "]").orElse("") + " has version " + made.version() + ".");
+    }
+
+    @Command(name = "scan", description = "Write a catalog for the files of a folder.")
+    int scan(
+            @Parameters(paramLabel = "FOLDER", description = "A folder or an s3:// address.") String folder,
+            @Option(names = "--output", paramLabel = "FILE", description = "A new file. Default: standard output.")
+                    Optional<Path> output) {
+        if (output.filter(Files::exists).isPresent())
+            throw new IllegalArgumentException(PrintableText.of(output.get() + " exists. Give a new file"));
+        var scan = new FolderScan(folder, TableProvider.find(), path -> console.warn("Reading " + path));
+        try {
+            String text = scan.write(output);
+            if (output.isPresent()) Files.writeString(output.get(), text, StandardOpenOption.CREATE_NEW);
+            else console.terminal().out().print(text);
+        } catch (IOException failure) {
+            throw new IllegalArgumentException(PrintableText.of("Could not write the catalog: " + failure), failure);
+        }
+        if (scan.undecided() > 0)
+            console.warn("Entries that need an option, and are marked with DECIDE: " + scan.undecided());
+        return scan.undecided() > 0 ? 1 : 0;
+    }
+
+    @Command(name = "observe", description = "Record a version of each source whose files have changed.")
+    void observe() {
+        List<String> changed = assets().observe();
+        changed.forEach(name -> console.terminal().recordChange("recordAsset", name));
+        console.print(changed.isEmpty() ? "No source has changed." : "Changed: " + String.join(", ", changed));
     }
 
     @Command(name = "check", description = "Record a check of the latest version.")

@@ -10,6 +10,7 @@ import io.mobula.workflow.Artifact;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Content;
 import io.mobula.workflow.StepContext;
+import io.mobula.workflow.catalog.StepLocations;
 import io.mobula.workflow.internal.MapWithContents;
 import java.io.File;
 import java.io.IOException;
@@ -95,6 +96,7 @@ public final class CommandRun {
                 "PYTHONUNBUFFERED", "1"); // Python would hold its output back, and lose it when it is killed
         StepContext.find().ifPresent(step -> variables.put("MOBULA_IDEMPOTENCY_KEY", step.idempotencyKey()));
         PartitionVariables.set(variables, group.folder());
+        StepLocations.setVariables(variables, group.folder());
         variables.putAll(command.environment());
         secrets.forEach(
                 (name, secret) -> variables.put(name, Secret.read(secret).reveal()));

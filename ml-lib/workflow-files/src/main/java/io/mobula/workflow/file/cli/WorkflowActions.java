@@ -19,29 +19,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The actions of {@code mobula workflow}.
- *
- * @param reader reads a file, and adds its class path to the jars
- */
+/** The actions of {@code mobula workflow}. */
 @Command(footer = "%nExample: mobula workflow run report.yaml '{\"day\": \"2026-03-01\"}'")
-public record WorkflowActions(Console console, BiFunction<Path, FileJars, LoadedFile> reader) {
+public record WorkflowActions(Console console, WorkflowActions.Reader reader) {
     private static final String SCHEMA = "workflow.schema.yaml";
     private static final String FILES = "The workflow files.";
+    private static final String ENVIRONMENT = "An environment of the catalog.";
     private static final int WRONG_FILE = 2;
+
+    /** Reads a file, and adds its class path to the jars. */
+    public interface Reader {
+        LoadedFile read(Path path, FileJars jars, Optional<String> environment);
+    }
 
     @Command(name = "lint", description = "Print all mistakes of the files. Needs no cluster.")
     int lint(@Parameters(paramLabel = "FILE", arity = "1..*", description = FILES) List<Path> paths) {
         int exitCode = 0;
         for (Path path : paths)
-            exitCode |= withFiles(List.of(path), files -> {
+            exitCode |= withFiles(List.of(path), Optional.empty(), files -> {
                 var workflow = files.getFirst().workflow();
                 int steps = workflow.graph().nodes().size();
                 console.print("%s is valid: workflow %s, %d step%s, hash %s"
@@ -57,13 +58,17 @@ public record WorkflowActions(Console console, BiFunction<Path, FileJars, Loaded
     }
 
     @Command(name = "plan", description = "Show what apply would change.")
-    int plan(@Parameters(paramLabel = "FILE", arity = "1..*", description = FILES) List<Path> paths) {
-        return withFiles(paths, new Registrar(console)::plan);
+    int plan(
+            @Parameters(paramLabel = "FILE", arity = "1..*", description = FILES) List<Path> paths,
+            @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment) {
+        return withFiles(paths, environment, new Registrar(console)::plan);
     }
 
     @Command(name = "apply", description = "Register the workflows, with their triggers and notifications.")
-    int apply(@Parameters(paramLabel = "FILE", arity = "1..*", description = FILES) List<Path> paths) {
-        return withFiles(paths, new Registrar(console)::apply);
+    int apply(
+            @Parameters(paramLabel = "FILE", arity = "1..*", description = FILES) List<Path> paths,
+            @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment) {
+        return withFiles(paths, environment, new Registrar(console)::apply);
     }
 
     @Command(name = "run", description = "Run a file, and print its result.")
@@ -98,6 +103,7 @@ public record WorkflowActions(Console console, BiFunction<Path, FileJars, Loaded
                             paramLabel = "STEP",
                             description = "With --retry: keep the result of this step although its values differ.")
                     Optional<String> kept,
+            @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment,
             @Option(names = "--local", description = "Run in this process, also if a cluster runs.") boolean local,
             @Option(names = "--show-secrets", description = "Do not mask secrets in the result.")
                     boolean showsSecrets) {
@@ -105,7 +111,8 @@ public record WorkflowActions(Console console, BiFunction<Path, FileJars, Loaded
                 input, key, scheduledFor, continued, retried, SliceOptions.of(upTo, from, only, missing), kept);
         var printer = new ResultPrinter(console.terminal(), showsSecrets);
         var place = new Console(console.terminal(), local || !console.terminal().hasCluster());
-        return withFiles(List.of(path), files -> new FileRun(place, files.getFirst(), request, printer).execute());
+        return withFiles(
+                List.of(path), environment, files -> new FileRun(place, files.getFirst(), request, printer).execute());
     }
 
     @Command(name = "schema", description = "Print the JSON schema of the files, for editors.")
@@ -119,14 +126,14 @@ public record WorkflowActions(Console console, BiFunction<Path, FileJars, Loaded
     }
 
     /** Runs the action unless a file has mistakes. A session that it opens sends the files' jars to the nodes. */
-    private int withFiles(List<Path> paths, ToIntFunction<List<LoadedFile>> action) {
+    private int withFiles(List<Path> paths, Optional<String> environment, ToIntFunction<List<LoadedFile>> action) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         try (var jars = new FileJars()) {
             var files = new ArrayList<LoadedFile>();
             for (Path path : paths) {
                 try {
-                    files.add(reader.apply(path, jars));
+                    files.add(reader.read(path, jars, environment));
                     files.getLast().warnings().forEach(console::warn);
                 } catch (WorkflowFileException mistakes) {
                     String.valueOf(mistakes.getMessage()).lines().forEach(console::warn);
@@ -153,7 +160,7 @@ public record WorkflowActions(Console console, BiFunction<Path, FileJars, Loaded
                         other + " and " + file.path() + " both have the name " + file.name() + ". Rename one"));
             if (jars.length == 0 || files.size() == 1) continue;
             try (var own = new FileJars()) {
-                var _ = reader.apply(file.path(), own);
+                var _ = reader.read(file.path(), own, Optional.empty());
                 if (!Arrays.toString(own.getURLs()).equals(Arrays.toString(jars)))
                     throw new IllegalArgumentException(PrintableText.of(file.path()
                             + " has another class-path than the other files. Give only files with the same one"));

@@ -1,4 +1,4 @@
-package io.mobula.data.file;
+package io.mobula.workflow.spi;
 
 import java.util.regex.Pattern;
 
@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * across folders. All other characters mean themselves. Names that begin with {@code .} or {@code _}, such as
  * {@code _SUCCESS}, match only if the pattern spells that character.
  */
-final class Glob {
+public final class Glob {
     private static final String VISIBLE = "(?![._])";
 
     private final String folder;
@@ -37,7 +37,7 @@ final class Glob {
         this.rest = Pattern.compile(regex.toString());
     }
 
-    static Glob of(String pattern) {
+    public static Glob of(String pattern) {
         int wildcard = pattern.replace('?', '*').indexOf('*');
         if (wildcard < 0) return folder(pattern);
         int slash = pattern.lastIndexOf('/', wildcard);
@@ -45,22 +45,22 @@ final class Glob {
     }
 
     /** All files in a folder and its subfolders. */
-    static Glob folder(String folder) {
+    public static Glob folder(String folder) {
         return new Glob(folder, "**");
     }
 
     /** The part before the first name with a wildcard. */
-    String folder() {
+    public String folder() {
         return folder;
     }
 
     /** How many levels below the folder a match may lie. */
-    int depth() {
+    public int depth() {
         return depth;
     }
 
     /** @param path relative to {@link #folder()} */
-    boolean matches(String path) {
+    public boolean matches(String path) {
         return rest.matcher(path).matches();
     }
 }

@@ -1,0 +1,72 @@
+package io.mobula.run.cache;
+
+import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.log.ArtifactUse;
+import io.mobula.run.log.Digests;
+import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.StepCache;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Results of steps by their keys, in a store that several journals use. */
+public interface SharedCache {
+    /** A larger entry is not stored, and a larger file is not read. */
+    int MAX_BYTES = 2 << 20;
+
+    Optional<byte[]> get(String key) throws IOException;
+
+    void put(String key, byte[] entry) throws IOException;
+
+    /** A result with the versions that its step has made. The stored form ends with its own SHA-256 hash. */
+    record Entry(String key, long madeMillis, StepCache.Entry result, List<StoredVersion> versions) {
+        private static final int HASH_BYTES = 32;
+
+        /** The entry for another journal, in which the ids of the first one's runs mean nothing. */
+        public Entry from(ArtifactUse.Origin step) {
+            List<ArtifactUse> uses = result.artifacts().stream()
+                    .map(use -> new ArtifactUse(
+                            use.name(),
+                            use.sha256(),
+                            use.sizeBytes(),
+                            use.location(),
+                            use.isRead() ? ArtifactUse.Origin.UNKNOWN : step,
+                            use.store()))
+                    .toList();
+            return new Entry(key, madeMillis, new StepCache.Entry(result.value(), uses), versions);
+        }
+
+        public byte[] toBytes() {
+            byte[] record = new RecordWriter()
+                    .text(key)
+                    .number(madeMillis)
+                    .value(result.value())
+                    .list(result.artifacts(), ArtifactUse::write)
+                    .list(versions, (out, made) -> out.bytes(made.toBytes()))
+                    .toBytes();
+            byte[] all = Arrays.copyOf(record, record.length + HASH_BYTES);
+            System.arraycopy(Digests.sha256(record), 0, all, record.length, HASH_BYTES);
+            return all;
+        }
+
+        /** Empty if the bytes are damaged, or in a format of a later release. */
+        public static Optional<Entry> read(byte[] all) {
+            if (all.length <= HASH_BYTES) return Optional.empty();
+            byte[] record = Arrays.copyOf(all, all.length - HASH_BYTES);
+            if (!Arrays.equals(Digests.sha256(record), Arrays.copyOfRange(all, record.length, all.length)))
+                return Optional.empty();
+            try {
+                var in = new RecordReader(record);
+                return Optional.of(new Entry(
+                        in.text(),
+                        in.number(),
+                        new StepCache.Entry(in.value(), in.list(ArtifactUse::read)),
+                        in.list(made -> StoredVersion.read(made.bytes()))));
+            } catch (IllegalStateException otherFormat) {
+                return Optional.empty();
+            }
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.mobula.run.exec;
+
+import io.mobula.run.asset.AssetAddress;
+import io.mobula.run.asset.AssetReport;
+import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.cache.SharedCache;
+import io.mobula.run.host.StepBody;
+import io.mobula.run.log.RecordWriter;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The catalog of a run as the engine uses it. Methods throw {@link IllegalArgumentException} if the catalog cannot give
+ * an asset a location.
+ */
+public interface AssetPlaces {
+    /**
+     * An asset, or one partition of it, that a step reads or produces.
+     *
+     * @param version the one that the step reads; empty if there is none, and for an output
+     */
+    record Use(String asset, Optional<String> partition, String version) {
+        public String address() {
+            return partition.map(key -> AssetAddress.of(asset, key)).orElse(asset);
+        }
+    }
+
+    /** The data at a location now: its path, and the report that describes it unless nothing is there. */
+    record Found(String path, Optional<AssetReport> report) {}
+
+    /** Whether the asset's path has a place for a partition. */
+    boolean needsPartition(String asset);
+
+    /** Hashes the data. Empty if the catalog has no entry for the asset. */
+    Optional<Found> look(String asset, Optional<String> partition) throws IOException;
+
+    /** Whether the data at the asset's location is that of this version. Empty if the catalog has no entry for it. */
+    Optional<Boolean> holds(StoredVersion made);
+
+    /** Adds the locations and the store to the key of a cached result. */
+    void addTo(RecordWriter cacheKey, List<Use> uses);
+
+    /** A body that knows these locations, and that reports the data at those of its outputs. */
+    StepBody around(StepBody body, List<Use> inputs, List<Use> outputs);
+
+    Optional<SharedCache> sharedCache();
+}

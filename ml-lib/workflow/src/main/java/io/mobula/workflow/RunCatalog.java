@@ -1,0 +1,77 @@
+package io.mobula.workflow;
+
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.asset.AssetReport;
+import io.mobula.run.asset.Located;
+import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.cache.SharedCache;
+import io.mobula.run.exec.AssetPlaces;
+import io.mobula.run.host.StepBody;
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.partition.StoredPartition;
+import io.mobula.workflow.catalog.CacheFiles;
+import io.mobula.workflow.catalog.LocatedBody;
+import io.mobula.workflow.catalog.LocatedData;
+import io.mobula.workflow.catalog.NamePattern;
+import io.mobula.workflow.catalog.StepLocations;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Lets the decider of a run use its {@link Catalog}. */
+record RunCatalog(Catalog catalog, RunStorage storage) implements AssetPlaces {
+    @Override
+    public boolean needsPartition(String asset) {
+        return NamePattern.best(asset, catalog.entries())
+                .filter(NamePattern.Match::needsPartition)
+                .isPresent();
+    }
+
+    @Override
+    public Optional<Found> look(String asset, Optional<String> partition) throws IOException {
+        Optional<AssetLocation> location = catalog.find(asset, partition);
+        if (location.isEmpty()) return Optional.empty();
+        return Optional.of(new Found(
+                location.get().path(),
+                LocatedData.at(location.get(), storage).map(found -> found.addTo(AssetReport.EMPTY))));
+    }
+
+    @Override
+    public Optional<Boolean> holds(StoredVersion made) {
+        try {
+            Optional<String> recorded = Located.of(made.report()).map(Located::contents);
+            // A version from `assets record` stands for any files that are there.
+            return look(made.asset(), made.partition().map(StoredPartition::key))
+                    .map(found -> found.report()
+                            .flatMap(Located::of)
+                            .filter(now -> recorded.map(now.contents()::equals)
+                                    .orElse(made.producer().isEmpty()))
+                            .isPresent());
+        } catch (IOException | IllegalArgumentException unreadable) {
+            return Optional.of(false); // the step runs, and reports the problem itself
+        }
+    }
+
+    @Override
+    public void addTo(RecordWriter cacheKey, List<Use> uses) {
+        cacheKey.optional(catalog.storeAddress(), RecordWriter::text);
+        for (StepLocations.Part part : parts(uses))
+            cacheKey.optional(part.location(), (out, at) -> out.text(at.path()).text(LocatedData.reading(at)));
+    }
+
+    @Override
+    public StepBody around(StepBody body, List<Use> inputs, List<Use> outputs) {
+        return new LocatedBody(body, new StepLocations(catalog.withoutEntries(), parts(inputs), parts(outputs)));
+    }
+
+    private List<StepLocations.Part> parts(List<Use> uses) {
+        return uses.stream()
+                .map(use -> new StepLocations.Part(use, catalog.find(use.asset(), use.partition())))
+                .toList();
+    }
+
+    @Override
+    public Optional<SharedCache> sharedCache() {
+        return catalog.sharesCache() ? catalog.store().map(store -> new CacheFiles(store.keys())) : Optional.empty();
+    }
+}

@@ -1,0 +1,116 @@
+package io.mobula.workflow.catalog;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.asset.AssetAddress;
+import io.mobula.run.asset.AssetReader;
+import io.mobula.run.asset.AssetStore;
+import io.mobula.run.asset.AssetTexts;
+import io.mobula.run.asset.Located;
+import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.exec.AssetPlaces;
+import io.mobula.workflow.AssetLocation;
+import io.mobula.workflow.FolderSnapshot;
+import io.mobula.workflow.StepContext;
+import java.io.IOException;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The files of one version of an asset. Methods throw {@link IllegalArgumentException} if a version has none to read. */
+public sealed interface AssetData {
+    record AtLocation(AssetLocation location) implements AssetData {}
+
+    record InStore(FolderSnapshot snapshot) implements AssetData {}
+
+    /** Finds the data of an asset when it is needed: one item for each partition, in their order. */
+    interface Finder extends Serializable {
+        List<AssetData> find(Mobula mobula) throws IOException;
+    }
+
+    /** The data that the step on this thread reads. Outside steps, that of the newest version. */
+    static Finder of(String asset) {
+        AssetTexts.checkAsset(asset);
+        if (StepContext.find().isEmpty()) return mobula -> newest(mobula, asset);
+        List<StepLocations.Part> parts = StepLocations.current().read(asset);
+        return mobula -> {
+            var all = new ArrayList<AssetData>();
+            for (StepLocations.Part part : parts) {
+                AssetPlaces.Use use = part.use();
+                all.add(
+                        part.location().isPresent()
+                                ? new AtLocation(part.location().get())
+                                : of(
+                                        mobula,
+                                        use.address(),
+                                        made -> made.version().equals(use.version()),
+                                        "no version that the step can read, and no entry in the catalog"));
+            }
+            return all;
+        };
+    }
+
+    /** @param version the version, or its beginning */
+    static Finder of(String asset, String version) {
+        AssetTexts.checkAsset(asset);
+        return mobula -> List.of(version(mobula, asset, version));
+    }
+
+    /** The location of an asset that the step on this thread produces; empty if it has none. */
+    static Optional<AssetLocation> output(String asset) {
+        return StepLocations.current().produced(asset).location();
+    }
+
+    private static List<AssetData> newest(Mobula mobula, String asset) throws IOException {
+        var reader = new AssetReader(RunStorage.of(mobula).journal(), System.currentTimeMillis());
+        List<String> made = reader.addresses(asset).stream()
+                .filter(address -> reader.current(address).isPresent())
+                .toList();
+        var all = new ArrayList<AssetData>();
+        for (String address : made.isEmpty() ? List.of(asset) : made)
+            all.add(of(mobula, address, _ -> true, "no version. `mobula assets` lists the assets that have one"));
+        return all;
+    }
+
+    private static AssetData version(Mobula mobula, String asset, String version) throws IOException {
+        List<String> fitting = new AssetStore(RunStorage.of(mobula).journal())
+                .versions(asset).stream()
+                        .map(StoredVersion::version)
+                        .filter(known -> known.startsWith(version))
+                        .distinct()
+                        .toList();
+        List<String> meant = fitting.contains(version) ? List.of(version) : fitting;
+        return of(
+                mobula,
+                asset,
+                made -> meant.equals(List.of(made.version())),
+                (meant.isEmpty() ? "no version that begins" : "several versions that begin") + " with '" + version
+                        + "'. `mobula assets show` lists them");
+    }
+
+    private static AssetData of(Mobula mobula, String address, Predicate<StoredVersion> chosen, String lack)
+            throws IOException {
+        RunStorage storage = RunStorage.of(mobula);
+        String name = "Asset '" + AssetAddress.describe(address) + "'";
+        StoredVersion made = new AssetStore(storage.journal())
+                .versions(address).stream()
+                        .filter(chosen)
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException(PrintableText.of(name + " has " + lack)));
+        Optional<FolderSnapshot> snapshot = LocatedData.snapshot(made);
+        if (snapshot.isPresent()) return new InStore(snapshot.get());
+        Located located = Located.of(made.report())
+                .orElseThrow(
+                        () -> new IllegalArgumentException(
+                                name
+                                        + " has no files: its version is neither a snapshot nor at a location. Give it an entry in the catalog"));
+        if (!ContentHash.of(located.path(), storage).equals(Optional.of(located.contents())))
+            throw new IllegalArgumentException(
+                    "%s no longer has the files of version %s at %s. Only an asset in the store keeps old versions. For a changed source, call `mobula assets observe`"
+                            .formatted(name, made.version(), located.path()));
+        return new AtLocation(LocatedData.location(located));
+    }
+}

@@ -1,0 +1,78 @@
+package io.mobula.workflow.catalog;
+
+import io.mobula.api.spi.RunStorage;
+import io.mobula.json.JsonRules;
+import io.mobula.run.asset.AssetReport;
+import io.mobula.run.asset.AssetStore;
+import io.mobula.run.asset.Located;
+import io.mobula.run.asset.PartitionStore;
+import io.mobula.run.asset.StoredVersion;
+import io.mobula.workflow.AssetLocation;
+import io.mobula.workflow.AssetVersion;
+import io.mobula.workflow.FolderSnapshot;
+import io.mobula.yaml.YamlParser;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Translates between a location and its record in a version. */
+public final class LocatedData {
+    private LocatedData() {}
+
+    /** Hashes the files at a location. Empty if there are none. */
+    public static Optional<Located> at(AssetLocation location, RunStorage storage) throws IOException {
+        return ContentHash.of(location.path(), storage)
+                .map(contents -> new Located(location.path(), reading(location), contents));
+    }
+
+    /** A line with the format, and one with the options as JSON. */
+    public static String reading(AssetLocation location) {
+        return location.format().word() + "\n" + JsonRules.writerForStorage().writeValueAsString(location.csv());
+    }
+
+    public static AssetLocation location(Located recorded) {
+        String[] lines = recorded.reading().split("\n", 2);
+        return new AssetLocation(
+                recorded.path(),
+                YamlParser.parse("a format", lines[0].getBytes(StandardCharsets.UTF_8))
+                        .constant(AssetLocation.Format.class),
+                CatalogFile.options(YamlParser.parse("CSV options", lines[1].getBytes(StandardCharsets.UTF_8))));
+    }
+
+    /** Empty if the version is not a snapshot. */
+    public static Optional<FolderSnapshot> snapshot(StoredVersion made) throws IOException {
+        return FolderSnapshot.of(new AssetVersion(
+                made.version(),
+                Instant.EPOCH,
+                Optional.empty(),
+                Map.of(),
+                made.report().metadata(),
+                List.of()));
+    }
+
+    /** Records a version of each source whose files have changed since a step read them, and returns the versions before. */
+    public static List<StoredVersion> observe(RunStorage storage, long nowMillis) throws IOException {
+        var store = new AssetStore(storage.journal());
+        var changed = new ArrayList<StoredVersion>();
+        var all = new ArrayList<>(store.all());
+        for (String asset : new PartitionStore(storage.journal()).assets()) all.addAll(store.partitions(asset));
+        for (StoredVersion made : all) {
+            Optional<Located> before =
+                    Located.of(made.report()).filter(_ -> made.producer().isEmpty());
+            if (before.isEmpty()) continue;
+            Optional<String> now = ContentHash.of(before.get().path(), storage);
+            if (now.isEmpty() || now.get().equals(before.get().contents())) continue;
+            store.addSource(
+                    made.asset(),
+                    made.partition(),
+                    new Located(before.get().path(), before.get().reading(), now.get()).addTo(AssetReport.EMPTY),
+                    nowMillis);
+            changed.add(made);
+        }
+        return changed;
+    }
+}

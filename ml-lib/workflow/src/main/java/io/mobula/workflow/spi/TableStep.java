@@ -1,0 +1,40 @@
+package io.mobula.workflow.spi;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The step {@code table} of a workflow file. Its operators apply in the order of these components.
+ *
+ * @param add a SQL expression for each new column
+ * @param select none for all columns
+ */
+public record TableStep(
+        String read,
+        List<Join> joins,
+        Map<String, String> add,
+        Optional<String> where,
+        Optional<Mapper> map,
+        Optional<Group> group,
+        List<String> select,
+        boolean distinct,
+        List<String> sort,
+        String output) {
+    /**
+     * @param on for each column of the rows so far, the column of the asset that must be equal
+     * @param isLeft whether rows without a match stay
+     * @param drop the columns of the asset that are left out
+     */
+    public record Join(String asset, Map<String, String> on, boolean isLeft, List<String> drop) {}
+
+    /**
+     * A class of the program that maps batches of records on a pool of actors.
+     *
+     * @param codeHash brings a change of its code into the asset's code version
+     */
+    public record Mapper(Class<?> type, Class<?> input, Class<?> output, long codeHash, int actors, int batch) {}
+
+    /** @param compute a SQL aggregate for each new column */
+    public record Group(List<String> by, Map<String, String> compute) {}
+}

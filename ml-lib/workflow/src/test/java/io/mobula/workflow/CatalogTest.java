@@ -1,0 +1,251 @@
+package io.mobula.workflow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.Retry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CatalogTest {
+    private static final Queue<String> RAN = new ConcurrentLinkedQueue<>();
+    private static final Cache DAY = Cache.forTime(Duration.ofDays(1));
+
+    private static final Workflow<Void, String> PLAIN = Workflow.define("plain", Void.class, (w, _) -> {
+        var upper = w.task("upper").reads("raw").produces("text.upper").run(() -> copy("raw", "text.upper"));
+        return w.task("again")
+                .after(upper)
+                .reads("text.upper")
+                .produces("text.again")
+                .run(() -> copy("text.upper", "text.again"));
+    });
+
+    private static final Workflow<Void, String> CACHED = Workflow.define(
+            "cached",
+            Void.class,
+            (w, _) -> w.task("upper")
+                    .cache(DAY)
+                    .reads("raw")
+                    .produces("text.upper")
+                    .run(() -> copy("raw", "text.upper")));
+
+    private Mobula mobula;
+    private Workflows workflows;
+    private Assets assets;
+    private Path folder;
+    private Catalog catalog;
+
+    private static String copy(String from, String to) throws IOException {
+        RAN.add(to);
+        var text = new StringBuilder();
+        for (AssetLocation input : Catalog.inputs(from))
+            text.append(Files.readString(input.file()).toUpperCase(Locale.ROOT));
+        Files.writeString(Catalog.output(to).file(), text);
+        return text.toString();
+    }
+
+    private static String taken() {
+        String steps = String.join(" ", RAN.stream().sorted().toList());
+        RAN.clear();
+        return steps;
+    }
+
+    @BeforeAll
+    void connect(@TempDir Path journal) {
+        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(journal));
+        workflows = Workflows.on(mobula);
+        assets = Assets.on(mobula);
+    }
+
+    @AfterAll
+    void close() {
+        mobula.close();
+    }
+
+    @BeforeEach
+    void begin(@TempDir Path data) throws IOException {
+        assets.list().forEach(asset -> assets.forget(asset.name()));
+        RAN.clear();
+        folder = data;
+        catalog = Catalog.at(data.toString())
+                .with("raw", AssetLocation.of("raw.txt"))
+                .with("text.{name}", AssetLocation.of("out/{name}.txt"));
+        write("raw.txt", "a");
+    }
+
+    private Path write(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text);
+    }
+
+    private String run(Workflow<Void, String> workflow) {
+        return workflows.start(workflow.catalog(catalog), null).result();
+    }
+
+    private String stepsOf(Slice slice) {
+        var _ = workflows.slice(slice).start(PLAIN.catalog(catalog), null).result();
+        return taken();
+    }
+
+    private static void assertRefused(Class<? extends Exception> type, Executable action, String... texts) {
+        String message = assertThrows(type, action).getMessage();
+        for (String text : texts) assertTrue(message.contains(text), message);
+    }
+
+    @Test
+    void theMostExactEntryWinsAndNamesStayInTheirFolder() {
+        Catalog all = catalog.root("s3://bucket/shop").with("{any}", AssetLocation.of("rest/{any}.csv"));
+
+        assertEquals(
+                "s3://bucket/shop/out/x.txt", all.find("text.x").orElseThrow().path());
+        assertEquals(
+                AssetLocation.of("s3://bucket/shop/rest/y.csv"), all.find("y").orElseThrow());
+        assertTrue(catalog.find("y").isEmpty());
+        assertRefused(IllegalArgumentException.class, () -> all.find("text.../x"), "plain name");
+        assertRefused(
+                IllegalArgumentException.class,
+                () -> all.with("{name}.text", AssetLocation.of("{name}")).find("text.text"),
+                "fits both");
+        assertRefused(IllegalArgumentException.class, () -> all.root("s3://me:word@bucket"), "without a user");
+    }
+
+    @Test
+    void aFileHasEnvironmentsAndNamesAllMistakes() throws IOException {
+        Path file = write("catalog.yaml", """
+                root: data
+                assets:
+                  orders: {path: orders.txt, csv: {delimiter: ";", titleRows: 2}}
+                environments:
+                  cloud: {root: "s3://bucket"}
+                """);
+        var options = Map.<String, Object>of("delimiter", ";", "titleRows", "2");
+
+        assertEquals(
+                new AssetLocation(folder + "/data/orders.txt", AssetLocation.Format.CSV, options),
+                Catalog.load(file).find("orders").orElseThrow());
+        assertEquals(
+                "s3://bucket/orders.txt",
+                Catalog.load(file, "cloud").find("orders").orElseThrow().path());
+        assertRefused(IllegalArgumentException.class, () -> Catalog.load(file, "clod"), "cloud");
+        write("catalog.yaml", "assets:\n  a: {path: a, format: excel}\n  'b.{x}': b.csv\nshare-cache: true\n");
+        assertRefused(
+                IllegalArgumentException.class,
+                () -> Catalog.load(file),
+                "yaml:2:",
+                "yaml:3:",
+                "lacks {x}",
+                "Set the store");
+    }
+
+    @Test
+    void aCachedStepRunsAgainWhenItsSourceOrItsOutputChanges() throws IOException {
+        assertEquals("A", run(CACHED));
+        assertEquals("A", run(CACHED));
+        assertEquals("text.upper", taken());
+
+        write("raw.txt", "bb");
+        assertEquals(List.of("raw"), assets.observe());
+        assertEquals(
+                AssetStatus.State.STALE, assets.find("text.upper").orElseThrow().state());
+        assertEquals("BB", run(CACHED));
+        assertEquals(
+                AssetStatus.State.FRESH, assets.find("text.upper").orElseThrow().state());
+
+        write("out/upper.txt", "edited");
+        assertEquals("BB", run(CACHED));
+        assertEquals("BB", Files.readString(folder.resolve("out/upper.txt")));
+        assertEquals("text.upper text.upper", taken());
+    }
+
+    @Test
+    void slicesLookAtTheFiles() throws IOException {
+        assertEquals("text.upper", stepsOf(Slice.upTo("text.upper")));
+        assertEquals("text.again", stepsOf(Slice.missing()));
+        assertEquals("", stepsOf(Slice.missing()));
+        assertEquals("text.again", stepsOf(Slice.from("again")));
+
+        Files.delete(folder.resolve("out/upper.txt"));
+        assertRefused(WorkflowException.class, () -> stepsOf(Slice.from("again")), "'text.upper' is missing");
+        assertEquals("text.again text.upper", stepsOf(Slice.missing()));
+    }
+
+    @Test
+    void missingUnwrittenAndChangedFilesStopAStep() throws IOException {
+        Workflow<Void, String> idle = Workflow.define(
+                "idle",
+                Void.class,
+                (w, _) -> w.task("idle")
+                        .retry(Retry.none())
+                        .reads("text.upper")
+                        .produces("text.none")
+                        .run(() -> ""));
+
+        assertRefused(WorkflowException.class, () -> run(idle), "there is no file at " + folder + "/out/upper.txt");
+        assertEquals("A", run(PLAIN));
+        assertRefused(WorkflowException.class, () -> run(idle), "has not written asset 'text.none'");
+        write("out/upper.txt", "edited");
+        assertRefused(WorkflowException.class, () -> run(idle), "have changed since step upper made them");
+    }
+
+    @Test
+    void eachPartitionHasItsFile() throws Exception {
+        Asset sides = Asset.named("sides").partitions(Partitions.named("north", "south"));
+        Workflow<Void, String> regions = Workflow.define("regions", Void.class, (w, _) -> {
+            var each = w.task("each").reads("in").produces(sides).run(() -> copy("in", "sides"));
+            return w.task("all").after(each).produces("text.all").run(() -> copy("sides", "text.all"));
+        });
+        write("north.txt", "n");
+        write("south.txt", "s");
+        workflows.register(regions.catalog(catalog.with("in", AssetLocation.of("{partition}.txt"))
+                .with("sides", AssetLocation.of("sides/{partition}"))));
+
+        assets.refresh("text.all");
+
+        assertEquals("NS", Files.readString(folder.resolve("out/all.txt")));
+        assertEquals("sides sides text.all", taken());
+    }
+
+    @Test
+    void twoJournalsShareTheirHits(@TempDir Path otherJournal) throws IOException {
+        catalog = catalog.store("store").shareCache();
+        assertEquals("A", run(CACHED));
+        String version = assets.versions("text.upper").getFirst().version();
+
+        try (Mobula other = Mobula.connect(ConnectOptions.embedded().withDirectory(otherJournal))) {
+            assertEquals(
+                    "A",
+                    Workflows.on(other).start(CACHED.catalog(catalog), null).result());
+            assertEquals("text.upper", taken());
+            assertEquals(
+                    version, Assets.on(other).versions("text.upper").getFirst().version());
+
+            write("raw.txt", "bb");
+            assertEquals(
+                    "BB",
+                    Workflows.on(other).start(CACHED.catalog(catalog), null).result());
+        }
+        assertEquals("BB", run(CACHED));
+        assertEquals("text.upper", taken());
+
+        write("raw.txt", "a"); // its result is in the store, but its output is overwritten
+        assertEquals("A", run(CACHED));
+        assertEquals("A", Files.readString(folder.resolve("out/upper.txt")));
+    }
+}
