@@ -60,18 +60,11 @@ export class Cluster {
 
   /** Runs `mobula ui` for a folder without a cluster, and passes its login link to `visit`. */
   async withEmbeddedServer(visit: (link: string) => Promise<void>): Promise<void> {
-    const env = environment(join(this.folder, 'embedded'));
-    const server = spawn(join(root, 'mobula'), ['ui', '--no-open', '--port', '0'], {
-      env,
-      stdio: ['ignore', 'pipe', 'ignore'],
-    });
-    const ended = once(server, 'exit');
+    const embedded = new Embedded();
     try {
-      const [link] = (await Promise.race([once(server.stdout, 'data'), ended])) as unknown[];
-      await visit(String(link).trim());
+      await visit(await embedded.serve());
     } finally {
-      server.kill();
-      await ended;
+      await embedded.remove();
     }
   }
 
@@ -83,6 +76,38 @@ export class Cluster {
 
   mobula(...words: string[]): string {
     return execFileSync(join(root, 'mobula'), words, { env: environment(this.dir), encoding: 'utf8', stdio: 'pipe' });
+  }
+}
+
+/** A temporary folder for embedded programs. */
+export class Embedded {
+  private readonly folder = mkdtempSync(join(tmpdir(), 'mobula-browser-'));
+  private readonly env = environment(join(this.folder, 'embedded'));
+  private stop?: () => Promise<unknown>;
+
+  /** Starts `mobula ui`, and returns its login link. */
+  async serve(): Promise<string> {
+    const server = spawn(join(root, 'mobula'), ['ui', '--no-open', '--port', '0'], {
+      env: this.env,
+      stdio: ['ignore', 'pipe', 'ignore'],
+    });
+    const ended = once(server, 'exit');
+    this.stop = () => {
+      server.kill();
+      return ended;
+    };
+    const [link] = (await Promise.race([once(server.stdout, 'data'), ended])) as unknown[];
+    return String(link).trim();
+  }
+
+  /** Runs a program to its end. Its argument is a folder for its files. */
+  run(source: string): void {
+    execFileSync(join(root, 'mobula'), ['run', source, join(this.folder, 'files')], { env: this.env, stdio: 'pipe' });
+  }
+
+  async remove(): Promise<void> {
+    await this.stop?.();
+    rmSync(this.folder, { recursive: true, force: true });
   }
 }
 

@@ -1,4 +1,5 @@
 import { audit, secrets, tokens } from '../pages/access/areas';
+import { assets } from '../pages/assets/areas';
 import { nodes } from '../pages/cluster/areas';
 import { actors, groups, jobs, objects, tasks } from '../pages/jobs/areas';
 import { events, logs } from '../pages/logs/areas';
@@ -12,7 +13,7 @@ import type { AreaGroup } from './area';
 
 /** All areas, in the order of the navigation. */
 export const navigation: AreaGroup[] = [
-  { areas: [overview, runs, triggers] },
+  { areas: [overview, runs, triggers, assets] },
   { heading: 'Machine learning', areas: [sweeps, training, serving] },
   { heading: 'Programs', areas: [jobs, tasks, actors, objects, groups] },
   { heading: 'Cluster', areas: [nodes, logs, events] },

@@ -6,6 +6,7 @@ export { Empty } from './Empty';
 export { Facts, Stat, Stats } from './Facts';
 export { Feed, type FeedItem } from './Feed';
 export { ChoiceField, SearchField, type Choice } from './Filters';
+export { GraphCanvas } from './GraphCanvas';
 export { Icon } from './Icon';
 export { LineChart, type Series } from './LineChart';
 export type { LogLine } from './logLines';

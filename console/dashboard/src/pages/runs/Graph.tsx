@@ -1,7 +1,7 @@
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import type { Schemas } from '../../api/client';
 import { get, useGet } from '../../api/useGet';
-import { Empty, Section, toneOf } from '../../components';
+import { Empty, GraphCanvas, Section, toneOf } from '../../components';
 import { formatCount } from '../../text/format';
 import { describeCounts, mostUrgent, sum, type Run } from './run';
 import { openStep, openSteps } from './StepLink';
@@ -15,7 +15,6 @@ export function Graph({ run }: { run: Run }) {
   const [mostNodes, setMostNodes] = useState<number>();
   const path = { id: run.id };
   const polled = useGet('/api/v1/runs/{id}/graph', { path, query: { mostNodes } }, { keepPrevious: true });
-  const arrow = useId();
 
   async function open({ name, states }: Node) {
     const page =
@@ -51,22 +50,11 @@ export function Graph({ run }: { run: Run }) {
               </p>
             )}
             <div className="graph">
-              <svg width={width} height={height} role="group" aria-label="Graph">
-                <marker id={arrow} viewBox="0 0 8 8" refX="8" refY="4" markerWidth="6" markerHeight="6" orient="auto">
-                  <path className="graph-arrow" d="M0 0L8 4L0 8z" />
-                </marker>
+              <GraphCanvas label="Graph" width={width} height={height} edges={edges}>
                 {nodes.map((node) => (
                   <Box key={node.name} node={node} onOpen={() => void open(node)} />
                 ))}
-                {edges.map((edge, index) => (
-                  <path
-                    key={index}
-                    className="graph-edge"
-                    d={edge.path}
-                    markerEnd={edge.arrow ? `url(#${arrow})` : undefined}
-                  />
-                ))}
-              </svg>
+              </GraphCanvas>
             </div>
           </>
         );

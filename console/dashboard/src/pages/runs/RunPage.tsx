@@ -1,6 +1,7 @@
 import { useGet } from '../../api/useGet';
 import { useQueryParam } from '../../app/router';
 import { Card, Tabs } from '../../components';
+import { RunAssets } from '../assets/RunAssets';
 import { About } from './About';
 import { Artifacts } from './Artifacts';
 import { Children } from './Children';
@@ -56,6 +57,7 @@ function Sections({ details }: { details: RunDetails }) {
           },
           run.kind === 'workflow' && { id: 'values', label: 'Input and result', content: <Values details={details} /> },
           hasSteps && { id: 'artifacts', label: 'Artifacts', content: <Artifacts run={run} /> },
+          run.kind === 'workflow' && { id: 'assets', label: 'Assets', content: <RunAssets id={run.id} /> },
           { id: 'about', label: 'History', content: <About details={details} /> },
         ]}
       />

@@ -6,6 +6,7 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.AssetAddress;
+import io.mobula.run.asset.AssetPins;
 import io.mobula.run.asset.AssetReader;
 import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
@@ -113,9 +114,18 @@ public final class Assets {
 
     /** The columns and first rows of the newest version; empty if the asset has none, or is not a table. */
     public Optional<TablePreview> preview(String name) {
-        return store.current(AssetTexts.checkAsset(name))
-                .flatMap(made -> made.report().hidden(TablePreview.KEY))
-                .map(TablePreview::parse);
+        return store.current(AssetTexts.checkAsset(name)).flatMap(TablePreview::of);
+    }
+
+    /** Like {@link #preview(String)}, for one partition. */
+    public Optional<TablePreview> preview(String name, String partition) {
+        return store.current(AssetAddress.of(AssetTexts.checkAsset(name), partition))
+                .flatMap(TablePreview::of);
+    }
+
+    /** The newest commit on each branch of a folder other than {@code main}, sorted by branch. Needs no store. */
+    public Map<String, AssetVersion> branches(String name) {
+        return VersionedFolder.heads(new AssetPins(store.journal()), AssetTexts.checkAsset(name));
     }
 
     /**

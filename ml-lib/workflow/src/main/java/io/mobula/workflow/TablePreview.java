@@ -1,8 +1,10 @@
 package io.mobula.workflow;
 
 import io.mobula.api.spi.SecretMask;
+import io.mobula.run.asset.StoredVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -52,6 +54,10 @@ public record TablePreview(List<Column> columns, int columnCount, long rowCount,
         lines.add(columns.stream().map(Column::type).toList());
         lines.addAll(rows);
         return lines.stream().map(line -> String.join("\t", line) + "\n").collect(Collectors.joining());
+    }
+
+    static Optional<TablePreview> of(StoredVersion made) {
+        return made.report().hidden(KEY).map(TablePreview::parse);
     }
 
     static TablePreview parse(String text) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -137,6 +138,13 @@ public final class VersionedFolder {
         if (branch(name).isMain())
             throw new IllegalArgumentException("The branch main is the asset itself. Delete it with Assets.forget");
         return pins.delete(asset.name(), PIN + name);
+    }
+
+    static Map<String, AssetVersion> heads(AssetPins pins, String asset) {
+        var heads = new TreeMap<String, AssetVersion>();
+        pins.list(asset, PIN)
+                .forEach(pin -> heads.put(pin.name().substring(PIN.length()), AssetVersion.of(pin.version())));
+        return heads;
     }
 
     private Head head() {

@@ -7,6 +7,7 @@ import io.mobula.controlapi.operation.Handler;
 import io.mobula.controlapi.operation.Operations;
 import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.Reply;
+import io.mobula.controlapi.operation.TextSearch;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;

@@ -2,6 +2,7 @@ package io.mobula.controlapi.cluster;
 
 import io.mobula.cli.job.LogLines;
 import io.mobula.controlapi.operation.ApiRequest;
+import io.mobula.controlapi.operation.TextSearch;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

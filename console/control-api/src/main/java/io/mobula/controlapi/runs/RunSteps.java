@@ -2,6 +2,7 @@ package io.mobula.controlapi.runs;
 
 import io.mobula.api.spi.Journal;
 import io.mobula.controlapi.runs.StepSnapshot.Row;
+import io.mobula.run.exec.TaskAssets;
 import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
@@ -135,6 +136,7 @@ final class RunSteps {
         long version = Journal.ABSENT;
         int records;
         boolean usesArtifacts;
+        boolean usesAssets;
         int omitAt = mostSteps;
         /** The latest record with events, and its hash. If that has changed, the log was replaced by a shorter one. */
         int anchor;
@@ -177,6 +179,9 @@ final class RunSteps {
             String path = event.path();
             if (!logRecords.get(records) && StepLog.of(event).isPresent()) logRecords.set(records);
             usesArtifacts |= event instanceof RunEvent.Used;
+            usesAssets = usesAssets
+                    || (event instanceof RunEvent.Began entry
+                            && TaskAssets.versionsIn(entry).isPresent());
             Entry known = steps.get(path);
             if (event instanceof RunEvent.Items items) {
                 itemsOfMaps.put(path, items.count());
@@ -220,7 +225,15 @@ final class RunSteps {
             var items = new HashMap<String, Integer>();
             itemsOfMaps.forEach((path, count) -> items.merge(StepPaths.label(path), count, Integer::sum));
             return new StepSnapshot(
-                    facts, rows, earlier, counted, items, (BitSet) logRecords.clone(), records, usesArtifacts);
+                    facts,
+                    rows,
+                    earlier,
+                    counted,
+                    items,
+                    (BitSet) logRecords.clone(),
+                    records,
+                    usesArtifacts,
+                    usesAssets);
         }
     }
 }

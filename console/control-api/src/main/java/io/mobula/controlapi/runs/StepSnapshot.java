@@ -31,7 +31,8 @@ record StepSnapshot(
         Map<String, Integer> items,
         BitSet logRecords,
         int records,
-        boolean usesArtifacts) {
+        boolean usesArtifacts,
+        boolean usesAssets) {
     record Row(IndexedStep step, StepView view) {
         /** The end of a sleep, or the time of the next attempt. */
         Optional<Instant> dueAt() {

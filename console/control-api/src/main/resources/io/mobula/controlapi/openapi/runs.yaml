@@ -282,6 +282,20 @@ paths:
         "200":
           description: One page of artifacts.
           content: { application/json: { schema: { $ref: "#/components/schemas/RunArtifactPage" } } }
+  /api/v1/runs/{id}/assets:
+    get:
+      operationId: listRunAssets
+      tags: [runs]
+      summary: List the assets that the steps have read and made
+      x-role: viewer
+      parameters:
+        - $ref: "#/components/parameters/RunId"
+        - $ref: "common.yaml#/components/parameters/Limit"
+        - $ref: "common.yaml#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: One page of the list, in the order of the run.
+          content: { application/json: { schema: { $ref: "assets.yaml#/components/schemas/RunAssetPage" } } }
   /api/v1/runs/{id}/lineage:
     get:
       operationId: getArtifactLineage
@@ -779,14 +793,13 @@ components:
               y: { type: integer }
               width: { type: integer }
               height: { type: integer }
-        edges:
-          type: array
-          items:
-            type: object
-            required: [path, arrow]
-            properties:
-              path: { type: string, description: The data of an SVG path. }
-              arrow: { type: boolean, description: Whether the path ends at a node. }
+        edges: { type: array, items: { $ref: "#/components/schemas/GraphEdge" } }
+    GraphEdge:
+      type: object
+      required: [path, arrow]
+      properties:
+        path: { type: string, description: The data of an SVG path. }
+        arrow: { type: boolean, description: Whether the path ends at a node. }
     ValuePreview:
       type: object
       required: [type, sizeBytes, complete, json]

@@ -1,16 +1,15 @@
-package io.mobula.controlapi.cluster;
+package io.mobula.controlapi.operation;
 
-import io.mobula.controlapi.operation.ApiRequest;
 import java.util.Locale;
 import java.util.function.Predicate;
 
 /** Matches the texts that contain the parameter {@code search}, in upper or lower case. */
-record TextSearch(String lowerCase) implements Predicate<String> {
-    TextSearch(ApiRequest request) {
+public record TextSearch(String lowerCase) implements Predicate<String> {
+    public TextSearch(ApiRequest request) {
         this(request.query("search").orElse("").toLowerCase(Locale.ROOT));
     }
 
-    boolean matchesAll() {
+    public boolean matchesAll() {
         return lowerCase.isEmpty();
     }
 
