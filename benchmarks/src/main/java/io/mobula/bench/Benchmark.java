@@ -82,6 +82,7 @@ record Benchmark(String name, Unit unit, String description) {
                     TrainingRuns.ALL,
                     TriggerCosts.ALL,
                     RefreshTimes.ALL,
+                    NewFiles.ALL,
                     IdleCluster.ALL,
                     DURABLE)
             .flatMap(List::stream)

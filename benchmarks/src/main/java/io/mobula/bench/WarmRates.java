@@ -96,6 +96,7 @@ final class WarmRates {
             attempt("training", ours, () -> TrainingRuns.measure(benchmarks, options.timing(), ours));
         if (hasAny(TriggerCosts.ALL)) attempt("triggers", ours, () -> TriggerCosts.measure(benchmarks, ours));
         if (hasAny(RefreshTimes.ALL)) attempt("refresh", ours, () -> RefreshTimes.measure(ours));
+        if (hasAny(NewFiles.ALL)) attempt("folders", ours, () -> NewFiles.measure(options.timing(), ours));
         if (hasAny(IdleCluster.ALL)) attempt("idle cluster", ours, () -> IdleCluster.measure(ours));
         if (hasAny(Benchmark.durable(Benchmark.EMBEDDED)))
             attempt(

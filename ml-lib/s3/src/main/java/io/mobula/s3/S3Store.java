@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
@@ -121,6 +123,38 @@ public final class S3Store extends ArtifactStore {
             return OptionalLong.empty();
         } catch (RuntimeException failure) {
             throw S3Errors.of("find " + location(key), server, failure);
+        }
+    }
+
+    @Override
+    protected List<StoredKey> listKeys(String folder) throws IOException {
+        try {
+            return server
+                    .client()
+                    .listObjectsV2Paginator(list -> list.bucket(bucket).prefix(prefix + folder))
+                    .contents()
+                    .stream()
+                    .map(object -> new StoredKey(
+                            object.key().substring(prefix.length()), object.size(), object.lastModified()))
+                    .toList();
+        } catch (RuntimeException failure) {
+            throw S3Errors.of("list " + location(folder), server, failure);
+        }
+    }
+
+    @Override
+    protected boolean deleteIfOlder(String key, Instant limit) throws IOException {
+        try {
+            Instant written = server.client()
+                    .headObject(head -> head.bucket(bucket).key(prefix + key))
+                    .lastModified();
+            if (!written.isBefore(limit)) return false;
+            server.client().deleteObject(delete -> delete.bucket(bucket).key(prefix + key));
+            return true;
+        } catch (NoSuchKeyException missing) {
+            return false;
+        } catch (RuntimeException failure) {
+            throw S3Errors.of("delete " + location(key), server, failure);
         }
     }
 

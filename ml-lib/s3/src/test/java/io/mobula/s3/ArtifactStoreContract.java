@@ -11,8 +11,12 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.ArtifactStore;
+import io.mobula.workflow.Asset;
+import io.mobula.workflow.Assets;
 import io.mobula.workflow.Cache;
+import io.mobula.workflow.Prune;
 import io.mobula.workflow.Run;
+import io.mobula.workflow.VersionedFolder;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
@@ -24,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -124,6 +129,21 @@ abstract class ArtifactStoreContract {
             assertTrue(message.endsWith("`mobula runs retry job-1 --from train` [ARTIFACT_MISSING]"), message);
             assertEquals(MODEL, workflows.start(job, store()).result().load());
             assertEquals("job-3", model.producer().orElseThrow().run());
+        }
+    }
+
+    @Test
+    void aPruneDeletesTheFilesOfADeletedBranch() throws IOException {
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder.resolve("pruning")))) {
+            Assets assets = Assets.on(mobula);
+            VersionedFolder main = assets.folder(Asset.named("notes"), store());
+            main.commit("", change -> change.put("a", new byte[] {1}));
+            List<String> needed = locations();
+            main.createBranch("trial").commit("", change -> change.put("b", new byte[] {2}));
+            main.deleteBranch("trial");
+            assertEquals(0, assets.prune(Prune.of(store())).files());
+            assertEquals(2, assets.prune(Prune.of(store()).grace(Duration.ZERO)).files());
+            assertEquals(Set.copyOf(needed), Set.copyOf(locations()));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.json.JsonRules;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
@@ -9,16 +10,20 @@ import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Values;
 import io.mobula.workflow.artifact.VerifiedInput;
 import io.mobula.workflow.folder.StoreKeys;
+import io.mobula.workflow.folder.StoreUsers;
 import io.mobula.workflow.spi.StoreProvider;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -54,6 +59,9 @@ public abstract class ArtifactStore {
     public interface Writer {
         void writeTo(OutputStream out) throws IOException;
     }
+
+    /** A key of the store, with the time at which its contents were last written. */
+    public record StoredKey(String key, long sizeBytes, Instant written) {}
 
     protected ArtifactStore() {}
 
@@ -144,8 +152,31 @@ public abstract class ArtifactStore {
     /** The path or URL of a key, for people and other tools. */
     protected abstract String location(String key);
 
+    /**
+     * All keys at any depth of a folder. Only {@link Assets#prune} needs it.
+     *
+     * @param folder ends with a slash
+     */
+    protected List<StoredKey> listKeys(String folder) throws IOException {
+        throw new IOException(getClass().getName() + " cannot be pruned. Implement listKeys and deleteIfOlder");
+    }
+
+    /** Deletes a key unless it was written at this time or later, and returns whether it has. See {@link #listKeys}. */
+    protected boolean deleteIfOlder(String key, Instant limit) throws IOException {
+        return false;
+    }
+
     final StoreKeys keys() {
         return new KeysOfStore(this);
+    }
+
+    /** Call it before a journal names a snapshot of this store, so that no other journal prunes that. */
+    final void noteUser(RunStorage storage) {
+        try {
+            new StoreUsers(keys(), storage).addOwn();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure.getMessage(), failure);
+        }
     }
 
     private <T> Artifact<T> save(String name, Optional<Class<T>> jsonType, Writer contents) throws IOException {
@@ -181,8 +212,10 @@ public abstract class ArtifactStore {
     static boolean isStored(ArtifactUse saved, Values values) {
         try {
             Object place = Objects.requireNonNull(values.load(saved.store()));
-            if (place instanceof FolderSnapshot snapshot)
+            if (place instanceof FolderSnapshot snapshot) {
+                snapshot.store().noteUser(values.storage()); // the result may come from the cache of another journal
                 return snapshot.index().isComplete();
+            }
             var store = (ArtifactStore) place;
             return store.size(key(saved.sha256())).equals(OptionalLong.of(saved.sizeBytes()));
         } catch (IOException | RuntimeException failure) {

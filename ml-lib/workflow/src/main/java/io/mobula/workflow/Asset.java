@@ -91,6 +91,10 @@ public class Asset {
         return statedPartitions().flatMap(Partitions::set);
     }
 
+    Optional<Partitions.ByFile> byFile() {
+        return statedPartitions().flatMap(Partitions::byFile);
+    }
+
     Optional<Duration> statedAge() {
         return Optional.ofNullable(maxAge);
     }

@@ -15,9 +15,11 @@ import io.mobula.run.asset.PartitionStore;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.workflow.catalog.LocatedData;
+import io.mobula.workflow.folder.Pruner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +114,25 @@ public final class Assets {
         return new VersionedFolder(client, asset, files, VersionedFolder.MAIN);
     }
 
+    /** The branch {@code main} of an asset, in the store of its newest version; empty if that is not a folder. */
+    public Optional<VersionedFolder> folder(String name) {
+        return store.current(AssetTexts.checkAsset(name))
+                .flatMap(made -> FolderSnapshot.storeOf(made.report()))
+                .map(files -> folder(Asset.named(name), files));
+    }
+
+    /**
+     * Deletes the snapshots of a store that no version, pin, run or cached step names, and the files that only they have.
+     * Plain artifacts stay.
+     *
+     * <p>Failure: {@link IllegalStateException} if another journal uses the store; nothing is deleted then.
+     */
+    @CanIgnoreReturnValue
+    public Prune.Result prune(Prune request) throws IOException {
+        return new Pruner(request.store.keys(), client.storage(), Instant.now().minus(request.grace), request.isDryRun)
+                .run(request.retired);
+    }
+
     /** The columns and first rows of the newest version; empty if the asset has none, or is not a table. */
     public Optional<TablePreview> preview(String name) {
         return store.current(AssetTexts.checkAsset(name)).flatMap(TablePreview::of);
@@ -179,6 +200,7 @@ public final class Assets {
         String address = AssetAddress.of(asset.name(), partition);
         var report = new AtomicReference<>(AssetReport.EMPTY.withVersion(StoredVersion.uniqueVersion()));
         details.accept(new AssetOutput(report::updateAndGet));
+        FolderSnapshot.storeOf(report.get()).ifPresent(files -> files.noteUser(client.storage()));
         Optional<Duration> maxAge =
                 asset.statedAge().or(() -> store.current(address).flatMap(StoredVersion::maxAge));
         var made = new StoredVersion(

@@ -75,6 +75,7 @@ public final class CodeTask extends Policies<CodeTask> {
     /** Runs a body whose effect is taken back if a later step fails. */
     @CanIgnoreReturnValue
     public <R extends @Nullable Object> R run(Task<R> body, Undo<R> undo) {
+        assets.checkUndo(name);
         return CodeScope.load(CodeScope.scope(), task(body, Optional.of(code(undo)::undoing)));
     }
 
@@ -114,7 +115,7 @@ public final class CodeTask extends Policies<CodeTask> {
                 name,
                 Optional.of(call),
                 (scope, path) ->
-                        TaskStep.run(scope, path, assets.addTo(policy, code.body(), List.of(), Map.of()), call, undo));
+                        assets.run(scope, path, assets.addTo(policy, code.body(), List.of(), Map.of()), call, undo));
     }
 
     private static UserBody code(Serializable body) {

@@ -207,12 +207,22 @@ public record Command(
 
     record WithSecrets(Command command, Map<String, String> secrets) implements Task<Result> {
         Result call(CommandRun.FolderReader afterSuccess) throws IOException, InterruptedException {
-            return CommandRun.run(command, command.files, secrets, afterSuccess);
+            Optional<StepFiles> step = StepFiles.find();
+            if (step.isEmpty()) return CommandRun.run(command, command.files, secrets, _ -> {}, afterSuccess);
+            return CommandRun.run(
+                    command.environment("MOBULA_PARTITION", step.get().key()),
+                    command.files,
+                    secrets,
+                    step.get()::prepare,
+                    folder -> {
+                        afterSuccess.read(folder);
+                        step.get().collect(folder);
+                    });
         }
 
         @Override
         public Result call() throws IOException, InterruptedException {
-            return CommandRun.run(command, command.files, secrets);
+            return call(_ -> {});
         }
 
         @Override
@@ -229,7 +239,7 @@ public record Command(
 
     @Override
     public Result call() throws IOException, InterruptedException {
-        return CommandRun.run(this, files, Map.of());
+        return new WithSecrets(this, Map.of()).call();
     }
 
     private static void checkInFolder(String name) {

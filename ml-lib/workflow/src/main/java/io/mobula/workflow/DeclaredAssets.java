@@ -6,8 +6,12 @@ import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.exec.LoadedBody;
 import io.mobula.run.exec.Policy;
+import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.TaskAssets;
+import io.mobula.run.exec.TaskCode;
+import io.mobula.run.exec.TaskStep;
 import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.Value;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;
@@ -18,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The assets in the options of a task, before its body is known. */
@@ -35,6 +40,11 @@ record DeclaredAssets(
         if (produces.size() > MOST_PRODUCED || reads.size() > MOST_READ)
             throw new IllegalArgumentException(
                     "A step may produce at most " + MOST_PRODUCED + " assets and read at most " + MOST_READ);
+        for (Asset asset : produces)
+            if (asset.byFile().isPresent() && (produces.size() > 1 || reads.contains(asset.name())))
+                throw new IllegalArgumentException(
+                        "The step for " + asset.byFile().get() + " can neither read its own " + asset
+                                + " nor produce another one. Use a further step");
         var names = new HashSet<String>();
         for (Asset asset : produces)
             if (!names.add(asset.name())) throw new IllegalArgumentException("The step produces " + asset + " twice");
@@ -45,8 +55,9 @@ record DeclaredAssets(
     }
 
     DeclaredAssets producing(Asset... more) {
-        return new DeclaredAssets(
+        var all = new DeclaredAssets(
                 Stream.concat(produces.stream(), Stream.of(more)).toList(), reads, check, mappings);
+        return all.byFile().map(files -> all.reading(files.asset())).orElse(all);
     }
 
     DeclaredAssets reading(String... more) {
@@ -77,6 +88,22 @@ record DeclaredAssets(
 
     Optional<PartitionSet> partitions() {
         return produces.stream().findFirst().flatMap(Asset::partitionSet);
+    }
+
+    private Optional<Partitions.ByFile> byFile() {
+        return produces.stream().findFirst().flatMap(Asset::byFile);
+    }
+
+    /** Throws {@link IllegalArgumentException} if the step runs for each file. */
+    void checkUndo(String step) {
+        if (byFile().isPresent())
+            throw new IllegalArgumentException("Step '" + step + "' runs for each file, so it cannot have an undo");
+    }
+
+    /** Runs the step: as one task, or as one for each file. */
+    Value run(Scope scope, String path, Policy policy, TaskStep.Call call, Optional<Function<Value, TaskCode>> undo) {
+        return byFile().map(files -> new FileSteps(path, policy, call, files).run(scope))
+                .orElseGet(() -> TaskStep.run(scope, path, policy, call, undo));
     }
 
     /** The assets of a step of this name that checks an asset. */
@@ -129,6 +156,7 @@ record DeclaredAssets(
         if (!mappings.isEmpty()) code.map(mappings, InputMapping::write);
         if (partitions().orElse(null) instanceof Periods periods)
             code.constant(periods.unit()).text(periods.zone().normalized().getId());
+        byFile().ifPresent(files -> code.text(files.toString()));
         return StoredVersion.digest(code);
     }
 }

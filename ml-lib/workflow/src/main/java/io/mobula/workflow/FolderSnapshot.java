@@ -12,10 +12,9 @@ import io.mobula.workflow.folder.Blobs;
 import io.mobula.workflow.folder.Edits;
 import io.mobula.workflow.folder.FolderPaths;
 import io.mobula.workflow.folder.Index;
-import io.mobula.workflow.folder.Parallel;
+import io.mobula.workflow.folder.LocalFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -140,28 +139,7 @@ public final class FolderSnapshot {
     /** Writes all files into a folder that is empty or does not exist, and returns it. */
     @CanIgnoreReturnValue
     public Path copyTo(Path folder) throws IOException {
-        List<FolderFile> files = files();
-        Files.createDirectories(folder);
-        try (var entries = Files.list(folder)) {
-            if (entries.findAny().isPresent())
-                throw new IOException(PrintableText.of("Could not copy " + this + " to " + folder
-                        + ": that folder is not empty. Give an empty or a new one"));
-        }
-        Parallel.forEach(files, "Copied", file -> {
-            Path target = folder.resolve(file.path());
-            Files.createDirectories(target.toAbsolutePath().getParent());
-            Files.createFile(target); // fails where the file system takes two of the paths for the same
-            try {
-                read(file, in -> {
-                    try (var out = Files.newOutputStream(target)) {
-                        return in.transferTo(out);
-                    }
-                });
-            } catch (IOException | RuntimeException failure) {
-                Files.deleteIfExists(target);
-                throw failure;
-            }
-        });
+        LocalFiles.copy(store.keys(), files(), folder);
         return folder;
     }
 
@@ -197,6 +175,11 @@ public final class FolderSnapshot {
         return Index.read(store.keys(), id);
     }
 
+    /** The store of a version that is a folder. */
+    static Optional<ArtifactStore> storeOf(AssetReport report) {
+        return Optional.ofNullable(report.metadata().get(STORE)).map(ArtifactStore::at);
+    }
+
     /** Makes this snapshot the version in a report. */
     AssetReport addTo(AssetReport report) {
         String address = store.toAddress();
@@ -211,6 +194,7 @@ public final class FolderSnapshot {
     }
 
     void noteSaved(ArtifactTracker step) {
+        store.noteUser(step.values().storage());
         step.add(use(step.step(), step.values().save(this, toString())));
     }
 
@@ -224,7 +208,7 @@ public final class FolderSnapshot {
                 "folder", id, sizeBytes, Blobs.indexes(store.keys()).location(id), origin, saved);
     }
 
-    private FolderFile existing(String path) throws IOException {
+    FolderFile existing(String path) throws IOException {
         return find(path).orElseThrow(() -> new NoSuchFileException(path, null, this + " has no such file"));
     }
 

@@ -7,7 +7,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -63,6 +67,57 @@ final class FolderStore extends ArtifactStore {
             return OptionalLong.of(Files.size(Path.of(folder, key)));
         } catch (NoSuchFileException missing) {
             return OptionalLong.empty();
+        }
+    }
+
+    @Override
+    protected List<StoredKey> listKeys(String prefix) throws IOException {
+        var entries = new ArrayList<StoredKey>();
+        try (var children = Files.newDirectoryStream(Path.of(folder, prefix))) {
+            for (Path child : children) {
+                String key = prefix + child.getFileName();
+                var facts = attributes(child);
+                if (facts.filter(BasicFileAttributes::isDirectory).isPresent()) entries.addAll(listKeys(key + "/"));
+                else
+                    facts.ifPresent(file -> entries.add(new StoredKey(
+                            key, file.size(), file.lastModifiedTime().toInstant())));
+            }
+        } catch (NoSuchFileException missing) {
+            return List.of();
+        }
+        return entries;
+    }
+
+    /** Moves the file aside before its last check, so that a writer cannot renew it between that and the deletion. */
+    @Override
+    protected boolean deleteIfOlder(String key, Instant limit) throws IOException {
+        Path file = Path.of(folder, key);
+        if (!isOlder(file, limit)) return false;
+        Path aside = Files.createDirectories(Path.of(folder, "partial")).resolve(UUID.randomUUID() + ".partial");
+        try {
+            AtomicFile.rename(file, aside);
+        } catch (NoSuchFileException deleted) {
+            return false;
+        }
+        if (isOlder(aside, limit) || Files.notExists(aside)) {
+            Files.deleteIfExists(aside);
+            return true;
+        }
+        put(key, aside);
+        return false;
+    }
+
+    private static boolean isOlder(Path file, Instant limit) throws IOException {
+        return attributes(file)
+                .filter(facts -> facts.lastModifiedTime().toInstant().isBefore(limit))
+                .isPresent();
+    }
+
+    private static Optional<BasicFileAttributes> attributes(Path path) throws IOException {
+        try {
+            return Optional.of(Files.readAttributes(path, BasicFileAttributes.class));
+        } catch (NoSuchFileException missing) {
+            return Optional.empty();
         }
     }
 

@@ -79,6 +79,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
 
     /** Runs a body whose effect is taken back if a later step fails. */
     public <R extends @Nullable Object> Out<R> run(Task<R> body, Undo<R> undo) {
+        assets.checkUndo(options.name());
         return task(UserBody.check(body), Optional.of(UserBody.check(undo)));
     }
 
@@ -185,11 +186,11 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
         if (!assets.equals(DeclaredAssets.NONE)) GraphBuilder.noteSetting(options, "assets", assets);
         return add(Graph.Kind.TASK, reads, call -> {
             String path = StepPaths.child(call.scope().path(), options.name());
-            return TaskStep.run(
+            return assets.run(
                     call.scope(),
                     path,
                     assets.addTo(options.policy(), body, flow.sources(id, path), flow.inferred(id)),
-                    call.bind(body),
+                    TaskStep.Call.of(call.scope(), call.bind(body)),
                     undo.map(code -> call.bind(code)::undoing));
         });
     }

@@ -4,6 +4,8 @@ import io.mobula.workflow.folder.StoreKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -27,6 +29,16 @@ record KeysOfStore(ArtifactStore store) implements StoreKeys {
     @Override
     public OptionalLong size(String key) throws IOException {
         return store.size(key);
+    }
+
+    @Override
+    public List<ArtifactStore.StoredKey> list(String folder) throws IOException {
+        return store.listKeys(folder);
+    }
+
+    @Override
+    public boolean deleteIfOlder(String key, Instant limit) throws IOException {
+        return store.deleteIfOlder(key, limit);
     }
 
     @Override

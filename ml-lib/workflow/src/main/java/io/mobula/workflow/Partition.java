@@ -38,7 +38,10 @@ public final class Partition {
     }
 
     public static Optional<Partition> find() {
-        return ofStep().own().map(Partition::new);
+        return StepFiles.find()
+                .map(files -> new StoredPartition(files.key(), Optional.empty()))
+                .or(() -> ofStep().own())
+                .map(Partition::new);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.mobula.api.CheckReturnValue;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;
+import io.mobula.workflow.folder.FileGlob;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneId;
@@ -11,9 +12,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Divides an {@link Asset} into partitions, by time or by name. Each has a key, and its own versions, inputs and checks.
+ * Divides an {@link Asset} into partitions, by time, by name or by {@linkplain #files file}. A partition by time or by
+ * name has a key, and its own versions, inputs and checks.
  *
  * {@snippet :
  * Asset daily = Asset.named("daily").partitions(Partitions.days(LocalDate.of(2026, 1, 1), berlin));
@@ -29,10 +32,26 @@ import java.util.Optional;
 public final class Partitions {
     private static final int MAX_FIXED_NAMES = 1_000;
 
-    private final PartitionSet set;
+    /** The partitions of {@link #files}. They are recorded with the files, and not in the journal. */
+    record ByFile(String asset, String glob) {
+        @Override
+        public String toString() {
+            return "the files " + glob + " of " + asset;
+        }
+    }
+
+    // Exactly one of these is set.
+    private final @Nullable PartitionSet set;
+    private final @Nullable ByFile files;
 
     private Partitions(PartitionSet set) {
         this.set = set;
+        this.files = null;
+    }
+
+    private Partitions(ByFile files) {
+        this.set = null;
+        this.files = files;
     }
 
     /** Each hour from this day on. A key has the offset: {@code 2026-03-01T14+0100}, or in UTC {@code 2026-03-01T13Z}. */
@@ -94,12 +113,29 @@ public final class Partitions {
         return new Partitions(new PartitionSet.Added(AssetTexts.checkName("the name of a set of partitions", set)));
     }
 
+    /**
+     * Each file or folder that a glob matches in a {@linkplain VersionedFolder versioned folder}. The step runs once for each
+     * that is new or has changed, with {@link StepFiles}. Its asset is a versioned folder too. The result of the
+     * step is null, whatever the body returns.
+     *
+     * @param glob for example {@code /*} for each file or folder at the top, {@code /**.png} for such files at any depth,
+     *     or {@code /} for all files together
+     */
+    public static Partitions files(String asset, String glob) {
+        var _ = new FileGlob(glob);
+        return new Partitions(new ByFile(AssetTexts.checkAsset(asset), glob));
+    }
+
+    Optional<ByFile> byFile() {
+        return Optional.ofNullable(files);
+    }
+
     Optional<PartitionSet> set() {
-        return Optional.of(set);
+        return Optional.ofNullable(set);
     }
 
     @Override
     public String toString() {
-        return set.toString();
+        return String.valueOf(set == null ? files : set);
     }
 }

@@ -14,6 +14,7 @@ import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.log.Streams;
 import io.mobula.workflow.folder.Edits;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,7 @@ public final class VersionedFolder {
         if (message.codePointCount(0, message.length()) > 500)
             throw new IllegalArgumentException("The message of a commit may have at most 500 characters");
         Edits edits = snapshot().edits(editor);
+        store.noteUser(client.storage());
         while (true) {
             Head head = head();
             FolderSnapshot before = snapshot(head);
@@ -97,6 +99,17 @@ public final class VersionedFolder {
         List<Pin> moves = pins.history(asset.name(), PIN + branch);
         if (moves.isEmpty()) throw noSuchBranch();
         return moves.stream().map(move -> AssetVersion.of(move.version())).toList();
+    }
+
+    /**
+     * The files from which {@linkplain Partitions#files steps for each file} have made a file of the newest commit.
+     *
+     * <p>Failure: {@link NoSuchFileException} if there is none at this path.
+     */
+    public FileLineage lineage(String path) throws IOException {
+        Head head = head();
+        FolderFile file = snapshot(head).existing(path);
+        return FileAncestors.of(head.version().orElseThrow(), versions, store).lineage(file);
     }
 
     /** The paths at which another branch differs from this one. */
@@ -136,7 +149,8 @@ public final class VersionedFolder {
     @CanIgnoreReturnValue
     public boolean deleteBranch(String name) {
         if (branch(name).isMain())
-            throw new IllegalArgumentException("The branch main is the asset itself. Delete it with Assets.forget");
+            throw new IllegalArgumentException(
+                    "The branch main is the asset itself. Delete it with Assets.forget, or with `mobula assets forget`");
         return pins.delete(asset.name(), PIN + name);
     }
 
@@ -189,7 +203,8 @@ public final class VersionedFolder {
     }
 
     private IllegalArgumentException noSuchBranch() {
-        return new IllegalArgumentException(this + " does not exist. Start it with createBranch");
+        return new IllegalArgumentException(
+                this + " does not exist. Start it with createBranch, or with `mobula assets branch`");
     }
 
     @Override

@@ -8,8 +8,10 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.run.cli.TextTerminal;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -66,6 +68,40 @@ class AssetsCommandTest {
 
     private static void assertContains(String part, String text) {
         assertTrue(text.contains(part), text);
+    }
+
+    @Test
+    void commitsAndReadsAVersionedFolder(@TempDir Path work) throws IOException {
+        Path source = Files.createDirectory(work.resolve("source"));
+        Path note = Files.writeString(source.resolve("a.txt"), "one\n");
+        Files.write(source.resolve("b.bin"), new byte[] {-1});
+        String first = assets("commit notes " + source + " --store " + work.resolve("store"));
+        assertContains("has 2 files: 2 added", first);
+        String version = first.split(" ", -1)[1];
+
+        Files.writeString(note, "two\n");
+        assets("branch notes trial");
+        assertContains("1 added", assets("commit notes " + note + " --into sub --branch trial"));
+        assertContains("1 changed, 1 removed", assets("commit notes " + note + " --replace --message second"));
+        assertEquals("one\n", assets("read notes a.txt --at " + version));
+        assertEquals("two\n", assets("read notes sub/a.txt --at trial"));
+        assertContains("second", assets("history notes"));
+        assertContains("trial", assets("branches notes"));
+        assertContains("removed", assets("diff notes"));
+        assertContains("sub/a.txt", assets("diff notes main trial --json"));
+        assertContains("b.bin", assets("files notes --at " + version));
+        assets("export notes " + work.resolve("old") + " --at " + version);
+        assertEquals("one\n", Files.readString(work.resolve("old/a.txt")));
+        assertContains("Would delete 0 snapshots", assets("prune " + work.resolve("store") + " --dry-run"));
+
+        for (String wrong : List.of(
+                "read notes b.bin --at trial",
+                "files notes --at nothing",
+                "files other",
+                "commit notes --remove b.bin",
+                "commit notes " + note + " " + source,
+                "export notes " + note + " --file a.txt"))
+            assertThrows(IllegalArgumentException.class, () -> assets(wrong), wrong);
     }
 
     @Test

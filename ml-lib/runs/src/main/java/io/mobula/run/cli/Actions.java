@@ -3,6 +3,8 @@ package io.mobula.run.cli;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.SimilarWord;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -118,6 +120,9 @@ public final class Actions<A> {
 
     private CommandLine overview() {
         var line = new CommandLine(type).setCommandName("mobula " + command.name());
+        methods.forEach((name, method) -> {
+            if (!line.getSubcommands().containsKey(name)) line.addSubcommand(method); // it is of an interface
+        });
         line.getCommandSpec()
                 .usageMessage()
                 .synopsisSubcommandLabel(showsJournal ? "[ACTION]" : "ACTION")
@@ -192,6 +197,8 @@ public final class Actions<A> {
             return method.invoke(actions, values) instanceof Integer exitCode ? exitCode : 0;
         } catch (ReflectiveOperationException failure) {
             if (failure.getCause() instanceof RuntimeException thrown) throw thrown;
+            if (failure.getCause() instanceof IOException thrown)
+                throw new UncheckedIOException(thrown.getMessage(), thrown);
             if (failure.getCause() instanceof Error thrown) throw thrown;
             throw new IllegalStateException("Could not call " + method, failure);
         }

@@ -66,9 +66,9 @@ final class AssetInputs {
     }
 
     StepPartitions partitions() {
-        return partition.isEmpty() && keys.isEmpty()
+        return partition.isEmpty() && versions.isEmpty()
                 ? StepPartitions.NONE
-                : new StepPartitions(partition, new TreeMap<>(keys));
+                : new StepPartitions(partition, new TreeMap<>(keys), new TreeMap<>(versions));
     }
 
     /** The address at which the task makes or checks a version of this asset. */

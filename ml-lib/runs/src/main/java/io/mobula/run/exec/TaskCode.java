@@ -28,6 +28,11 @@ public interface TaskCode {
                 && setUse().iteratesUnordered();
     }
 
+    /** False if the result depends on more than a key of the cache says. */
+    default boolean isCacheable() {
+        return true;
+    }
+
     /** Names one of the {@linkplain StepArguments#values values} for a message, such as "the result of load". */
     String describeValue(int index);
 

@@ -91,7 +91,7 @@ public final class TaskStep {
         RunEvent.Step identity = call.identity();
         Scope own = scope.at(path).with(policy.tasks());
         if (undo.isPresent()) own.options = own.options.withoutCache(); // a cached result might have been undone
-        if (policy.assets().check().isPresent()) own.options = own.options.withoutCache();
+        if (policy.assets().check().isPresent() || !code.isCacheable()) own.options = own.options.withoutCache();
         Optional<StepHistory> recorded = own.recorded(path, identity, Optional.of(code));
         Optional<String> recordedInputs = AssetInputs.takeEntries(own, policy.assets());
         Function<Scope, Value> attempts = guarded -> {

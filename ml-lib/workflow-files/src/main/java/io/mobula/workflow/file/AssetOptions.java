@@ -48,6 +48,12 @@ record AssetOptions(List<Asset> produces, List<String> reads, Optional<Check> ch
                 throw node.mistake(
                         "the assets of one step need the same \"partitions\". Give this one a step of its own");
         });
+        boolean isByFile = partitions.stream()
+                .anyMatch(written -> written.orElse(null) instanceof Map<?, ?> keys && keys.containsKey("files"));
+        for (String key : isByFile ? List.of("outputs", "model") : List.<String>of())
+            step.find(key)
+                    .ifPresent(node ->
+                            problems.add(node.mistake("a step for each file has no result. Let it write into out/")));
         return new AssetOptions(
                 produced(step, values),
                 List.copyOf(reads),

@@ -15,20 +15,28 @@ import java.util.stream.Stream;
 
 /** Reads the key {@code partitions} of an asset that a step produces or reads. Methods throw {@link Mistake}. */
 record PartitionReader(ValueReader values) {
-    private static final List<String> KINDS = List.of("hours", "days", "weeks", "months", "names", "added");
+    private static final List<String> KINDS = List.of("hours", "days", "weeks", "months", "names", "added", "files");
     private static final List<String> TIME_OPTIONS = List.of("zone", "until");
 
     Partitions partitions(YamlNode.Field field) {
         YamlNode node = field.value();
         if (!node.isMapping())
             throw node.mistake("expected a kind of partitions, as in {days: 2026-03-01} or {names: [north, south]}");
-        node.allow(Stream.concat(KINDS.stream(), TIME_OPTIONS.stream()).toList());
+        node.allow(Stream.of(KINDS, TIME_OPTIONS, List.of("glob"))
+                .flatMap(List::stream)
+                .toList());
         String kind = field.onlyKeyOf(KINDS);
         YamlNode main = node.get(kind);
-        if (!kind.equals("names") && !kind.equals("added")) return periods(kind, node);
+        if (node.has("glob") && !kind.equals("files"))
+            throw node.get("glob").mistake("\"glob\" belongs to partitions by file");
+        if (!List.of("names", "added", "files").contains(kind)) return periods(kind, node);
         for (String option : TIME_OPTIONS)
             if (node.has(option))
                 throw node.get(option).mistake(Mistake.quote(option) + " belongs to partitions by time");
+        if (kind.equals("files")) {
+            String glob = node.find("glob").map(values::fixed).orElse("/*");
+            return node.checked(() -> Partitions.files(values.fixed(main), glob));
+        }
         return main.checked(() -> kind.equals("added")
                 ? Partitions.added(values.fixed(main))
                 : Partitions.named(main.items().stream().map(values::fixed).toList()));

@@ -321,7 +321,7 @@ definitions:
                 type: object
                 additionalProperties: false
                 oneOf: [{required: [hours]}, {required: [days]}, {required: [weeks]}, {required: [months]},
-                        {required: [names]}, {required: [added]}]
+                        {required: [names]}, {required: [added]}, {required: [files]}]
                 properties:
                   hours: {type: string}
                   days: {type: string}
@@ -331,6 +331,8 @@ definitions:
                   zone: {type: string, description: "Default: the zone of the file."}
                   names: *texts
                   added: {type: string, description: The name of a set to which `mobula assets add-partitions` adds names.}
+                  files: {type: string, description: "A versioned folder. The step runs for each new or changed file of it."}
+                  glob: {type: string, description: "The files or folders that are partitions. Default: /*"}
               new-each-time: {type: boolean, description: "Makes a new version, also if the step's output is the same."}
           - {type: array, items: *asset}
       reads:

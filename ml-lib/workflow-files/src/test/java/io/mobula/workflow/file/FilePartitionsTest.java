@@ -1,9 +1,12 @@
 package io.mobula.workflow.file;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.workflow.ArtifactStore;
+import io.mobula.workflow.Asset;
 import io.mobula.workflow.Assets;
 import io.mobula.workflow.Refresh;
 import io.mobula.workflow.RefreshStatus;
@@ -105,6 +108,27 @@ class FilePartitionsTest extends FileTests {
                 lines);
     }
 
+    @Test
+    void aCommandRunsForEachFile(@TempDir Path store) throws Exception {
+        Assets assets = Assets.on(mobula);
+        assets.folder(Asset.named("texts"), ArtifactStore.folder(store))
+                .commit("", change -> change.put("a", new byte[] {'1'}).put("b", new byte[] {'2'}));
+        var _ = refresh("""
+                name: texts
+                steps:
+                  copy:
+                    command: [cp, "in/${{ partition }}", "out/${{ partition }}.copy"]
+                    produces: {asset: copies, partitions: {files: texts, glob: "/*"}}
+                  join:
+                    shell: cat in/a.copy in/b.copy reads/texts/a > out/all
+                    reads: texts
+                    produces: {asset: joined, partitions: {files: copies, glob: /}}
+                """, Refresh.of("joined"));
+        assertEquals(
+                "121",
+                new String(assets.folder("joined").orElseThrow().snapshot().bytes("all"), UTF_8));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             produces: {asset: a, partitions: {days: 2025-02-30}}              | is not a date such as
@@ -112,6 +136,8 @@ class FilePartitionsTest extends FileTests {
             produces: {asset: a, partitions: daily}                           | expected a kind of partitions
             produces: {asset: a, partitions: {names: [x, x]}}                 | has 'x' twice
             produces: {asset: a, partitions: {added: x, zone: UTC}}           | belongs to partitions by time
+            produces: {asset: a, partitions: {files: b, glob: '*'}}           | must begin with a slash
+            produces: {asset: a, partitions: {files: b}}, outputs: x          | has no result
             produces: [b, {asset: a, partitions: {added: x}}]                 | need the same "partitions"
             reads: {asset: a, partitions: {last: 1, previous: 1}}             | previous
             produces: a, env: {A: '${{ partition }}'}                         | exists only in the work of a task

@@ -83,7 +83,10 @@ record ArtifactReports(Console console, boolean json) {
     }
 
     private static String size(ArtifactStatus artifact) {
-        long bytes = artifact.sizeBytes();
+        return size(artifact.sizeBytes());
+    }
+
+    static String size(long bytes) {
         if (bytes < 1024) return bytes + " B";
         int unit = (63 - Long.numberOfLeadingZeros(bytes)) / 10;
         return String.format(Locale.ROOT, "%.1f %siB", bytes / Math.pow(1024, unit), "KMGTPE".charAt(unit - 1));

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
  * @param unknown makes the exception for an asset without a version
  */
 @Command(footer = "%nExample: mobula assets record raw.orders rows=1200 --version 2026-03-01")
-public record AssetsActions(Console console, Function<String, WorkflowException> unknown) {
+public record AssetsActions(Console console, Function<String, WorkflowException> unknown) implements FolderActions {
     private static final Pattern AGE = Pattern.compile("(\\d{1,9})([smhd])");
     private static final String NAME = "The name of the asset.";
     private static final String PARTITION = "The partition, if the asset has partitions.";
@@ -95,7 +95,7 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
                     Optional<String> maxAge,
             @Option(names = "--partition", paramLabel = "KEY", description = PARTITION) Optional<String> partition) {
         Asset named = Asset.named(name);
-        Asset asset = maxAge.map(text -> named.maxAge(age(text))).orElse(named);
+        Asset asset = maxAge.map(text -> named.maxAge(time("--max-age", text))).orElse(named);
         var metadata = new LinkedHashMap<String, String>();
         for (String pair : Objects.requireNonNullElse(pairs, List.<String>of())) {
             String[] parts = pair.split("=", 2);
@@ -229,11 +229,11 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
         return Assets.on(console.connect("assets"));
     }
 
-    private static Duration age(String text) {
+    static Duration time(String option, String text) {
         Matcher parts = AGE.matcher(text);
         if (!parts.matches())
             throw new IllegalArgumentException(
-                    "--max-age needs a time such as 90s, 30m, 12h or 7d, not '" + PrintableText.of(text) + "'");
+                    option + " needs a time such as 90s, 30m, 12h or 7d, not '" + PrintableText.of(text) + "'");
         return Duration.parse((parts.group(2).equals("d") ? "P" : "PT") + text);
     }
 }

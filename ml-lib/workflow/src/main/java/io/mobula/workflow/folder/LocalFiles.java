@@ -11,11 +11,12 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the files of this machine into a store. */
+/** Copies files between this machine and a store. */
 public final class LocalFiles {
     private LocalFiles() {}
 
@@ -61,6 +62,38 @@ public final class LocalFiles {
                 throw refusal(file, "it has changed while it was read. Try again when its writer has finished");
         });
         return new FolderFile(path, blob.sha256(), blob.sizeBytes());
+    }
+
+    /** Writes stored files into a folder that is empty or does not exist. */
+    public static void copy(StoreKeys store, List<FolderFile> files, Path folder) throws IOException {
+        Files.createDirectories(folder);
+        try (var entries = Files.list(folder)) {
+            if (entries.findAny().isPresent())
+                throw new IOException(PrintableText.of("Could not copy files to " + folder
+                        + ": that folder is not empty. Give an empty or a new one"));
+        }
+        Parallel.forEach(files, "Copied", file -> {
+            Path target = folder.resolve(file.path());
+            Files.createDirectories(target.toAbsolutePath().getParent());
+            Files.createFile(target); // fails where the file system takes two of the paths for the same
+            try {
+                var _ = Blobs.contents(store).read(file.sha256(), "File " + file.path(), in -> {
+                    try (var out = Files.newOutputStream(target)) {
+                        return in.transferTo(out);
+                    }
+                });
+            } catch (IOException | RuntimeException failure) {
+                Files.deleteIfExists(target);
+                throw failure;
+            }
+        });
+    }
+
+    /** Deletes a folder with its contents, without following links. */
+    public static void delete(Path folder) throws IOException {
+        try (var paths = Files.walk(folder)) {
+            for (Path path : paths.toList().reversed()) Files.delete(path);
+        }
     }
 
     public static boolean hasContents(Path file, FolderFile stored) throws IOException {

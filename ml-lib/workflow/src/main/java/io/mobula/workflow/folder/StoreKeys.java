@@ -1,8 +1,11 @@
 package io.mobula.workflow.folder;
 
+import io.mobula.workflow.ArtifactStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -15,6 +18,10 @@ public interface StoreKeys {
     Optional<InputStream> get(String key) throws IOException;
 
     OptionalLong size(String key) throws IOException;
+
+    List<ArtifactStore.StoredKey> list(String folder) throws IOException;
+
+    boolean deleteIfOlder(String key, Instant limit) throws IOException;
 
     String location(String key);
 

@@ -57,25 +57,25 @@ public final class CommandRun {
         this.outputFile = Files.createFile(group.folder().resolve("output"));
     }
 
-    /**
-     * @param files the component of the command, whose accessor would copy large files into the heap
-     * @param secrets the name of the secret for each variable
-     */
-    public static Command.Result run(Command command, Map<String, byte[]> files, Map<String, String> secrets)
-            throws IOException, InterruptedException {
-        return run(command, files, secrets, _ -> {});
-    }
-
-    /** Reads the folder of a program that has succeeded, before it is deleted. */
+    /** Uses the folder of a program, which is deleted afterwards. */
     public interface FolderReader {
         void read(Path folder) throws IOException;
     }
 
+    /**
+     * @param files the component of the command, whose accessor would copy large files into the heap
+     * @param secrets the name of the secret for each variable
+     */
     public static Command.Result run(
-            Command command, Map<String, byte[]> files, Map<String, String> secrets, FolderReader afterSuccess)
+            Command command,
+            Map<String, byte[]> files,
+            Map<String, String> secrets,
+            FolderReader beforeStart,
+            FolderReader afterSuccess)
             throws IOException, InterruptedException {
         try (var group = ProcessGroup.open()) {
             var run = new CommandRun(command, group);
+            beforeStart.read(run.folder);
             run.writeInputs(files);
             try {
                 run.execute(run.builder(secrets));

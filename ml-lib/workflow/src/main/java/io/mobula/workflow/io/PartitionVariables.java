@@ -30,7 +30,7 @@ final class PartitionVariables {
                 variables.put(KEY + "_END", text(own.end()));
             }
         }
-        if (step.equals(StepPartitions.NONE)) return;
+        if (step.own().isEmpty() && step.inputs().isEmpty()) return;
         var lines = new ArrayList<String>();
         step.inputs()
                 .forEach((asset, keys) ->

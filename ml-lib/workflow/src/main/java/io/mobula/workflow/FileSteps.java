@@ -1,0 +1,140 @@
+package io.mobula.workflow;
+
+import io.mobula.api.spi.SetUse;
+import io.mobula.run.exec.Blocks;
+import io.mobula.run.exec.FanOut;
+import io.mobula.run.exec.Policy;
+import io.mobula.run.exec.Scope;
+import io.mobula.run.exec.StepFailure;
+import io.mobula.run.exec.TaskAssets;
+import io.mobula.run.exec.TaskCode;
+import io.mobula.run.exec.TaskStep;
+import io.mobula.run.host.StepBody;
+import io.mobula.run.log.Failure;
+import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.StepArguments;
+import io.mobula.run.log.StepPaths;
+import io.mobula.run.log.Value;
+import io.mobula.workflow.folder.FilePlan;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Runs a step for each file, in the decider. {@code STEP/plan} finds the changed partitions, {@code STEP/files[N]/run} runs
+ * the user's body for each, and the step itself merges the results into a version of its asset.
+ *
+ * @param policy that of the user's step, which applies to each file
+ */
+record FileSteps(String path, Policy policy, TaskStep.Call call, Partitions.ByFile partitions) {
+    Value run(Scope scope) {
+        TaskAssets declared = policy.assets();
+        TaskAssets.Output output = declared.produces().getFirst();
+        StepArguments values = call.identity().arguments().orElseThrow();
+        String code = new RecordWriter()
+                .text(output.code())
+                .number(values.recipe())
+                .list(values.values(), RecordWriter::number)
+                .sha256();
+
+        String planPath = StepPaths.child(path, "plan");
+        Value plan = own(
+                scope,
+                planPath,
+                new TaskAssets(List.of(), declared.reads(), declared.sources(), Optional.empty(), declared.mappings()),
+                new FileBodies.Plan(output.name(), partitions, declared.reads(), code));
+        // A dry run may have a stand-in.
+        List<Value> results =
+                scope.load(plan) instanceof FileBodies.Planned planned ? process(scope, planned) : List.of();
+        List<String> versionsRead = List.of(planPath + TaskAssets.READ);
+        return own(
+                scope,
+                path,
+                new TaskAssets(declared.produces(), List.of(), versionsRead, Optional.empty(), declared.mappings()),
+                new FileBodies.Merge(output.name(), code, plan, scope.gather(results)));
+    }
+
+    /** For each partition: its outputs, or the text of its failure. */
+    private List<Value> process(Scope scope, FileBodies.Planned planned) {
+        List<FilePlan.Part> parts = planned.plan().parts();
+        if (parts.isEmpty()) return List.of();
+        return Blocks.run(
+                scope,
+                StepPaths.child(path, "files"),
+                Policy.NONE,
+                all -> FanOut.DEFAULT.run(
+                        all, parts.size(), (item, index) -> process(item, planned.folders(), parts.get(index))));
+    }
+
+    private Value process(Scope item, FileBodies.Folders folders, FilePlan.Part part) {
+        UnaryOperator<TaskCode.Saved> withFiles = user -> {
+            Value files = item.save(new FileBodies.Input(folders, part), "the files of " + item.path());
+            return new TaskCode.Saved(
+                    new FileBodies.OnePart(user.body(), files),
+                    user.method(),
+                    Stream.concat(user.arguments().stream(), Stream.of(files)).toList());
+        };
+        try {
+            return task(item, StepPaths.child(item.path(), "run"), policy.withAssets(TaskAssets.NONE), withFiles, true);
+        } catch (StepFailure failed) {
+            if (failed.isCancel() || failed.failure().reason() == Failure.Reason.CODE_CHANGED) throw failed;
+            return item.save(failed.failure().describe(), "the failure of " + item.path());
+        }
+    }
+
+    /** These steps depend on the earlier version of the asset, which no key of a cache has. */
+    private Value own(Scope scope, String step, TaskAssets assets, StepBody body) {
+        return task(
+                scope,
+                step,
+                Policy.NONE.withAssets(assets),
+                user -> new TaskCode.Saved(body, user.method(), List.of()),
+                false);
+    }
+
+    private Value task(
+            Scope scope, String step, Policy options, UnaryOperator<TaskCode.Saved> body, boolean isCacheable) {
+        var code = new Code(call.code(), body, isCacheable);
+        return TaskStep.run(scope, step, options, new TaskStep.Call(code, call.identity()), Optional.empty());
+    }
+
+    /** Another body, which a replay knows by the user's code and values. */
+    private record Code(TaskCode user, UnaryOperator<Saved> body, boolean isCacheable) implements TaskCode {
+        @Override
+        public long hash() {
+            return user.hash();
+        }
+
+        @Override
+        public StepArguments digests(Scope scope) {
+            return user.digests(scope);
+        }
+
+        @Override
+        public Collection<Integer> setSizes(Scope scope) {
+            return user.setSizes(scope);
+        }
+
+        @Override
+        public SetUse setUse() {
+            return user.setUse();
+        }
+
+        @Override
+        public String describeValue(int index) {
+            return user.describeValue(index);
+        }
+
+        @Override
+        public Class<?> resultType() {
+            return Object.class;
+        }
+
+        @Override
+        public Saved save(Scope scope, String effectId) {
+            return body.apply(user.save(scope, effectId));
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.mobula.workflow.folder;
+
+import io.mobula.api.spi.PrintableText;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
+
+/** Divides the files of a snapshot into partitions. The key of each is the path of a file or a folder, or {@link #ALL}. */
+public final class FileGlob {
+    /** The glob that takes all files together, and the key of that partition. */
+    public static final String ALL = "/";
+
+    private final String glob;
+    private final PathMatcher matcher;
+
+    /** Throws {@link IllegalArgumentException} for a wrong glob. */
+    public FileGlob(String glob) {
+        this.glob = glob;
+        if (!glob.startsWith("/") || (glob.endsWith("/") && !glob.equals(ALL)))
+            throw refusal("it must begin with a slash, and end with a name");
+        try {
+            // Java's ** between two slashes needs at least one folder, and would skip the files at the top.
+            this.matcher = FileSystems.getDefault().getPathMatcher("glob:" + glob.replace("/**/", "/{,**/}"));
+        } catch (PatternSyntaxException wrong) {
+            throw refusal(wrong.getDescription());
+        }
+    }
+
+    /** The partition of a file; empty if it has none. */
+    Optional<String> key(String path) {
+        if (glob.equals(ALL)) return Optional.of(ALL);
+        List<String> folders = glob.contains("**") ? List.of() : FolderPaths.parents(path);
+        return Stream.concat(folders.stream(), Stream.of(path))
+                .filter(candidate -> matcher.matches(Path.of("/" + candidate)))
+                .findFirst();
+    }
+
+    private IllegalArgumentException refusal(String why) {
+        return new IllegalArgumentException(
+                PrintableText.of(
+                        "'" + glob + "' cannot be a glob: " + why
+                                + ". Use /* for each file or folder at the top, /**/*.png for files at any depth, or / for all together"));
+    }
+}

@@ -1,0 +1,102 @@
+package io.mobula.workflow.folder;
+
+import io.mobula.api.spi.RunStorage;
+import io.mobula.workflow.ArtifactStore.StoredKey;
+import io.mobula.workflow.Prune;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+
+/**
+ * One prune of a store. It reads all that stays before it deletes anything, and deletes indexes before their contents. So
+ * it may fail or die at any point.
+ */
+public final class Pruner {
+    /** The cache of steps that several journals share. */
+    private static final String SHARED_CACHE = "cache/";
+
+    private final StoreKeys store;
+    private final RunStorage storage;
+    private final Instant limit;
+    private final boolean isDryRun;
+    private final NamedHashes needed = new NamedHashes();
+    private final Set<String> keptIndexes = new HashSet<>();
+    private final Set<String> keptPages = new HashSet<>();
+
+    /** @param limit all that was written from then on stays */
+    public Pruner(StoreKeys store, RunStorage storage, Instant limit, boolean isDryRun) {
+        this.store = store;
+        this.storage = storage;
+        this.limit = limit;
+        this.isDryRun = isDryRun;
+    }
+
+    /** @param retired the journals whose needs do not count */
+    public Prune.Result run(Set<String> retired) throws IOException {
+        var users = new StoreUsers(store, storage);
+        users.checkAlone(retired);
+        List<StoredKey> contents = list(Blobs.contents(store));
+        List<StoredKey> indexes = list(Blobs.indexes(store));
+        needed.addAll(storage.journal());
+        for (StoredKey cached : store.list(SHARED_CACHE))
+            try (InputStream in = store.get(cached.key()).orElseGet(InputStream::nullInputStream)) {
+                needed.addAll(in.readAllBytes());
+            }
+        for (StoredKey index : indexes) if (stays(index)) keep(index);
+
+        // Meanwhile an old snapshot may have got a name, or its name may have moved to a stream that was read already.
+        needed.addAll(storage.journal());
+        for (StoredKey index : indexes) if (stays(index)) keep(index);
+        users.checkAlone(retired);
+
+        List<StoredKey> snapshots = delete(indexes);
+        // A writer may have stored a snapshot again.
+        if (!isDryRun) for (StoredKey index : list(Blobs.indexes(store))) keep(index);
+        List<StoredKey> files = delete(contents);
+        if (!isDryRun) users.remove(retired);
+        long sizeBytes = Stream.concat(snapshots.stream(), files.stream())
+                .mapToLong(StoredKey::sizeBytes)
+                .sum();
+        return new Prune.Result(snapshots.size(), files.size(), sizeBytes, keptIndexes.size());
+    }
+
+    /** Leaves out keys that Mobula has not written. */
+    private List<StoredKey> list(Blobs blobs) throws IOException {
+        return store.list(blobs.folder()).stream()
+                .filter(entry -> Blobs.isHash(hash(entry)) && entry.key().equals(blobs.key(hash(entry))))
+                .toList();
+    }
+
+    private boolean stays(StoredKey entry) {
+        return !entry.written().isBefore(limit) || needed.contains(hash(entry));
+    }
+
+    /** Throws if the index or one of its pages cannot be read, because then its files are unknown. */
+    private void keep(StoredKey index) throws IOException {
+        if (!keptIndexes.add(hash(index))) return;
+        for (Page page : Index.read(store, hash(index)).pages)
+            if (keptPages.add(page.sha256())) {
+                needed.add(page.sha256());
+                page.read(store).forEach(file -> needed.add(file.sha256()));
+            }
+    }
+
+    private List<StoredKey> delete(List<StoredKey> all) throws IOException {
+        List<StoredKey> unneeded = all.stream().filter(entry -> !stays(entry)).toList();
+        if (isDryRun) return unneeded;
+        var deleted = new ConcurrentLinkedQueue<StoredKey>();
+        Parallel.forEach(unneeded, "Deleted", entry -> {
+            if (store.deleteIfOlder(entry.key(), limit)) deleted.add(entry);
+        });
+        return List.copyOf(deleted);
+    }
+
+    private static String hash(StoredKey entry) {
+        return entry.key().substring(entry.key().lastIndexOf('/') + 1);
+    }
+}

@@ -1,0 +1,142 @@
+package io.mobula.workflow;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PruneTest {
+    private Mobula mobula;
+    private Assets assets;
+    private Path folder;
+    private ArtifactStore store;
+
+    @BeforeAll
+    void connect(@TempDir Path home) {
+        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(home));
+        assets = Assets.on(mobula);
+    }
+
+    @BeforeEach
+    void newStore(@TempDir Path place) {
+        folder = place;
+        store = ArtifactStore.folder(place);
+    }
+
+    @AfterAll
+    void close() {
+        mobula.close();
+    }
+
+    private static FolderSnapshot save(ArtifactStore store, String text) throws IOException {
+        return FolderSnapshot.empty(store).with(change -> change.put("file", text.getBytes(UTF_8)));
+    }
+
+    private static FolderSnapshot commit(VersionedFolder branch, String text) throws IOException {
+        return branch.commit("", change -> change.put("file", text.getBytes(UTF_8)));
+    }
+
+    /** Lets the grace period of all files end. */
+    private void age() throws IOException {
+        try (var paths = Files.walk(folder)) {
+            for (Path path : paths.toList())
+                Files.setLastModifiedTime(path, FileTime.from(Instant.now().minus(Duration.ofDays(2))));
+        }
+    }
+
+    private static boolean isStored(FolderSnapshot files) throws IOException {
+        try {
+            return files.index().isComplete();
+        } catch (WorkflowException missing) {
+            return false;
+        }
+    }
+
+    @Test
+    void deletesOnlyOldSnapshotsThatNothingNames() throws IOException {
+        VersionedFolder main = assets.folder(Asset.named("kept"), store);
+        FolderSnapshot older = commit(main, "older");
+        FolderSnapshot newest = commit(main, "newest");
+        FolderSnapshot pinned = commit(main.createBranch("trial"), "pinned");
+        FolderSnapshot deleted = commit(main.createBranch("gone"), "deleted");
+        main.deleteBranch("gone");
+        Artifact<byte[]> plain = store.write("plain", out -> out.write(7));
+        FolderFile loose = save(store, "loose").files().getFirst();
+        age();
+        FolderSnapshot young = FolderSnapshot.empty(store)
+                .with(change -> change.add(new FolderFile("other", loose.sha256(), loose.sizeBytes())));
+
+        Prune.Result planned = assets.prune(Prune.of(store).dryRun());
+        assertEquals(List.of(2L, 3L, 4L), List.of(planned.snapshots(), planned.files(), planned.keptSnapshots()));
+        assertTrue(isStored(deleted));
+        assertEquals(planned, assets.prune(Prune.of(store)));
+        assertFalse(isStored(deleted));
+        for (FolderSnapshot kept : List.of(older, newest, pinned, young)) assertTrue(isStored(kept));
+        assertEquals(7, plain.load()[0]);
+    }
+
+    @Test
+    void keepsWhatARunOrACachedStepNames() throws IOException {
+        Workflow<FolderSnapshot, FolderSnapshot> workflow = Workflow.define(
+                "saving",
+                FolderSnapshot.class,
+                (w, input) -> w.task("save")
+                        .cache(Cache.forTime(Duration.ofDays(7)))
+                        .run(() -> save(input.get().store(), "result")));
+        FolderSnapshot input = save(store, "input");
+        Run<FolderSnapshot> run = Workflows.on(mobula).start(workflow, input);
+        FolderSnapshot result = run.result();
+        age();
+        assertEquals(0, assets.prune(Prune.of(store)).files());
+        assertTrue(isStored(input));
+        run.delete();
+        assets.prune(Prune.of(store));
+        assertTrue(isStored(result));
+    }
+
+    @Test
+    void stopsIfItCannotKnowWhatIsNeeded(@TempDir Path otherHome) throws IOException {
+        FolderSnapshot unnamed = save(store, "unnamed");
+        age();
+        assertTrue(refusal().contains("has never recorded a folder"));
+
+        FolderSnapshot own = commit(assets.folder(Asset.named("own"), store), "own");
+        FolderSnapshot foreign;
+        try (Mobula other = Mobula.connect(ConnectOptions.embedded().withDirectory(otherHome))) {
+            foreign = commit(Assets.on(other).folder(Asset.named("foreign"), store), "foreign");
+        }
+        age();
+        String id = refusal().replaceFirst(".*--retire ", "");
+        assertTrue(isStored(foreign) && isStored(unnamed));
+        assertEquals(2, assets.prune(Prune.of(store).retire(id)).snapshots());
+
+        FolderSnapshot later = save(store, "later");
+        age();
+        Files.writeString(folder.resolve("folders/indexes/" + ArtifactStore.key(own.id())), "damaged");
+        assertThrows(WorkflowException.class, () -> assets.prune(Prune.of(store)));
+        assertTrue(isStored(later));
+    }
+
+    private String refusal() {
+        return String.valueOf(assertThrows(IllegalStateException.class, () -> assets.prune(Prune.of(store)))
+                .getMessage());
+    }
+}
