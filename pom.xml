@@ -508,6 +508,7 @@
       <modules>
         <!-- One example on each line: bin/common.sh reads this list. -->
         <module>examples/models/xgboost-sweep</module>
+        <module>examples/models/flight-delays</module>
         <module>examples/models/hub</module>
         <module>examples/models/embeddings</module>
         <module>examples/models/fine-tuning</module>

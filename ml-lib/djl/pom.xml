@@ -22,6 +22,11 @@
     </dependency>
     <dependency>
       <groupId>io.mobula</groupId>
+      <artifactId>mobula-data</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
       <artifactId>mobula-runtime</artifactId>
       <scope>test</scope>
     </dependency>

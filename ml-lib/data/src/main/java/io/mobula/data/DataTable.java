@@ -40,6 +40,7 @@ import io.mobula.data.pool.PoolPlan;
 import io.mobula.train.feature.EncodedData;
 import io.mobula.train.feature.FeatureEncoder;
 import io.mobula.train.feature.Features;
+import io.mobula.train.feature.RowModel;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
@@ -224,6 +225,11 @@ public final class DataTable implements Serializable {
     public <M, A, B extends Record> DataTable mapBatches(
             Class<A> in, Class<B> out, Actors<M> actors, Actors.Function<M, A, B> function) {
         return onActors(Effect.MAP, in, out, actors, function);
+    }
+
+    /** Adds or replaces a column with a model's prediction: a {@code FLOAT}, or a list of them for several classes. */
+    public DataTable withPrediction(String name, RowModel model) {
+        return then(Encoding.prediction(name, model));
     }
 
     private <M, A, B> DataTable onActors(

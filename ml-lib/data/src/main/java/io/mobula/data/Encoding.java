@@ -1,20 +1,28 @@
 package io.mobula.data;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
 import io.mobula.api.error.MobulaException;
+import io.mobula.data.batch.BatchFunction;
+import io.mobula.data.batch.JavaStep;
 import io.mobula.data.batch.RowReader;
+import io.mobula.data.batch.RowWriter;
 import io.mobula.data.plan.Job;
+import io.mobula.data.plan.KeptResults;
 import io.mobula.data.plan.ShardRun;
 import io.mobula.data.plan.Sink;
 import io.mobula.data.plan.Stage;
+import io.mobula.data.plan.Step;
 import io.mobula.data.sql.Relation;
 import io.mobula.data.sql.Sql;
 import io.mobula.train.feature.EncodedBlock;
 import io.mobula.train.feature.EncodedData;
+import io.mobula.train.feature.EncodedData.Part;
 import io.mobula.train.feature.EncoderException;
 import io.mobula.train.feature.EncoderFitter;
 import io.mobula.train.feature.FeatureEncoder;
 import io.mobula.train.feature.Features;
+import io.mobula.train.feature.RowModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,7 +30,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Fits encoders to tables by SQL, and encodes tables with the code that also encodes single rows. */
+/** Fits encoders to tables by SQL, and encodes and scores tables with the code that also encodes single rows. */
 final class Encoding {
     private static final Pattern NUMBER_TYPE =
             Pattern.compile("BOOLEAN|FLOAT|DOUBLE|U?(INTEGER|(TINY|SMALL|BIG|HUGE)INT)|DECIMAL\\(\\d+,\\d+\\)");
@@ -90,23 +98,59 @@ final class Encoding {
         var used = new Schema(Stream.concat(encoder.columns().stream(), Stream.of(label))
                 .map(name -> new Column(name, stage.schema().column(name).type()))
                 .toList());
-        var parts = new ArrayList<EncodedData.Part>();
         try {
-            job.stream("encode", stage, new Encode(used, encoder, label)).forEachRemaining(shard -> {
-                for (EncodedBlock block : shard.value())
-                    parts.add(new EncodedData.Part(job.mobula().put(block), block.rows()));
-            });
+            List<Part> parts = KeptResults.of(
+                    job,
+                    "encode",
+                    stage,
+                    new Encode(used, encoder, label),
+                    (result, rows) -> new InStore(result, Math.toIntExact(rows)));
+            return EncodedData.ofParts(encoder, parts);
         } catch (MobulaException e) {
-            parts.forEach(part -> part.block().release());
             throw e.cause(EncoderException.class).orElseThrow(() -> e);
         }
-        return EncodedData.ofParts(encoder, parts);
+    }
+
+    static Step prediction(String name, RowModel model) {
+        boolean isSingle = model.outputs() == 1;
+        return JavaStep.of(
+                JavaStep.Effect.ADD,
+                Row.class,
+                RowWriter.values(name, isSingle ? float.class : float[].class),
+                new BatchFunction.Whole<>(rows -> Stream.of(model.predictAll(maps(rows)))
+                        .map(values -> isSingle ? (Object) values[0] : values)
+                        .toList()));
+    }
+
+    private static List<?> maps(List<Row> rows) {
+        return rows.stream().map(Row::asMap).toList();
+    }
+
+    /** The result of a task. */
+    private record InMemory(EncodedBlock fetch) implements Part {
+        @Override
+        public int rows() {
+            return fetch.rows();
+        }
+    }
+
+    /** The driver's handle for such a result. */
+    private record InStore(ObjectRef<Sink.Output<Part>> result, int rows) implements Part {
+        @Override
+        public EncodedBlock fetch() {
+            EncodedBlock block = result.get().value().fetch();
+            if (block.rows() == rows) return block;
+            throw new TableException(
+                    TableException.Code.TABLE_QUERY_FAILED,
+                    "A lost shard was encoded again, and now has " + block.rows() + " rows instead of " + rows
+                            + ". Use only functions that give the same result each time, or write the table first.");
+        }
     }
 
     /** @param used the columns as the encoder spells them */
-    private record Encode(Schema used, FeatureEncoder encoder, String label) implements Sink<List<EncodedBlock>> {
+    private record Encode(Schema used, FeatureEncoder encoder, String label) implements Sink<Part> {
         @Override
-        public Output<List<EncodedBlock>> write(ShardRun run, Relation rows) {
+        public Output<Part> write(ShardRun run, Relation rows) {
             String query = used.names().stream()
                     .map(name -> Sql.name(name) + " AS " + Sql.name(name))
                     .collect(Collectors.joining(", ", "SELECT ", rows.from()));
@@ -115,10 +159,9 @@ final class Encoding {
                     run.session(),
                     new Relation(query, used),
                     Row.class,
-                    batch -> blocks.add(
-                            EncodedBlock.of(batch.stream().map(Row::asMap).toList(), encoder, label)));
-            return new Output<>(
-                    blocks, blocks.stream().mapToLong(EncodedBlock::rows).sum());
+                    batch -> blocks.add(EncodedBlock.of(maps(batch), encoder, label)));
+            EncodedBlock all = EncodedBlock.join(blocks);
+            return new Output<>(new InMemory(all), all.rows());
         }
     }
 }

@@ -4,10 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.mobula.api.resource.Resources;
+import io.mobula.train.Trainer;
+import io.mobula.train.data.Dataset;
 import io.mobula.train.feature.EncodedBlock;
+import io.mobula.train.feature.EncodedData;
+import io.mobula.train.feature.EncodedRow;
 import io.mobula.train.feature.EncoderException;
 import io.mobula.train.feature.FeatureEncoder;
 import io.mobula.train.feature.Features;
+import io.mobula.train.feature.RowModel;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -42,6 +49,46 @@ class EncodingTest extends TableFixture {
         assertEquals(List.of("A0", "A1", "A2"), encoder.categories("origin"));
         assertArrayEquals(expected.features(), encoded.features(), 1e-6f);
         assertArrayEquals(expected.labels(), encoded.labels());
+    }
+
+    @Test
+    void theRanksOfATrainerReadEachRowOnce() {
+        DataTable table = flights().where("isfinite(distance)");
+        EncodedData data = table.encode(mobula, table.fitEncoder(mobula, Features.numbers("distance")), "late");
+        Dataset<EncodedRow> rows = data.dataset().shuffled(1);
+        List<List<Integer>> shares = Trainer.workers(2)
+                .resources(Resources.cpus(0.1))
+                .display(Trainer.Display.NONE)
+                .<List<Integer>>fit(
+                        mobula,
+                        "rows",
+                        worker -> worker.share(rows).stream()
+                                .map(row -> (int) row.features()[0])
+                                .toList())
+                .values();
+        assertEquals(
+                IntStream.range(0, 300).filter(i -> i % 11 != 0).boxed().toList(),
+                shares.stream().flatMap(List::stream).sorted().toList());
+    }
+
+    /** Predicts the gate, and then zeros. */
+    private record Gates(int outputs) implements RowModel {
+        @Override
+        public float[][] predictAll(List<?> rows) {
+            FeatureEncoder encoder = FeatureEncoder.fit(List.of(), Features.numbers("gate"));
+            return rows.stream()
+                    .map(row -> Arrays.copyOf(encoder.encodeAll(List.of(row)), outputs))
+                    .toArray(float[][]::new);
+        }
+    }
+
+    @Test
+    void aPredictionIsANumberOrAList() {
+        DataTable scored = flights().withPrediction("one", new Gates(1)).withPrediction("two", new Gates(2));
+        assertEquals(
+                List.of(List.of(300L, "FLOAT", "FLOAT[]")),
+                query("SELECT count(*), min(typeof(one)), min(typeof(two)) " + written(scored)
+                        + " WHERE one = gate AND two = [gate, 0]"));
     }
 
     @Test

@@ -2,6 +2,11 @@ package io.mobula.djl;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.Shape;
+import io.mobula.train.feature.EncodedRow;
+import java.nio.FloatBuffer;
+import java.util.List;
 
 /** One rank's batch as arrays: the inputs of the model, and the labels for the loss function. */
 public final class Examples {
@@ -26,6 +31,33 @@ public final class Examples {
             throw new IllegalArgumentException(
                     "A batch needs an input whose first axis counts the examples. For an empty batch, use Examples.none()");
         return new Examples(inputs, labels, inputs.head().size(0));
+    }
+
+    /**
+     * A batch of a table's encoded rows, with inputs of shape {@code [rows, features]} and labels of shape
+     * {@code [rows]}. Pass {@code Examples::ofRows} as the {@link Encoder}. A missing value is refused.
+     */
+    public static Examples ofRows(NDManager manager, List<EncodedRow> rows) {
+        if (rows.isEmpty()) return none();
+        int width = rows.getFirst().features().length;
+        var inputs = FloatBuffer.allocate(Math.multiplyExact(rows.size(), width));
+        var labels = FloatBuffer.allocate(rows.size());
+        for (EncodedRow row : rows) {
+            inputs.put(checked(row.features(), width));
+            labels.put(row.label());
+        }
+        return of(manager.create(inputs.array(), new Shape(rows.size(), width)), manager.create(labels.array()));
+    }
+
+    private static float[] checked(float[] features, int width) {
+        if (features.length != width)
+            throw new IllegalArgumentException("A batch has rows with " + width + " and with " + features.length
+                    + " features. Encode all rows with one encoder");
+        for (int i = 0; i < width; i++)
+            if (Float.isNaN(features[i]))
+                throw new IllegalArgumentException("Feature " + i + " of a row is NaN, which a network cannot take."
+                        + " Fit the encoder with missingAsMean() for numbers, and with Features.oneHot for categories");
+        return features;
     }
 
     /** An empty batch. Its rank takes part in the step, but does not influence it. */

@@ -1,5 +1,6 @@
 package io.mobula.xgboost;
 
+import io.mobula.tune.Result;
 import io.mobula.xgboost.BoostingException.Code;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +28,13 @@ public final class Model {
     /** The model in these bytes: a checkpoint of {@link Boosting}, or the contents of a model file. */
     public static Model of(byte[] bytes) {
         return new Model(bytes.clone());
+    }
+
+    /** The model of a trial that has trained with {@link Boosting}, such as {@code results.best()}. */
+    public static Model of(Result<?, Round> trial) {
+        return new Model(trial.checkpoint(byte[].class)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        trial.id() + " has no checkpoint, and so no model. Choose a trial that has finished a round")));
     }
 
     public byte[] bytes() {

@@ -2,6 +2,7 @@ package io.mobula.xgboost;
 
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.train.feature.FeatureEncoder;
+import io.mobula.train.feature.RowModel;
 import io.mobula.xgboost.BoostingException.Code;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Cost: each copy loads the model into native memory once, and frees it after it has become unreachable.
  */
-public final class Predictor {
+public final class Predictor implements RowModel {
     /** The name of the model's file in the folder. XGBoost opens it in every language. */
     public static final String FILE = "model.ubj";
 
@@ -90,6 +91,11 @@ public final class Predictor {
         return encoder;
     }
 
+    @Override
+    public int outputs() {
+        return loaded().predict(new float[encoder.features().size()], 1)[0].length;
+    }
+
     /** Returns one number, or one for each class with {@code multi:softprob}. */
     public float[] predict(Map<String, ?> row) {
         return predictAll(List.of(row))[0];
@@ -101,6 +107,7 @@ public final class Predictor {
     }
 
     /** Returns the prediction for each map or record. That is much faster than one call for each. */
+    @Override
     public float[][] predictAll(List<?> rows) {
         return rows.isEmpty() ? new float[0][] : loaded().predict(encoder.encodeAll(rows), rows.size());
     }

@@ -5,6 +5,7 @@ import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.train.data.RowOrder.Piece;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.RandomAccess;
@@ -30,8 +31,11 @@ final class Prefetcher<T> {
     /** The piece that is being read, and at most {@code ahead} more. */
     private final Deque<Load<T>> started = new ArrayDeque<>();
 
-    /** The rows of the first started piece, in the order of the epoch. Empty before the first piece. */
+    /** The shard of the first started piece. Empty before the first piece. */
     private List<T> current = List.of();
+
+    /** The positions of that piece's rows, in the order of the epoch. A shard may create each row only when it is read. */
+    private int[] indexes = new int[0];
 
     /** The number of those rows that were handed out. */
     private int read;
@@ -50,10 +54,8 @@ final class Prefetcher<T> {
     List<T> take(int count) {
         List<T> rows = new ArrayList<>(count);
         while (rows.size() < count) {
-            if (read == current.size()) advance();
-            int taken = Math.min(count - rows.size(), current.size() - read);
-            rows.addAll(current.subList(read, read + taken));
-            read += taken;
+            if (read == indexes.length) advance();
+            else rows.add(current.get(indexes[read++]));
         }
         return rows;
     }
@@ -62,14 +64,13 @@ final class Prefetcher<T> {
         if (started.size() == 1 && continuesLastShard()) startNext();
         started.pollFirst();
         current = List.of();
+        indexes = new int[0];
         read = 0;
         while (started.size() <= ahead && !waiting.isEmpty()) startNext();
         Load<T> load = started.getFirst();
         List<T> shard = await(load.rows);
-        if (!(shard instanceof RandomAccess)) shard = new ArrayList<>(shard);
-        int[] indexes = order.rowsOf(load.piece);
-        current = new ArrayList<>(load.piece.to() - load.piece.from());
-        for (int i = load.piece.from(); i < load.piece.to(); i++) current.add(shard.get(indexes[i]));
+        current = shard instanceof RandomAccess ? shard : new ArrayList<>(shard);
+        indexes = Arrays.copyOfRange(order.rowsOf(load.piece), load.piece.from(), load.piece.to());
     }
 
     /** Pieces of one shard that follow each other share a load, also across epochs. */

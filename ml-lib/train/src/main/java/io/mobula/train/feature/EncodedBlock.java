@@ -1,9 +1,11 @@
 package io.mobula.train.feature;
 
 import io.mobula.train.feature.EncoderException.Code;
+import java.nio.FloatBuffer;
+import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.RandomAccess;
 
 /**
  * Encoded rows in two arrays, which are cheap to store and to send. Do not change the arrays.
@@ -46,11 +48,38 @@ public record EncodedBlock(float[] features, float[] labels) {
         return labels.length;
     }
 
+    /** Puts the rows of these blocks into one, in order. */
+    public static EncodedBlock join(List<EncodedBlock> blocks) {
+        long values = blocks.stream().mapToLong(block -> block.features.length).sum();
+        if (values > Integer.MAX_VALUE - 8)
+            throw new IllegalArgumentException(
+                    "The rows of a shard have " + values + " features, more than an array holds. Lower shardSize");
+        var features = FloatBuffer.allocate((int) values);
+        var labels = FloatBuffer.allocate(
+                blocks.stream().mapToInt(EncodedBlock::rows).sum());
+        for (EncodedBlock block : blocks) {
+            features.put(block.features);
+            labels.put(block.labels);
+        }
+        return new EncodedBlock(features.array(), labels.array());
+    }
+
+    /** A view, because an object for each row would take several times the memory of the block. */
     List<EncodedRow> toRows() {
-        int width = rows() == 0 ? 0 : features.length / rows();
-        return IntStream.range(0, rows())
-                .mapToObj(row ->
-                        new EncodedRow(Arrays.copyOfRange(features, row * width, (row + 1) * width), labels[row]))
-                .toList();
+        return new RowView();
+    }
+
+    private final class RowView extends AbstractList<EncodedRow> implements RandomAccess {
+        @Override
+        public EncodedRow get(int row) {
+            float label = labels[row];
+            int width = features.length / rows();
+            return new EncodedRow(Arrays.copyOfRange(features, row * width, (row + 1) * width), label);
+        }
+
+        @Override
+        public int size() {
+            return rows();
+        }
     }
 }

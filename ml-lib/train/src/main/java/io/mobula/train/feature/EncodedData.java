@@ -15,8 +15,19 @@ import java.util.List;
  * <p>Cost: 4 bytes for each feature and label, until nothing refers to this object. The store spills to disk.
  */
 public final class EncodedData {
-    /** A stored block, and its number of rows. */
-    public record Part(ObjectRef<EncodedBlock> block, int rows) {}
+    /** A block in the object store. It is small itself, and travels with the loop. */
+    public interface Part {
+        int rows();
+
+        EncodedBlock fetch();
+    }
+
+    private record Stored(ObjectRef<EncodedBlock> block, int rows) implements Part {
+        @Override
+        public EncodedBlock fetch() {
+            return block.get();
+        }
+    }
 
     private final FeatureEncoder encoder;
     private final List<Part> parts;
@@ -28,7 +39,7 @@ public final class EncodedData {
 
     /** Encodes maps or records in memory. The column {@code label} must hold numbers or booleans. */
     public static EncodedData of(Mobula mobula, List<?> rows, FeatureEncoder encoder, String label) {
-        return ofParts(encoder, List.of(new Part(mobula.put(EncodedBlock.of(rows, encoder, label)), rows.size())));
+        return ofParts(encoder, List.of(new Stored(mobula.put(EncodedBlock.of(rows, encoder, label)), rows.size())));
     }
 
     /** Joins blocks that were made with this encoder. */
@@ -46,7 +57,7 @@ public final class EncodedData {
 
     /** A data set with one shard for each block. A rank fetches only the blocks that it is reading. */
     public Dataset<EncodedRow> dataset() {
-        return Dataset.of(parts, Part::rows, part -> part.block.get().toRows());
+        return Dataset.of(parts, Part::rows, part -> part.fetch().toRows());
     }
 
     /**
@@ -66,16 +77,16 @@ public final class EncodedData {
         long start = 0;
         for (Part part : parts) {
             long first = Math.max(from, start);
-            long count = Math.min(to, start + part.rows) - first;
+            long count = Math.min(to, start + part.rows()) - first;
             if (count > 0) {
-                EncodedBlock block = part.block.get();
+                EncodedBlock block = part.fetch();
                 int source = (int) (first - start);
                 int target = (int) (first - from);
                 System.arraycopy(
                         block.features(), source * width, share.features(), target * width, (int) count * width);
                 System.arraycopy(block.labels(), source, share.labels(), target, (int) count);
             }
-            start += part.rows;
+            start += part.rows();
         }
         return share;
     }
