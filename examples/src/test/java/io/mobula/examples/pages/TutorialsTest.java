@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -28,5 +29,15 @@ class TutorialsTest {
             terminal.copyTutorials();
             for (Command command : page.from("Run it").firstSection().commands()) terminal.run(command);
         }
+    }
+
+    /** This program needs XGBoost and a download, so the example's own test runs it. */
+    @Test
+    void theTutorialOnTablesShowsItsExample() throws Exception {
+        Path program =
+                Page.ROOT.resolve("examples/models/flight-delays/src/main/java/io/mobula/examples/flights/Main.java");
+        assertEquals(
+                List.of(Files.readString(program)),
+                Page.read("docs/tutorials/table-to-model.md").blocks("java"));
     }
 }

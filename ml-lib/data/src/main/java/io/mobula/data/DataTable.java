@@ -229,7 +229,7 @@ public final class DataTable implements Serializable {
 
     /** Adds or replaces a column with a model's prediction: a {@code FLOAT}, or a list of them for several classes. */
     public DataTable withPrediction(String name, RowModel model) {
-        return then(Encoding.prediction(name, model));
+        return with(input -> new Prediction(input, name, model));
     }
 
     private <M, A, B> DataTable onActors(

@@ -3,16 +3,12 @@ package io.mobula.data;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.MobulaException;
-import io.mobula.data.batch.BatchFunction;
-import io.mobula.data.batch.JavaStep;
 import io.mobula.data.batch.RowReader;
-import io.mobula.data.batch.RowWriter;
 import io.mobula.data.plan.Job;
 import io.mobula.data.plan.KeptResults;
 import io.mobula.data.plan.ShardRun;
 import io.mobula.data.plan.Sink;
 import io.mobula.data.plan.Stage;
-import io.mobula.data.plan.Step;
 import io.mobula.data.sql.Relation;
 import io.mobula.data.sql.Sql;
 import io.mobula.train.feature.EncodedBlock;
@@ -22,7 +18,6 @@ import io.mobula.train.feature.EncoderException;
 import io.mobula.train.feature.EncoderFitter;
 import io.mobula.train.feature.FeatureEncoder;
 import io.mobula.train.feature.Features;
-import io.mobula.train.feature.RowModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,7 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Fits encoders to tables by SQL, and encodes and scores tables with the code that also encodes single rows. */
+/** Fits encoders to tables by SQL, and encodes tables with the code that also encodes single rows. */
 final class Encoding {
     private static final Pattern NUMBER_TYPE =
             Pattern.compile("BOOLEAN|FLOAT|DOUBLE|U?(INTEGER|(TINY|SMALL|BIG|HUGE)INT)|DECIMAL\\(\\d+,\\d+\\)");
@@ -111,18 +106,7 @@ final class Encoding {
         }
     }
 
-    static Step prediction(String name, RowModel model) {
-        boolean isSingle = model.outputs() == 1;
-        return JavaStep.of(
-                JavaStep.Effect.ADD,
-                Row.class,
-                RowWriter.values(name, isSingle ? float.class : float[].class),
-                new BatchFunction.Whole<>(rows -> Stream.of(model.predictAll(maps(rows)))
-                        .map(values -> isSingle ? (Object) values[0] : values)
-                        .toList()));
-    }
-
-    private static List<?> maps(List<Row> rows) {
+    static List<?> maps(List<Row> rows) {
         return rows.stream().map(Row::asMap).toList();
     }
 

@@ -74,6 +74,11 @@ class EncodingTest extends TableFixture {
     /** Predicts the gate, and then zeros. */
     private record Gates(int outputs) implements RowModel {
         @Override
+        public List<String> columns() {
+            return List.of("gate");
+        }
+
+        @Override
         public float[][] predictAll(List<?> rows) {
             FeatureEncoder encoder = FeatureEncoder.fit(List.of(), Features.numbers("gate"));
             return rows.stream()
@@ -89,6 +94,8 @@ class EncodingTest extends TableFixture {
                 List.of(List.of(300L, "FLOAT", "FLOAT[]")),
                 query("SELECT count(*), min(typeof(one)), min(typeof(two)) " + written(scored)
                         + " WHERE one = gate AND two = [gate, 0]"));
+        DataTable without = flights().drop("gate").withPrediction("one", new Gates(1));
+        assertFails(TableException.Code.TABLE_BAD_COLUMN, () -> without.schema(mobula), "'gate'");
     }
 
     @Test

@@ -46,7 +46,7 @@ final class JsonTensors {
 
     /** The first list of each depth fixes a dimension that may have any size. */
     private static void flatten(TensorSpec input, @Nullable Object value, long[] shape, int depth, List<Object> into) {
-        if (value == null) throw wrong(input, "null");
+        if (value == null) throw wrong(input, null);
         boolean isRestSingle = Arrays.stream(shape, depth, shape.length).allMatch(size -> size == 1);
         if (!(value instanceof List<?> list) || depth == shape.length) {
             if (!isRestSingle) throw wrongShape(input, "a single value", depth);
@@ -95,10 +95,10 @@ final class JsonTensors {
         return value;
     }
 
-    private static BadRequest wrong(TensorSpec input, Object value) {
+    private static BadRequest wrong(TensorSpec input, @Nullable Object value) {
         String text = value instanceof String
                 ? "a text"
-                : value instanceof List ? "a list" : value instanceof Map ? "an object" : value.toString();
+                : value instanceof List ? "a list" : value instanceof Map ? "an object" : String.valueOf(value);
         return new BadRequest(
                 "Input \"" + input.name() + "\" has " + text + " in place of a value of type " + input.datatype());
     }

@@ -51,7 +51,8 @@ class OnnxServerTest {
         assertTrue(answer.body().contains(text), answer.body());
     }
 
-    private static <R> List<Map<String, Object>> predict(OpenModel<R> model, List<Map<String, ?>> rows) throws Exception {
+    private static <R> List<Map<String, Object>> predict(OpenModel<R> model, List<Map<String, ?>> rows)
+            throws Exception {
         return model.predict(rows.stream().map(model::read).toList());
     }
 
@@ -67,6 +68,7 @@ class OnnxServerTest {
             assertAnswers(serve, "/minus", "{\"z\": [1, 2]}", 400, "is missing");
             assertAnswers(serve, "/minus", "{\"x\": [1, 2, 3]}", 400, "a list of 3");
             assertAnswers(serve, "/minus", "{\"x\": [1, 2.5]}", 400, "2.5 in place of a value of type INT64");
+            assertAnswers(serve, "/minus", "{\"x\": [1, null]}", 400, "null in place");
             String tensors = """
                     {"inputs": [{"name": "x", "datatype": "%s", "shape": [2, 2], "data": [1, 2, 3, 4]}]}""";
             assertAnswers(serve, "/v2/models/minus/infer", tensors.formatted("INT64"), 200, "[-1,-2,-3,-4]");
@@ -78,9 +80,11 @@ class OnnxServerTest {
     void eachRowOfABatchIsEncodedAndGetsItsOwnAnswer() throws Exception {
         Path model = negation(OnnxFiles.FLOAT);
         List<Map<String, ?>> rows = List.of(Map.of("origin", "SFO", "hour", 7), Map.of("origin", "JFK", "hour", 9));
-        FeatureEncoder.fit(rows, Features.numbers("hour"), Features.categories("origin")).save(model);
+        FeatureEncoder.fit(rows, Features.numbers("hour"), Features.categories("origin"))
+                .save(model);
         try (OpenModel<?> open = new OnnxFormat().open(model)) {
-            assertEquals("[{y=[-7.0, -1.0]}, {y=[-9.0, -0.0]}]", predict(open, rows).toString());
+            assertEquals(
+                    "[{y=[-7.0, -1.0]}, {y=[-9.0, -0.0]}]", predict(open, rows).toString());
         }
     }
 
@@ -88,11 +92,13 @@ class OnnxServerTest {
     void anEncoderThatDoesNotFitAndADamagedFileAreRefused() throws IOException {
         Path model = negation(OnnxFiles.FLOAT);
         FeatureEncoder.fit(List.of(), Features.numbers("hour")).save(model);
-        String misfit = assertThrows(IllegalArgumentException.class, () -> new OnnxFormat().open(model)).getMessage();
+        String misfit = assertThrows(IllegalArgumentException.class, () -> new OnnxFormat().open(model))
+                .getMessage();
         assertTrue(misfit.contains("[rows, 1]"), misfit);
 
         Files.writeString(model.resolve("model.onnx"), "not a model");
-        String damage = assertThrows(IOException.class, () -> new OnnxFormat().open(model)).getMessage();
+        String damage = assertThrows(IOException.class, () -> new OnnxFormat().open(model))
+                .getMessage();
         assertTrue(damage.contains("cannot read model.onnx"), damage);
     }
 }

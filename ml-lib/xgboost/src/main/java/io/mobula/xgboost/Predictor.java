@@ -92,6 +92,11 @@ public final class Predictor implements RowModel {
     }
 
     @Override
+    public List<String> columns() {
+        return encoder.columns();
+    }
+
+    @Override
     public int outputs() {
         return loaded().predict(new float[encoder.features().size()], 1)[0].length;
     }

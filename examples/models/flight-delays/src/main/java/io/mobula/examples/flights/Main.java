@@ -46,6 +46,7 @@ public final class Main {
                 .minimize(Round::validation)
                 .scheduler(Scheduler.asha(45, 5, 3))
                 .trials(9)
+                .seed(1)
                 .fit(mobula, "delays", (config, trial) -> config.boosting().train(trial, training, validation))
                 .best();
         Predictor predictor = Predictor.of(Model.of(best), encoder);
