@@ -112,6 +112,11 @@ public final class Catalog {
         return Optional.ofNullable(store).map(address -> CatalogPaths.resolve(root, address));
     }
 
+    String environment() {
+        return root
+                + storeAddress().map(address -> " with the store " + address).orElse("");
+    }
+
     Catalog withoutEntries() {
         return new Catalog(root, Map.of(), store, sharesCache);
     }

@@ -4,6 +4,7 @@ import io.mobula.api.Fn;
 import io.mobula.api.Priority;
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.StoredSlice;
+import io.mobula.run.exec.AssetPlaces;
 import io.mobula.run.exec.Blocks;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.exec.Scope;
@@ -91,6 +92,7 @@ record RunOptions(
         public Value run(Scope scope, Value input) {
             Policy all = poolKey.map(key -> policy.with(keyOption(key, scope, input)))
                     .orElse(policy);
+            catalog.ifPresent(given -> AssetPlaces.keepEnvironment(scope, given.environment()));
             Scope own = catalog.map(given -> scope.withCatalog(
                             new RunCatalog(given, scope.values().storage())))
                     .orElse(scope);

@@ -205,6 +205,24 @@ class CatalogTest {
     }
 
     @Test
+    void aRunStaysInItsEnvironment() throws IOException {
+        Files.delete(folder.resolve("raw.txt"));
+        Run<String> run = workflows.start(PLAIN.catalog(catalog), null);
+        assertRefused(WorkflowException.class, run::result, "there is no file");
+        write("raw.txt", "a");
+
+        Run<String> moved = workflows
+                .find(PLAIN.catalog(catalog.root(folder + "/other")), run.id())
+                .orElseThrow();
+        moved.retry();
+        assertRefused(WorkflowException.class, moved::result, "began with a catalog at " + folder + ",");
+
+        Run<String> same = workflows.find(PLAIN.catalog(catalog), run.id()).orElseThrow();
+        same.retry();
+        assertEquals("A", same.result());
+    }
+
+    @Test
     void eachPartitionHasItsFile() throws Exception {
         Asset sides = Asset.named("sides").partitions(Partitions.named("north", "south"));
         Workflow<Void, String> regions = Workflow.define("regions", Void.class, (w, _) -> {

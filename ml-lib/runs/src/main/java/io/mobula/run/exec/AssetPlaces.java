@@ -6,6 +6,7 @@ import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.StepPaths;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,21 @@ public interface AssetPlaces {
 
     /** The data at a location now: its path, and the report that describes it unless nothing is there. */
     record Found(String path, Optional<AssetReport> report) {}
+
+    /**
+     * Records the environment of a run, and fails the run if it began in another one. Its assets would lie partly in each.
+     *
+     * @param environment names the root and the store
+     */
+    static void keepEnvironment(Scope scope, String environment) {
+        String entry = StepPaths.entry(scope.path(), "catalog");
+        Optional<String> first = LocalSteps.recall(scope, entry);
+        if (first.isEmpty()) LocalSteps.remember(scope, entry, environment);
+        else if (!first.get().equals(environment))
+            throw LeftOutSteps.refusal(
+                    "it began with a catalog at %s, and now has one at %s. Retry it with the first one, for example with its --env, or start a new run"
+                            .formatted(first.get(), environment));
+    }
 
     /** Whether the asset's path has a place for a partition. */
     boolean needsPartition(String asset);
