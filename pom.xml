@@ -39,6 +39,7 @@
     <version.config>1.4.5</version.config>
     <version.djl>0.36.0</version.djl>
     <version.duckdb>2.0.0.1</version.duckdb>
+    <version.postgresql>42.7.15</version.postgresql>
     <version.errorprone>2.52.0</version.errorprone>
     <version.jackson>3.1.7</version.jackson>
     <version.japicmp>0.26.1</version.japicmp>

@@ -14,6 +14,7 @@ import io.mobula.data.csv.CsvSource;
 import io.mobula.data.file.Destination;
 import io.mobula.data.file.FileFormat;
 import io.mobula.data.file.FileOutput;
+import io.mobula.data.file.Gzipped;
 import io.mobula.data.file.WholeFiles;
 import io.mobula.data.jdbc.JdbcOutput;
 import io.mobula.data.jdbc.JdbcSource;
@@ -95,7 +96,7 @@ public final class DataTable implements Serializable {
         return from(new ParquetSource(pattern, rule));
     }
 
-    /** The rows of CSV files, which may be packed with gzip. An action reads them twice: first to find their types. */
+    /** The rows of CSV files, which may be packed with gzip. The first action also reads them to find their types. */
     public static DataTable csv(String pattern) {
         return csv(pattern, Csv.detect());
     }
@@ -356,22 +357,22 @@ public final class DataTable implements Serializable {
         return write(mobula, new ParquetFormat(), folder, ifExists);
     }
 
-    /** Writes a folder of CSV files. Returns the number of rows. */
+    /** Writes a folder of CSV files, with gzip if its name ends with {@code .gz}. Returns the number of rows. */
     public long writeCsv(Mobula mobula, String folder) {
         return writeCsv(mobula, folder, IfExists.FAIL);
     }
 
     public long writeCsv(Mobula mobula, String folder, IfExists ifExists) {
-        return write(mobula, new CsvFormat(), folder, ifExists);
+        return write(mobula, Gzipped.ifNamed(folder, new CsvFormat()), folder, ifExists);
     }
 
-    /** Writes a folder of JSON Lines files. Returns the number of rows. */
+    /** Writes a folder of JSON Lines files, with gzip if its name ends with {@code .gz}. Returns the number of rows. */
     public long writeJsonLines(Mobula mobula, String folder) {
         return writeJsonLines(mobula, folder, IfExists.FAIL);
     }
 
     public long writeJsonLines(Mobula mobula, String folder, IfExists ifExists) {
-        return write(mobula, new JsonFormat(), folder, ifExists);
+        return write(mobula, Gzipped.ifNamed(folder, new JsonFormat()), folder, ifExists);
     }
 
     /** Writes all rows into an existing table of a database, in one transaction. Returns their number. */

@@ -22,7 +22,9 @@ public final class Jdbc implements Serializable {
 
     /** Says what a write does with the rows that the database's table has already. */
     public enum Mode {
+        /** Keeps them. A workflow's step that is repeated adds its rows only once. */
         APPEND,
+        /** Deletes them in the transaction that adds the new ones. */
         REPLACE
     }
 

@@ -6,15 +6,24 @@ import static io.mobula.data.TableException.Code.TABLE_SCHEMAS_DIFFER;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.resource.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 class CsvTest extends FormatFixture {
     private String read(String text, Csv options) {
@@ -56,6 +65,16 @@ class CsvTest extends FormatFixture {
         assertEquals(
                 "[[x, 2024-01-02]]", read("a,b\nx,01/02/2024\n", Csv.detect().dates("month-first")));
         assertEquals("[[x, 2024-02-01], [y, 2024-02-13]]", read("a,b\nx,01.02.2024\ny,13.02.2024\n"));
+    }
+
+    @Test
+    void dateThatDoesNotExistIsNotMoved() {
+        assertEquals("[[x, 2023-02-28], [y, 2023-02-29]]", read("a,b\nx,2023-02-28\ny,2023-02-29\n"));
+        Csv typed = Csv.detect().type("b", "TIMESTAMP");
+        assertEquals("[[x, 2024-02-29 23:59:58]]", read("a,b\nx,2024-02-29 23:59:58\n", typed));
+        assertFails(TABLE_BAD_FILE, () -> read("a,b\nx,2024-02-29 24:00:00\n", typed), "line 2", "'b'");
+        assertEquals(
+                "[[x, 2024-02-01]]", read("a,b\nx,2024-01-02\n", Csv.detect().dates("yyyy-dd-MM")));
     }
 
     @Test
@@ -129,6 +148,85 @@ class CsvTest extends FormatFixture {
         assertEquals(
                 query("SELECT i, 'one\n7,two\nthree' FROM range(2000) t(i)"),
                 rows(DataTable.csv(save("in.csv", text.toString())).shardSize(new Bytes(9000))));
+    }
+
+    @Test
+    void outputNamedGzIsPacked() throws IOException {
+        DataTable table = DataTable.csv(save("in.csv", "a,b\nä,1\n"));
+
+        assertEquals(1, table.writeCsv(mobula, path("out.csv.gz")));
+        assertEquals(1, table.writeJsonLines(mobula, path("out.jsonl.gz")));
+
+        try (var in = new GZIPInputStream(Files.newInputStream(folder.resolve("out.csv.gz/part-00000.csv.gz")))) {
+            assertEquals("a,b\nä,1\n", new String(in.readAllBytes(), UTF_8).replace("\"", ""));
+        }
+        assertEquals(
+                "[[ä, 1]]",
+                query("FROM '" + path("out.jsonl.gz/part-00000.jsonl.gz") + "'").toString());
+        assertEquals("[[ä, 1]]", text(DataTable.jsonLines(path("out.jsonl.gz"))));
+    }
+
+    @Test
+    void onlyChangedAndNewFilesAreSurveyedAgain() throws IOException {
+        Path file = Path.of(save("in/1.csv", "a,b\nx,1\n"));
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+        DataTable table = DataTable.csv(path("in"));
+        Schema first = table.schema(mobula);
+        assertSame(first, table.schema(mobula));
+
+        save("in/2.csv", "a,b\ny,2.6\n");
+        assertEquals("[[x, 1.0], [y, 2.6]]", text(table));
+
+        Files.delete(folder.resolve("in/2.csv"));
+        Files.writeString(file, "a,c\nx,1\n");
+        assertEquals(List.of("a", "c"), table.schema(mobula).names());
+    }
+
+    @Test
+    void fileThatChangesWhileItIsReadIsAnError() {
+        String file = save("in.csv", "a,b\nx,1\n");
+        DataTable table = DataTable.csv(file).filter(Row.class, _ -> {
+            Files.writeString(Path.of(file), "y,2\n", StandardOpenOption.APPEND);
+            return true;
+        });
+
+        assertFails(
+                TableException.Code.TABLE_FILE_CHANGED,
+                () -> table.writeCsv(mobula, path("out")),
+                "in.csv",
+                "has changed");
+        assertFalse(Files.exists(folder.resolve("out")));
+    }
+
+    @Test
+    void filesOfDifferentTypesKeepTheirValues() {
+        save("in/1.csv", "a,b\n1,1\n");
+        save("in/2.csv", "a;b\nx;2,6\n");
+
+        assertEquals("[[1, 1.0], [x, 2.6]]", text(DataTable.csv(path("in"))));
+    }
+
+    @Test
+    void namesOfColumnsAndFilesStayText() {
+        save("x=5/n1.csv", "other\nrow\n");
+        DataTable table = DataTable.csv(save("x=5/n[1].csv", "x,\"a'\"\"); --\"\n1,b\n"));
+
+        assertEquals(List.of("x", "a'\"); --"), table.schema(mobula).names());
+        assertEquals(1, table.writeCsv(mobula, path("it's [out]")));
+        assertEquals("[[1, b]]", text(DataTable.csv(path("it's [out]")).select("x", "a'\"); --")));
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    void readsAndWritesRowOf100Megabytes() {
+        DataTable table = DataTable.csv(save("in.csv", "a,b\nx,y\nz," + "w".repeat(100_000_000) + "\n"));
+
+        assertEquals(2, table.writeCsv(mobula, path("csv")));
+        assertEquals(2, DataTable.csv(path("csv")).taskMemory(Bytes.gibi(2)).writeJsonLines(mobula, path("out")));
+
+        assertEquals(
+                "[[x, 1], [z, 100000000]]",
+                text(DataTable.jsonLines(path("out")).withColumn("b", "length(b)")));
     }
 
     @Test

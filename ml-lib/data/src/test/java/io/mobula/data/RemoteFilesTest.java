@@ -5,6 +5,7 @@ import static io.mobula.data.TableException.Code.TABLE_OUTPUT_EXISTS;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.spi.RemoteStorage;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,6 +27,11 @@ public class RemoteFilesTest extends FormatFixture {
         @Override
         public String scheme() {
             return "folder";
+        }
+
+        @Override
+        public ArtifactStore store(String address) {
+            return ArtifactStore.folder(file(address));
         }
 
         @Override

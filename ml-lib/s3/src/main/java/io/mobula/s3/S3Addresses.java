@@ -1,20 +1,18 @@
 package io.mobula.s3;
 
-import io.mobula.workflow.ArtifactStore;
-import io.mobula.workflow.spi.StoreProvider;
 import java.net.URI;
 import java.util.HashMap;
-import java.util.Optional;
 import java.util.Set;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 
-/** Lets {@link ArtifactStore#at} open addresses that begin with {@code s3://}. Programs do not call it. */
-public final class S3Addresses implements StoreProvider {
+/** Reads the address of a store, as {@link S3Store#toAddress} writes it. */
+final class S3Addresses {
     private static final Set<String> OPTIONS = Set.of("region", "endpoint", "credentials");
 
-    @Override
-    public Optional<ArtifactStore> open(String address) {
-        if (!address.startsWith("s3://")) return Optional.empty();
+    private S3Addresses() {}
+
+    /** @param defaults gives the region and the endpoint unless the address does */
+    static S3Store open(String address, S3Storage defaults) {
         // The messages do not repeat the address, which might contain a password.
         String[] parts = address.split("\\?", 2);
         var options = new HashMap<String, String>();
@@ -22,14 +20,12 @@ public final class S3Addresses implements StoreProvider {
             String[] pair = option.split("=", 2);
             if (pair.length < 2 || !OPTIONS.contains(pair[0]) || options.put(pair[0], pair[1]) != null) throw wrong();
         }
-        String region = Optional.ofNullable(options.get("region"))
-                .or(() -> Optional.ofNullable(System.getenv("AWS_REGION")))
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "The S3 store has no region. Add ?region=eu-central-1 to its address, or set AWS_REGION"));
-        S3Store store = S3Store.of(uri(parts[0]), region);
-        if (options.containsKey("endpoint")) store = store.endpoint(uri(options.get("endpoint")));
+        Server server = defaults.server(options.get("region"), options.get("endpoint"));
+        S3Store store = S3Store.of(uri(parts[0]), server.region());
+        if (server.endpoint().isPresent())
+            store = store.endpoint(uri(server.endpoint().get()));
         if (options.containsKey("credentials")) store = store.credentials(provider(options.get("credentials")));
-        return Optional.of(store);
+        return store;
     }
 
     private static URI uri(String text) {

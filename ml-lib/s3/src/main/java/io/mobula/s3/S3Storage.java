@@ -1,5 +1,6 @@
 package io.mobula.s3;
 
+import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.spi.RemoteStorage;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
- * Serves {@code s3://} locations to tables, which find it as a service. The region and the endpoint come
+ * Serves {@code s3://} locations to tables and stores, which find it as a service. The region and the endpoint come
  * from the AWS SDK's system properties and variables, such as {@code AWS_REGION} and {@code AWS_ENDPOINT_URL}.
  */
 public final class S3Storage implements RemoteStorage {
@@ -35,8 +36,7 @@ public final class S3Storage implements RemoteStorage {
             System.getProperty("aws.region"),
             System.getenv("AWS_REGION"),
             System.getenv("AWS_DEFAULT_REGION"),
-            regionOfProfile(),
-            endpoint == null ? null : "us-east-1");
+            regionOfProfile());
 
     private record Address(String bucket, String key) {
         static Address of(String url) {
@@ -53,6 +53,11 @@ public final class S3Storage implements RemoteStorage {
     @Override
     public String scheme() {
         return "s3";
+    }
+
+    @Override
+    public ArtifactStore store(String address) {
+        return S3Addresses.open(address, this);
     }
 
     @Override
@@ -138,11 +143,18 @@ public final class S3Storage implements RemoteStorage {
     }
 
     Server server() {
-        if (region == null)
-            throw new IllegalStateException(
+        return server(null, null);
+    }
+
+    /** Takes what is not given from the process that has made this object. */
+    Server server(@Nullable String givenRegion, @Nullable String givenEndpoint) {
+        String url = first(givenEndpoint, endpoint);
+        String name = first(givenRegion, region, url == null ? null : "us-east-1");
+        if (name == null)
+            throw new IllegalArgumentException(
                     "An s3:// location needs a region. Set AWS_REGION, or AWS_ENDPOINT_URL for another server than Amazon's");
-        if (endpoint != null) S3Store.checkEndpoint(endpoint);
-        return new Server(region, Optional.ofNullable(endpoint), DefaultCredentialsProvider.class);
+        if (url != null) S3Store.checkEndpoint(url);
+        return new Server(name, Optional.ofNullable(url), DefaultCredentialsProvider.class);
     }
 
     /** The SDK's default chain is not used, because it ends with a slow request to the machine's metadata service. */

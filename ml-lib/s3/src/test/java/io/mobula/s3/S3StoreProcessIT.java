@@ -9,6 +9,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.resource.Bytes;
+import io.mobula.data.DataTable;
+import io.mobula.data.IfExists;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
 import io.mobula.workflow.ArtifactStore;
@@ -28,9 +31,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -44,6 +50,9 @@ public class S3StoreProcessIT extends ArtifactStoreContract {
     private static final String BUCKET = "artifacts";
     private static final String REGION = "us-east-1";
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
+    private static final int ROWS = 20_000;
+
+    record Place(long id, String town) {}
 
     public static final class RightKeys implements AwsCredentialsProvider {
         @Override
@@ -157,6 +166,41 @@ public class S3StoreProcessIT extends ArtifactStoreContract {
                     List.of(location + "z/a b+ü&.csv"),
                     Workflows.on(mobula).find("names-1").orElseThrow().result());
         }
+    }
+
+    /** The nodes have neither the two modules nor the server's address. Both travel from the program. */
+    @Test
+    @Timeout(300)
+    void tasksOnOtherNodesReadAndWriteTables() throws Exception {
+        Path local = Files.writeString(folder.resolve("in.csv"), "id,town\n" + rows());
+        String start = "s3://" + BUCKET + "/" + prefix + " ü+/";
+        var before = (Properties) System.getProperties().clone();
+        try (var cluster = ClusterWithKeys.start(folder.resolve("cluster"));
+                Mobula mobula = cluster.connect()) {
+            System.setProperty("aws.endpointUrlS3", endpoint().toString());
+            System.setProperty("aws.accessKeyId", SeaweedServer.ACCESS_KEY);
+            System.setProperty("aws.secretAccessKey", SeaweedServer.SECRET_KEY);
+            RemoteStorage.of(start).put(start + "in.csv", local);
+            DataTable table = DataTable.csv(start + "*.csv").shardSize(new Bytes(100_000));
+
+            assertEquals(ROWS, table.writeParquet(mobula, start + "a"));
+            assertTrue(DataTable.files(start + "a").count(mobula) > 1);
+            assertEquals(ROWS, DataTable.parquet(start + "a").writeJsonLines(mobula, start + "b.gz"));
+            assertEquals(ROWS, DataTable.jsonLines(start + "b.gz").writeCsv(mobula, start + "a", IfExists.REPLACE));
+
+            assertEquals(
+                    rows(),
+                    DataTable.csv(start + "a").toList(mobula, Place.class).stream()
+                            .map(place -> place.id() + "," + place.town() + "\n")
+                            .collect(Collectors.joining()));
+            assertEquals(List.of(), RemoteStorage.of(start).list(start + "a/_"), "drafts and the marker are deleted");
+        } finally {
+            System.setProperties(before);
+        }
+    }
+
+    private static String rows() {
+        return IntStream.range(0, ROWS).mapToObj(i -> i + ",Köln " + i + "\n").collect(Collectors.joining());
     }
 
     private static URI endpoint() {

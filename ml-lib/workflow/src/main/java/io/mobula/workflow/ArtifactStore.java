@@ -1,7 +1,6 @@
 package io.mobula.workflow;
 
 import io.mobula.api.CanIgnoreReturnValue;
-import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.json.JsonRules;
 import io.mobula.run.host.ArtifactTracker;
@@ -11,7 +10,7 @@ import io.mobula.run.log.Values;
 import io.mobula.workflow.artifact.VerifiedInput;
 import io.mobula.workflow.folder.StoreKeys;
 import io.mobula.workflow.folder.StoreUsers;
-import io.mobula.workflow.spi.StoreProvider;
+import io.mobula.workflow.spi.RemoteStorage;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,8 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.ServiceLoader;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -70,15 +67,7 @@ public abstract class ArtifactStore {
      * {@code &endpoint=URL} and {@code &credentials=CLASS}. S3 needs {@code mobula-s3}.
      */
     public static ArtifactStore at(String address) {
-        if (!address.contains("://")) return folder(Path.of(address));
-        ClassLoader program = Thread.currentThread().getContextClassLoader();
-        return Stream.of(program, ArtifactStore.class.getClassLoader())
-                .flatMap(loader -> ServiceLoader.load(StoreProvider.class, loader).stream())
-                .flatMap(provider -> provider.get().open(address).stream())
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("No module opens stores at "
-                        + PrintableText.of(address.substring(0, address.indexOf("://")))
-                        + "://. For S3, start with `mobula --with s3`, or add io.mobula:mobula-s3 to the program"));
+        return RemoteStorage.isUrl(address) ? RemoteStorage.of(address).store(address) : folder(Path.of(address));
     }
 
     /** The text from which {@link #at} makes this store again. It holds no credentials. */

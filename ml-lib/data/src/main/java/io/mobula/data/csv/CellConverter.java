@@ -26,7 +26,6 @@ final class CellConverter {
     private static final Map<String, Integer> BITS =
             Map.of("TINYINT", 8, "SMALLINT", 16, "INTEGER", 32, "BIGINT", 64, "HUGEINT", 128);
     private static final int NANOS_PER_MICRO = 1_000;
-    private static final int MAX_LONG_DIGITS = 18;
 
     private final boolean isText;
     private final @Nullable List<String> nulls;
@@ -53,7 +52,7 @@ final class CellConverter {
 
     /** Whether the text means a missing value among numbers, dates or booleans, unless the option nulls is set. */
     static boolean isNullWord(String text) {
-        return text.length() <= 4 && NULL_WORDS.contains(text);
+        return text.length() <= 4 && NumberSpelling.digits(text, 0) == 0 && NULL_WORDS.contains(text);
     }
 
     static boolean isBoolean(String text) {
@@ -98,10 +97,9 @@ final class CellConverter {
     }
 
     private @Nullable String whole(String text, int bits, boolean unsigned) {
+        if (bits == Long.SIZE - 1 && NumberSpelling.isPlainLong(text)) return text;
         String plain = NumberSpelling.plain(text, decimal);
         if (plain == null) return null;
-        boolean isShort = plain.length() <= MAX_LONG_DIGITS && NumberSpelling.digits(plain, 1) == plain.length();
-        if (isShort && bits == Long.SIZE - 1 && plain.charAt(0) != '.') return plain;
         BigDecimal number = new BigDecimal(plain).stripTrailingZeros();
         boolean fits = number.scale() <= 0 && number.toBigInteger().bitLength() <= bits;
         return fits && !(unsigned && number.signum() < 0) ? number.toPlainString() : null;
@@ -136,6 +134,7 @@ final class CellConverter {
     private @Nullable String moment(String text, String type) {
         Moment moment = dates.parse(text);
         if (moment == null || (moment.offset() != null) != type.equals(INSTANT)) return null;
+        if (type.equals(moment.time() == null ? "DATE" : "TIMESTAMP") && dates.isAsInSql(text)) return text;
         LocalTime time = moment.time() == null ? LocalTime.MIDNIGHT : moment.time();
         if (type.equals("DATE"))
             return time.equals(LocalTime.MIDNIGHT) ? moment.date().toString() : null;

@@ -117,6 +117,14 @@ final class ColumnEvidence implements Serializable {
     }
 
     private boolean addNumber(String text, long line, @Nullable Character mark) {
+        if (NumberSpelling.isPlainLong(text)) {
+            long whole = Long.parseLong(text);
+            note(Trait.NUMBER, line, text);
+            sumWithPoint += whole;
+            sumWithComma += whole;
+            digits.add(text);
+            return true;
+        }
         boolean hasMark = text.indexOf('.') >= 0 || text.indexOf(',') >= 0;
         String point = mark == null || mark == '.' || !hasMark ? NumberSpelling.plain(text, '.') : null;
         String comma = !hasMark ? point : mark == null || mark == ',' ? NumberSpelling.plain(text, ',') : null;

@@ -4,7 +4,9 @@ import io.mobula.data.file.FileGroups;
 import io.mobula.data.file.InputFile;
 import io.mobula.data.plan.Job;
 import io.mobula.data.plan.Source;
+import io.mobula.data.text.KnownSurveys;
 import io.mobula.data.text.Surveyor;
+import java.util.List;
 
 /** The CSV files of a pattern. */
 public record CsvSource(String pattern, CsvOptions options) implements Source {
@@ -14,13 +16,15 @@ public record CsvSource(String pattern, CsvOptions options) implements Source {
 
     @Override
     public Scan open(Job job) {
-        var survey = new CsvSurvey(pattern, options, new Surveyor(job));
+        return KnownSurveys.open(this, pattern, job, files -> survey(files, job));
+    }
+
+    private KnownSurveys.Found survey(List<InputFile> files, Job job) {
+        var survey = new CsvSurvey(files, options, new Surveyor(job));
         survey.notes().log("Csv.inspect returns all, and the number of bad rows: " + survey.badRows() + ".");
-        return new Scan(
+        return new KnownSurveys.Found(
                 survey.schema(),
-                () -> FileGroups.bySize(
-                                survey.pieces(), CsvPiece::bytes, job.limits().shardBytes())
-                        .stream()
+                FileGroups.bySize(survey.pieces(), CsvPiece::bytes, job.limits().shardBytes()).stream()
                         .map(pieces -> new CsvShard(pieces, survey.schema()))
                         .toList());
     }

@@ -27,9 +27,9 @@ public final class CsvSurvey {
     private long rows;
     private long badRows;
 
-    public CsvSurvey(String pattern, CsvOptions options, Surveyor surveyor) {
+    public CsvSurvey(List<InputFile> inputs, CsvOptions options, Surveyor surveyor) {
         this.options = options;
-        files = survey(InputFile.list(pattern), surveyor);
+        files = survey(inputs, surveyor);
         List<List<Integer>> places = ColumnNames.match(files, notes);
         schema = schema(places);
         for (int i = 0; i < files.size(); i++) addPieces(files.get(i), places.get(i));

@@ -26,6 +26,8 @@ final class DateScanner {
     private static final int MIN_CHARS = 8;
     private static final int NANO_DIGITS = 9;
     private static final Month[] MONTHS = Month.values();
+    private static final String SQL_SHAPE = "0000-00-00 00:00:00";
+    private static final int DATE_CHARS = 10;
 
     private final String text;
     private int at;
@@ -36,6 +38,7 @@ final class DateScanner {
 
     static @Nullable Moment parse(String text, Order order) {
         if (text.length() < MIN_CHARS) return null;
+        if (hasSqlShape(text)) return parseSql(text);
         var scanner = new DateScanner(text);
         LocalDate date = scanner.date(order);
         if (date == null) return null;
@@ -47,6 +50,31 @@ final class DateScanner {
         } catch (DateTimeException outOfRange) {
             return null;
         }
+    }
+
+    /** Whether the text is like 2024-01-31 or 2024-01-31 12:00:00. Most large files have these, so they have a shortcut. */
+    static boolean hasSqlShape(String text) {
+        if (text.length() != DATE_CHARS && text.length() != SQL_SHAPE.length()) return false;
+        for (int i = 0; i < text.length(); i++) {
+            char sign = text.charAt(i);
+            if (SQL_SHAPE.charAt(i) != (sign >= '0' && sign <= '9' ? '0' : sign)) return false;
+        }
+        return true;
+    }
+
+    private static @Nullable Moment parseSql(String text) {
+        LocalDate date = date(100 * pair(text, 0) + pair(text, 2), pair(text, 5), pair(text, 8));
+        if (date == null) return null;
+        if (text.length() == DATE_CHARS) return new Moment(date, null, null);
+        try {
+            return new Moment(date, LocalTime.of(pair(text, 11), pair(text, 14), pair(text, 17)), null);
+        } catch (DateTimeException outOfRange) {
+            return null;
+        }
+    }
+
+    private static int pair(String digits, int from) {
+        return 10 * (digits.charAt(from) - '0') + digits.charAt(from + 1) - '0';
     }
 
     private @Nullable LocalDate date(Order order) {

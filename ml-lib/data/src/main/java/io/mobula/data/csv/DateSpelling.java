@@ -54,6 +54,11 @@ final class DateSpelling {
         return pattern;
     }
 
+    /** Whether SQL reads this date as {@link #parse} does. */
+    boolean isAsInSql(String text) {
+        return pattern == null && DateScanner.hasSqlShape(text);
+    }
+
     /** Null if the text is no date. */
     @Nullable
     Moment parse(String text) {

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 final class NumberSpelling {
     private static final int GROUP_DIGITS = 3;
     private static final int MAX_EXPONENT_DIGITS = 3;
+    private static final int MAX_LONG_DIGITS = 18;
     private static final int MAX_CHARS = 400;
     private static final String OTHER_GROUP_SIGNS = " \u00a0\u202f'\u2019";
     private static final char MINUS = '\u2212';
@@ -41,6 +42,16 @@ final class NumberSpelling {
         String plain = grouped ? text.replace(Character.toString(group), "") : text;
         if (decimalMark == ',') plain = plain.replace(',', '.');
         return sign == '+' ? plain.substring(1) : sign == MINUS ? "-" + plain.substring(1) : plain;
+    }
+
+    /** Whether the text is a {@code long} as Java writes it. Most numbers are, so they have a shortcut. */
+    static boolean isPlainLong(String text) {
+        int start = text.startsWith("-") ? 1 : 0;
+        int count = text.length() - start;
+        return count > 0
+                && count <= MAX_LONG_DIGITS
+                && digits(text, start) == text.length()
+                && (count == 1 || text.charAt(start) != '0');
     }
 
     /** Whether the text is one of the words for doubles that have no digits. */

@@ -34,6 +34,11 @@ public interface InputFile extends Serializable {
     /** A text that changes with the content, such as the time of the last change. */
     String version();
 
+    /** Whether any change from now on gives another {@link #version}. */
+    default boolean isSettled() {
+        return true;
+    }
+
     /** Reads the file from this byte on, without a copy. */
     InputStream open(long offset) throws IOException;
 

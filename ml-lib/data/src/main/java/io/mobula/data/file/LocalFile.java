@@ -11,9 +11,17 @@ import java.nio.file.attribute.BasicFileAttributes;
 
 /** A file that has the same path on the driver and on all nodes. */
 record LocalFile(String name, long bytes, String version) implements InputFile {
+    /** Some file systems give the same time to all changes within this span. */
+    private static final long CLOCK_STEP_MILLIS = 2_000;
+
     static LocalFile of(Path file, BasicFileAttributes attributes) {
         return new LocalFile(
                 file.toString(), attributes.size(), attributes.size() + " bytes of " + attributes.lastModifiedTime());
+    }
+
+    @Override
+    public boolean isSettled() {
+        return System.currentTimeMillis() - Path.of(name).toFile().lastModified() > CLOCK_STEP_MILLIS;
     }
 
     @Override

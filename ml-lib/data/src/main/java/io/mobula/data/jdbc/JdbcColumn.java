@@ -3,6 +3,7 @@ package io.mobula.data.jdbc;
 import io.mobula.data.Column;
 import io.mobula.data.text.Digits;
 import java.math.BigDecimal;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLDataException;
@@ -27,7 +28,7 @@ final class JdbcColumn {
     /** The scale of decimals for which the database states none, such as sums. */
     private static final int OPEN_SCALE = 10;
 
-    private static final int MICRO_DIGITS = 6;
+    static final int MICRO_DIGITS = 6;
     private static final int NANOS_PER_MICRO = 1_000;
 
     private JdbcColumn() {}
@@ -55,7 +56,8 @@ final class JdbcColumn {
             case Types.INTEGER -> unsigned ? "BIGINT" : "INTEGER";
             case Types.BIGINT -> unsigned ? "UBIGINT" : "BIGINT";
             case Types.REAL -> "FLOAT";
-            case Types.FLOAT, Types.DOUBLE -> "DOUBLE";
+            case Types.FLOAT, Types.DOUBLE ->
+                "java.lang.Float".equals(result.getColumnClassName(index)) ? "FLOAT" : "DOUBLE";
             case Types.NUMERIC, Types.DECIMAL -> decimal(result.getPrecision(index), result.getScale(index));
             case Types.DATE -> "DATE";
             case Types.TIME -> "TIME";
@@ -63,6 +65,16 @@ final class JdbcColumn {
             case Types.TIMESTAMP_WITH_TIMEZONE -> INSTANT;
             case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB -> "BLOB";
             default -> "VARCHAR";
+        };
+    }
+
+    /** How many digits of a second's fraction a column of times keeps. DuckDB's driver does not say it. */
+    static int digitsOfSecond(Connection connection, ResultSetMetaData result, int index) throws SQLException {
+        if (!connection.getMetaData().getDatabaseProductName().equals("DuckDB")) return result.getScale(index);
+        return switch (result.getColumnTypeName(index)) {
+            case "TIMESTAMP_S" -> 0;
+            case "TIMESTAMP_MS" -> 3;
+            default -> MICRO_DIGITS;
         };
     }
 

@@ -3,6 +3,8 @@ package io.mobula.data.jdbc;
 import io.mobula.data.Column;
 import io.mobula.data.Jdbc;
 import io.mobula.data.Schema;
+import io.mobula.data.jdbc.StagingSink.Attempt;
+import io.mobula.data.jdbc.StagingSink.Target;
 import io.mobula.data.plan.Job;
 import io.mobula.data.plan.Sink;
 import io.mobula.data.plan.Stage;
@@ -11,10 +13,13 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -23,6 +28,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class JdbcOutput {
     static final String ATTEMPT = "mobula_attempt";
+
+    private static final Logger LOG = LoggerFactory.getLogger(JdbcOutput.class);
 
     /** Oracle accepts no longer lists. */
     private static final int MAX_LISTED_ATTEMPTS = 1_000;
@@ -36,17 +43,32 @@ public final class JdbcOutput {
         this.job = job;
         this.database = database;
         this.table = table;
-        this.staging = table.substring(0, table.lastIndexOf('.') + 1) + "mobula_staging_"
-                + UUID.randomUUID().toString().substring(24);
+        this.staging = beside("mobula_staging_" + UUID.randomUUID().toString().substring(24));
+    }
+
+    /** A name in the schema of the table. */
+    private String beside(String name) {
+        return table.substring(0, table.lastIndexOf('.') + 1) + name;
     }
 
     /** Returns the number of rows. */
     public long write(Stage stage, Jdbc.Mode mode) {
-        List<Column> targets = run(connection -> createStaging(connection, stage.schema()));
+        Optional<AppendRecord> record =
+                mode == Jdbc.Mode.APPEND ? AppendRecord.next(database, table) : Optional.empty();
+        List<Target> targets = run(connection -> createStaging(connection, stage.schema()));
         try {
-            List<Sink.Output<String>> attempts =
+            List<Sink.Output<Attempt>> attempts =
                     job.run("write " + table, stage, new StagingSink(database, staging, targets));
-            return run(connection -> commit(connection, targets, attempts, mode));
+            long rows = attempts.stream().mapToLong(Sink.Output::rows).sum();
+            long hash = attempts.stream().mapToLong(each -> each.value().hash()).sum();
+            String contents = rows + " rows with the hash " + Long.toHexString(hash);
+            return run(connection -> {
+                String records = Identifiers.table(connection, beside(AppendRecord.TABLE));
+                if (record.isEmpty() || record.get().add(connection, records, contents))
+                    commit(connection, targets, attempts, mode);
+                else LOG.info("An earlier attempt of this step has appended these {} rows to {}", rows, table);
+                return rows;
+            });
         } finally {
             dropStaging();
         }
@@ -61,13 +83,18 @@ public final class JdbcOutput {
     }
 
     /** Returns the database's column for each of these. */
-    private List<Column> createStaging(Connection connection, Schema schema) throws SQLException {
+    private List<Target> createStaging(Connection connection, Schema schema) throws SQLException {
         String none = " FROM " + Identifiers.table(connection, table) + " WHERE 1 = 0";
         try (Statement statement = connection.createStatement()) {
-            List<Column> targets;
+            List<Target> targets;
             try (ResultSet empty = statement.executeQuery("SELECT *" + none)) {
                 var existing = new Schema(JdbcColumn.all(empty.getMetaData()));
-                targets = schema.names().stream().map(existing::column).toList();
+                targets = new ArrayList<>();
+                for (String name : schema.names()) {
+                    Column column = existing.column(name);
+                    int index = existing.columns().indexOf(column) + 1;
+                    targets.add(new Target(column, JdbcColumn.digitsOfSecond(connection, empty.getMetaData(), index)));
+                }
             }
             statement.execute("CREATE TABLE " + Identifiers.table(connection, staging) + " AS SELECT "
                     + names(connection, targets) + ", CAST(NULL AS CHAR(36)) AS " + ATTEMPT + none);
@@ -76,7 +103,8 @@ public final class JdbcOutput {
         }
     }
 
-    private long commit(Connection connection, List<Column> targets, List<Sink.Output<String>> attempts, Jdbc.Mode mode)
+    private void commit(
+            Connection connection, List<Target> targets, List<Sink.Output<Attempt>> attempts, Jdbc.Mode mode)
             throws SQLException {
         String target = Identifiers.table(connection, table);
         String names = names(connection, targets);
@@ -86,16 +114,19 @@ public final class JdbcOutput {
             for (var some : attempts.stream()
                     .gather(Gatherers.windowFixed(MAX_LISTED_ATTEMPTS))
                     .toList()) {
-                String ids = some.stream().map(Sink.Output::value).collect(Collectors.joining("', '", "('", "')"));
+                String ids =
+                        some.stream().map(each -> each.value().id()).collect(Collectors.joining("', '", "('", "')"));
                 statement.executeUpdate("INSERT INTO " + target + " (" + names + ") SELECT " + names + staged + ids);
             }
         }
         connection.commit();
-        return attempts.stream().mapToLong(Sink.Output::rows).sum();
     }
 
-    static String names(Connection connection, List<Column> columns) throws SQLException {
-        return Identifiers.join(connection, columns.stream().map(Column::name).toList(), ", ");
+    static String names(Connection connection, List<Target> targets) throws SQLException {
+        return Identifiers.join(
+                connection,
+                targets.stream().map(target -> target.column().name()).toList(),
+                ", ");
     }
 
     private void dropStaging() {
@@ -108,7 +139,7 @@ public final class JdbcOutput {
                 return true;
             });
         } catch (RuntimeException e) {
-            LoggerFactory.getLogger(JdbcOutput.class).warn("Drop the table {} yourself. {}", staging, e.getMessage());
+            LOG.warn("Drop the table {} yourself. {}", staging, e.getMessage());
         }
     }
 }

@@ -8,7 +8,9 @@ import io.mobula.data.sql.Relation;
 import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
 import java.io.IOException;
+import java.io.Serializable;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -19,21 +21,28 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 
 /**
- * Inserts the rows of one attempt into the staging table, and returns the attempt's id.
+ * Inserts the rows of one attempt into the staging table.
  *
  * @param targets the database's column for each column of the rows
  */
-record StagingSink(Database database, String staging, List<Column> targets) implements Sink<String> {
+record StagingSink(Database database, String staging, List<Target> targets) implements Sink<StagingSink.Attempt> {
     private static final int BATCH_ROWS = 1_000;
 
+    /** @param digitsOfSecond counts only for times */
+    record Target(Column column, int digitsOfSecond) implements Serializable {}
+
+    /** @param hash the sum of the rows' hashes, which depends neither on their order nor on the shards */
+    record Attempt(String id, long hash) implements Serializable {}
+
     @Override
-    public Output<String> write(ShardRun run, Relation rows) throws IOException {
+    public Output<Attempt> write(ShardRun run, Relation rows) throws IOException {
         Session session = run.session();
         String converted = session.newName();
         var values = new StringJoiner(", ");
@@ -41,6 +50,9 @@ record StagingSink(Database database, String staging, List<Column> targets) impl
             values.add(convert(rows.schema().columns().get(i), targets.get(i)) + " AS c" + i);
         // DuckDB reports no cause for an error in a streamed result, so all is computed first.
         session.execute("CREATE TEMP TABLE " + converted + " AS SELECT " + values + rows.from());
+        Object sum = session.rows("SELECT CAST(coalesce(sum(hash(t)), 0) AS VARCHAR) FROM " + converted + " t")
+                .getFirst()
+                .getFirst();
         String attempt = UUID.randomUUID().toString();
         long count = database.with(Mobula.current(), "insert rows", connection -> {
             try (Statement reading = session.handOver();
@@ -48,20 +60,26 @@ record StagingSink(Database database, String staging, List<Column> targets) impl
                 return insert(connection, result, attempt);
             }
         });
-        return new Output<>(attempt, count);
+        return new Output<>(new Attempt(attempt, new BigInteger(String.valueOf(sum)).longValue()), count);
     }
 
     /** Databases round silently, so a value must come back unchanged from the type of its column. */
-    private static String convert(Column source, Column target) {
+    private static String convert(Column source, Target target) {
+        String type = target.column().type();
         String value = Sql.name(source.name());
-        String cast = "CAST(" + value + " AS " + target.type() + ")";
-        if (!source.type().equals(target.type()) && !target.type().equals("VARCHAR")) {
-            String refusal = Sql.text("The database's column " + target + " cannot hold exactly the value ");
-            cast = "CASE WHEN TRY_CAST(TRY_" + cast + " AS " + source.type() + ") IS DISTINCT FROM " + value
-                    + " THEN error(" + refusal + " || CAST(" + value
+        String cast = "CAST(" + value + " AS " + type + ")";
+        var losses = new ArrayList<String>();
+        if (!source.type().equals(type) && !type.equals("VARCHAR"))
+            losses.add("TRY_CAST(TRY_" + cast + " AS " + source.type() + ") IS DISTINCT FROM " + value);
+        int lostDigits = JdbcColumn.MICRO_DIGITS - target.digitsOfSecond();
+        if (type.startsWith("TIME") && lostDigits > 0)
+            losses.add("microsecond(TRY_" + cast + ") % 1" + "0".repeat(lostDigits) + " <> 0");
+        if (!losses.isEmpty()) {
+            String refusal = Sql.text("The database's column " + target.column() + " cannot hold exactly the value ");
+            cast = "CASE WHEN " + String.join(" OR ", losses) + " THEN error(" + refusal + " || CAST(" + value
                     + " AS VARCHAR) || '. Cast or round it first.') ELSE " + cast + " END";
         }
-        return target.type().equals("BLOB") ? cast : "CAST(" + cast + " AS VARCHAR)";
+        return type.equals("BLOB") ? cast : "CAST(" + cast + " AS VARCHAR)";
     }
 
     private long insert(Connection connection, ResultSet rows, String attempt) throws SQLException {
@@ -76,7 +94,7 @@ record StagingSink(Database database, String staging, List<Column> targets) impl
                 if (Thread.currentThread().isInterrupted())
                     throw new CancellationException("The write was interrupted");
                 for (int i = 1; i <= targets.size(); i++) {
-                    String type = targets.get(i - 1).type();
+                    String type = targets.get(i - 1).column().type();
                     if (type.equals("BLOB")) statement.setBytes(i, rows.getBytes(i));
                     else if (untyped) statement.setObject(i, rows.getString(i), Types.OTHER);
                     else statement.setObject(i, rows.getString(i) == null ? null : value(rows.getString(i), type));

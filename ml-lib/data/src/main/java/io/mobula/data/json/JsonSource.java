@@ -7,6 +7,7 @@ import io.mobula.data.file.InputFile;
 import io.mobula.data.plan.Job;
 import io.mobula.data.plan.Source;
 import io.mobula.data.sql.Sql;
+import io.mobula.data.text.KnownSurveys;
 import io.mobula.data.text.Spans;
 import io.mobula.data.text.Surveyor;
 import io.mobula.data.text.TextFiles;
@@ -23,8 +24,12 @@ public record JsonSource(String pattern, List<String> textColumns) implements So
 
     @Override
     public Scan open(Job job) {
+        return KnownSurveys.open(this, pattern, job, files -> survey(files, job));
+    }
+
+    private KnownSurveys.Found survey(List<InputFile> files, Job job) {
         long bytes = job.limits().shardBytes();
-        List<JsonSurvey> work = InputFile.list(pattern).stream()
+        List<JsonSurvey> work = files.stream()
                 .flatMap(file -> TextFiles.ranges(file, bytes).stream())
                 .map(range -> new JsonSurvey(range, textColumns, bytes))
                 .toList();
@@ -42,9 +47,9 @@ public record JsonSource(String pattern, List<String> textColumns) implements So
             lines += result.lines();
         }
         Schema schema = schema(job, shape);
-        return new Scan(
+        return new KnownSurveys.Found(
                 schema,
-                () -> FileGroups.bySize(pieces, piece -> piece.span().bytes(), bytes).stream()
+                FileGroups.bySize(pieces, piece -> piece.span().bytes(), bytes).stream()
                         .map(group -> new JsonShard(group, shape, schema))
                         .toList());
     }

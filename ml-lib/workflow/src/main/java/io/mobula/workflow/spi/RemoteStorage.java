@@ -1,5 +1,6 @@
 package io.mobula.workflow.spi;
 
+import io.mobula.workflow.ArtifactStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
@@ -46,6 +47,9 @@ public interface RemoteStorage extends Serializable {
 
     /** The start of its URLs, such as {@code s3}. */
     String scheme();
+
+    /** Implements {@link ArtifactStore#at} for an address of this kind. */
+    ArtifactStore store(String address);
 
     /** All files whose URL begins with this text, at any depth. */
     List<Entry> list(String prefix) throws IOException;
