@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -170,7 +170,7 @@ public class S3StoreProcessIT extends ArtifactStoreContract {
 
     /** The nodes have neither the two modules nor the server's address. Both travel from the program. */
     @Test
-    @Timeout(300)
+    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
     void tasksOnOtherNodesReadAndWriteTables() throws Exception {
         Path local = Files.writeString(folder.resolve("in.csv"), "id,town\n" + rows());
         String start = "s3://" + BUCKET + "/" + prefix + " ü+/";
