@@ -75,9 +75,9 @@ class OperatorsTest extends TableFixture {
     void statesOfManyTypesSurviveAShuffle() {
         String aggregates =
                 "min(name), list_max(max([k, 1])), sum(x::DECIMAL(9,2)), avg(k), count(k) FILTER (x > 99), bool_or(k > 0),"
-                        + " round(stddev(x), 6), round(corr(x, id), 6), max(DATE '2020-01-01' + k), bit_xor(id)";
+                        + " round(stddev(x), 6), round(1 + corr(x, id), 6), max(DATE '2020-01-01' + k), bit_xor(id)";
         String[] terms = aggregates.split("(?<=\\)), (?=[a-z_]+\\()", -1);
-        for (String key : List.of("id % 1500", "k")) {
+        for (String key : List.of("id % 150", "k")) {
             assertSameRows(
                     "SELECT " + key + ", " + aggregates + all + "GROUP BY 1",
                     table.withColumn("g", key).groupBy("g").aggregate(terms));

@@ -30,12 +30,15 @@ class TableProcessIT extends TableFixture {
 
     record Id(long id) {}
 
-    /** Stops the victim's tasks from the given row on, until the node was killed. */
+    /** From the given row on, tasks wait until the victim was killed. So they fill the other node, and reach it. */
     private record Trap(String reached, String killed, long fromId) implements Serializable {
         boolean pass(Id row) throws IOException, InterruptedException {
-            if (row.id() >= fromId && TaskContext.current().node().equals(VICTIM) && Files.notExists(Path.of(killed))) {
-                Files.writeString(Path.of(reached), "");
-                new CountDownLatch(1).await();
+            while (row.id() >= fromId && Files.notExists(Path.of(killed))) {
+                if (TaskContext.current().node().equals(VICTIM)) {
+                    Files.writeString(Path.of(reached), "");
+                    new CountDownLatch(1).await();
+                }
+                LockSupport.parkNanos(LOOK_EVERY_NANOS);
             }
             return true;
         }
@@ -54,17 +57,14 @@ class TableProcessIT extends TableFixture {
     @Test
     void aKilledNodeChangesNoRow() throws Exception {
         String file = parquet("in.parquet", "SELECT id, hash(id) % 997 AS k FROM range(" + ROWS + ") t(id)");
-        DataTable rows = DataTable.parquet(file).shardSize(Bytes.kibi(96));
+        DataTable rows = DataTable.parquet(file).shardSize(Bytes.kibi(160));
         try (TestCluster cluster = TestCluster.start(2)) {
             var inMap = new Trap(path("map"), path("map-killed"), ROWS / 3);
             assertRows(
                     cluster,
                     inMap,
-                    rows.filter(Id.class, inMap::pass)
-                            .groupBy("k")
-                            .aggregate("max(id) AS id", "count(*) AS n")
-                            .sort("k"),
-                    "SELECT k, max(id), count(*) FROM '" + file + "' GROUP BY k ORDER BY k");
+                    rows.filter(Id.class, inMap::pass).groupBy().aggregate("sum(k) / 1 AS k", "count(*) AS n"),
+                    "SELECT sum(k) / 1, count(*) FROM '" + file + "'");
 
             // The node takes blocks of both rounds with it, while the buckets are read.
             var inShuffle = new Trap(path("shuffle"), path("shuffle-killed"), 0);

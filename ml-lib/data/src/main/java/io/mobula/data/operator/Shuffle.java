@@ -42,6 +42,13 @@ final class Shuffle {
         return divide(job, rows, bucket, 0, buckets, () -> rows.blocks().forEach(Block::free));
     }
 
+    /** The same number in each round makes the fewest blocks: 16 and 8 for 128 buckets, and not 32 and 4. */
+    private static int fanOut(int buckets) {
+        int bits = Integer.SIZE - Integer.numberOfLeadingZeros(buckets - 1);
+        int rounds = Math.ceilDiv(bits, Integer.numberOfTrailingZeros(MAX_FAN_OUT));
+        return 1 << Math.ceilDiv(bits, rounds);
+    }
+
     private static List<Blocks> divide(Job job, Blocks rows, String bucket, int from, int to, Runnable afterCopy) {
         if (to - from == 1) return List.of(rows);
         if (to - from <= MAX_FILTERED_BUCKETS || rows.blocks().isEmpty()) {
@@ -49,7 +56,7 @@ final class Shuffle {
                     .mapToObj(i -> rows.where(bucket + " = " + i))
                     .toList();
         }
-        int width = Math.ceilDiv(to - from, MAX_FAN_OUT);
+        int width = Math.ceilDiv(to - from, fanOut(to - from));
         List<Blocks> parts = Blocks.storeInParts(
                 job,
                 "shuffle",
