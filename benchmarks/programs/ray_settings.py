@@ -5,6 +5,7 @@ import tempfile
 
 os.environ["RAY_USAGE_STATS_ENABLED"] = "0"
 os.environ["RAY_SERVE_PROXY_READY_CHECK_TIMEOUT_S"] = "60"  # its 5 s are too short for a slow machine
+os.environ["RAY_DATA_PARQUET_FOOTER_NUM_ACTORS"] = "1"  # otherwise each read starts eight processes
 os.environ["RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER"] = "0"  # keeps Ray on the loopback address, also on Linux
 
 # The programs on a running cluster share its home folder, where Ray keeps its token.

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,20 +27,29 @@ public final class Bench {
 
     /** Options of the command line. */
     record Options(
-            Selection selection, List<Section> sections, Timing timing, Optional<Path> json, Optional<Path> markdown) {
+            Selection selection,
+            List<Section> sections,
+            Timing timing,
+            Optional<Path> json,
+            Optional<Path> markdown,
+            Optional<Path> python,
+            Duration limit) {
         static Options parse(String[] arguments) {
             var given = new Arguments();
             new CommandLine(given).setOverwrittenOptionsAllowed(true).parseArgs(arguments);
             var peers = new LinkedHashSet<Peer>();
             for (String names : given.peers)
                 for (String name : names.split(",", -1)) peers.add(Peer.parse(name.strip()));
+            if (given.limitSeconds < 1) throw new IllegalArgumentException("--limit must be at least 1 second");
             var selection = new Selection(given.patterns);
             return new Options(
                     selection,
                     Section.select(selection, List.copyOf(peers)),
                     given.quick ? Timing.QUICK : Timing.FULL,
                     given.json,
-                    given.markdown);
+                    given.markdown,
+                    given.python,
+                    Duration.ofSeconds(given.limitSeconds));
         }
     }
 
@@ -59,6 +69,12 @@ public final class Bench {
 
         @Option(names = "--markdown", paramLabel = "FILE")
         private Optional<Path> markdown = Optional.empty();
+
+        @Option(names = "--python", paramLabel = "FILE")
+        private Optional<Path> python = Optional.empty();
+
+        @Option(names = "--limit", paramLabel = "SECONDS")
+        private int limitSeconds = 120;
     }
 
     private Bench(Options options, Folders folders, ShutdownGuard guard) {
@@ -118,6 +134,8 @@ public final class Bench {
 
     private List<Measurement> install(Section section) throws IOException, InterruptedException {
         if (section.kind() == Section.Kind.PROGRAMS) return installPrograms(section);
+        if (section.kind() == Section.Kind.TABLES)
+            return new TableRuns(section.benchmarks(), options, folders, guard).install(section.peers());
         var rates = new WarmRates(section.benchmarks(), options, folders, guard);
         List<Measurement> columns = new ArrayList<>(List.of(rates::measureMobula));
         for (Peer peer : section.peers()) columns.add(rates.install(peer));
@@ -131,8 +149,7 @@ public final class Bench {
                     peer.isJava()
                             ? JavaPeer.install(peer, folders, System.err::println)
                                     .wholePrograms()
-                            : ProgramSystem.ray(PythonPeer.install(
-                                    peer, folders.cache(), folders.programs(), System.err::println)));
+                            : ProgramSystem.ray(PythonPeer.find(peer, options.python(), folders)));
         }
         systems.add(ProgramSystem.plainJava(folders));
         return systems.stream()

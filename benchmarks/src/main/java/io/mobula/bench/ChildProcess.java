@@ -29,7 +29,7 @@ final class ChildProcess implements AutoCloseable {
     private static final Duration RUN_LIMIT = Duration.ofMinutes(5);
 
     private static final Pattern SETTINGS_OF_SYSTEMS =
-            Pattern.compile("(MOBULA_|HZ_|IGNITE_|RAY_|TEMPORAL_|DBOS|PG|OTEL_).*|(?i).*_proxy");
+            Pattern.compile("(MOBULA_|HZ_|IGNITE_|RAY_|DAFT_|TEMPORAL_|DBOS|PG|OTEL_).*|(?i).*_proxy");
 
     private final Process process;
 
@@ -133,6 +133,11 @@ final class ChildProcess implements AutoCloseable {
 
     ProcessHandle process() {
         return process.toHandle();
+    }
+
+    /** Writes a line to the process's standard input. */
+    void send(String line) throws IOException {
+        process.outputWriter().append(line).append('\n').flush();
     }
 
     /** Reads the next line of the process's output; empty at the end of the output. */

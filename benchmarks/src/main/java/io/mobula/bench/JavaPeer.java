@@ -74,7 +74,7 @@ record JavaPeer(String name, Peer peer, ProgramJar jar, List<String> flags, Stri
                 String name = "DBOS for Java " + DBOS.version() + " (PostgreSQL " + server.version() + ")";
                 yield durable(name, peer, "DbosSteps", DBOS.install(folders, progress), server::start, folders);
             }
-            case RAY, DBOS, TEMPORAL, PREFECT, LUIGI ->
+            case RAY, DBOS, TEMPORAL, PREFECT, LUIGI, DAFT, DUCKDB ->
                 throw new IllegalArgumentException(peer.word() + " is not written in Java");
         };
     }

@@ -25,7 +25,9 @@ enum Peer {
     DBOS,
     TEMPORAL,
     PREFECT,
-    LUIGI;
+    LUIGI,
+    DAFT,
+    DUCKDB;
 
     static Peer parse(String name) {
         for (Peer peer : values()) if (peer.word().equals(name)) return peer;
@@ -41,14 +43,18 @@ enum Peer {
     boolean isJava() {
         return switch (this) {
             case HAZELCAST, IGNITE, TEMPORAL_JAVA, DBOS_JAVA -> true;
-            case RAY, DBOS, TEMPORAL, PREFECT, LUIGI -> false;
+            case RAY, DBOS, TEMPORAL, PREFECT, LUIGI, DAFT, DUCKDB -> false;
         };
+    }
+
+    boolean hasTables() {
+        return this == RAY || this == DAFT || this == DUCKDB;
     }
 
     boolean hasDurableSteps() {
         return switch (this) {
             case TEMPORAL_JAVA, DBOS_JAVA, DBOS, TEMPORAL, PREFECT, LUIGI -> true;
-            case HAZELCAST, IGNITE, RAY -> false;
+            case HAZELCAST, IGNITE, RAY, DAFT, DUCKDB -> false;
         };
     }
 
@@ -59,7 +65,7 @@ enum Peer {
                 List.of(ONE_TASK, BACK_TO_BACK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS);
             case RAY -> List.of(ONE_TASK, TASKS, TASKS_IN_TURN, ACTOR_CALLS);
             case TEMPORAL_JAVA, DBOS_JAVA -> List.of(MAP, CHAIN);
-            case DBOS, TEMPORAL, PREFECT, LUIGI -> List.of();
+            case DBOS, TEMPORAL, PREFECT, LUIGI, DAFT, DUCKDB -> List.of();
         };
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -30,6 +31,8 @@ record PythonPeer(String title, String version, Path python, Path script, Path e
                 case TEMPORAL -> new Release("Temporal", "temporalio", "1.35.0", "90 MB");
                 case PREFECT -> new Release("Prefect", "prefect", "3.9.1", "270 MB");
                 case LUIGI -> new Release("Luigi", "luigi", "3.8.1", "40 MB");
+                case DAFT -> new Release("Daft", "daft", "0.7.26", "350 MB");
+                case DUCKDB -> new Release("DuckDB", "duckdb", "2.0.1", "70 MB");
                 case HAZELCAST, IGNITE, TEMPORAL_JAVA, DBOS_JAVA ->
                     throw new IllegalArgumentException(peer.word() + " is not written in Python");
             };
@@ -40,8 +43,18 @@ record PythonPeer(String title, String version, Path python, Path script, Path e
         }
     }
 
+    /** The peer in the environment of the user's interpreter, or else in the cache. */
+    static PythonPeer find(Peer peer, Optional<Path> python, Folders folders) throws IOException, InterruptedException {
+        if (python.isEmpty()) return install(peer, folders.cache(), folders.programs(), System.err::println);
+        return in(
+                peer,
+                python.get().toAbsolutePath(),
+                folders.programs(),
+                Files.createTempFile(folders.work(), peer.word(), ".log"));
+    }
+
     /** Installs the peer's release into the cache unless it is already there. Takes the newest version if that release cannot be installed. */
-    static PythonPeer install(Peer peer, Path cache, Path programs, Consumer<String> progress)
+    private static PythonPeer install(Peer peer, Path cache, Path programs, Consumer<String> progress)
             throws IOException, InterruptedException {
         Release release = Release.of(peer);
         String title = release.name() + " " + release.version();
@@ -59,12 +72,18 @@ record PythonPeer(String title, String version, Path python, Path script, Path e
             }
             Files.createFile(installed);
         }
+        return in(peer, python, programs, folder.resolve("errors.log"));
+    }
+
+    private static PythonPeer in(Peer peer, Path python, Path programs, Path errors)
+            throws IOException, InterruptedException {
+        Release release = Release.of(peer);
         String version = ChildProcess.lastLineOf(List.of(
                 python.toString(),
                 "-c",
                 "from importlib.metadata import version; print(version('" + release.packageName() + "'))"));
         Path script = programs.resolve(peer.word() + "_side.py").toAbsolutePath();
-        return new PythonPeer(release.name(), version, python, script, folder.resolve("errors.log"));
+        return new PythonPeer(release.name(), version, python, script, errors);
     }
 
     private static List<String> pip(Path python, String wanted) {

@@ -63,7 +63,8 @@ record Report(Machine machine, Section.Kind kind, List<Benchmark> benchmarks, Li
         List<String> cells = new ArrayList<>();
         for (Results results : all) {
             List<Double> values = results.of(benchmark);
-            cells.add(values.isEmpty() ? NOT_MEASURED : format.apply(benchmark.unit(), values));
+            cells.add(results.stop(benchmark)
+                    .orElseGet(() -> values.isEmpty() ? NOT_MEASURED : format.apply(benchmark.unit(), values)));
         }
         if (of(Role.PEER).findAny().isEmpty()) return cells;
         List<Optional<Double>> advantages =
@@ -127,6 +128,9 @@ record Report(Machine machine, Section.Kind kind, List<Benchmark> benchmarks, Li
         tree.put("name", benchmark.name());
         tree.put("unit", benchmark.unit().name());
         tree.put("repeats", repeats);
+        Map<String, String> stops = new LinkedHashMap<>();
+        for (Results results : all) results.stop(benchmark).ifPresent(stop -> stops.put(results.system(), stop));
+        if (!stops.isEmpty()) tree.put("stopped", stops);
         return tree;
     }
 

@@ -1,6 +1,7 @@
 package io.mobula.bench;
 
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ final class Results {
     private final PrintStream progress;
     private final Map<String, List<Double>> values = new LinkedHashMap<>();
     private final List<String> failures = new ArrayList<>();
+    private final Map<String, Duration> limits = new LinkedHashMap<>();
     private String shown = "";
 
     enum Role {
@@ -73,6 +75,20 @@ final class Results {
         endLine();
         failures.add(system + ", " + part + ": " + cause.getMessage());
         progress.println("  " + system + "  " + part + " failed: " + cause.getMessage());
+    }
+
+    /** Records and prints that a run was stopped at its time limit. */
+    void stopped(Benchmark benchmark, Duration limit) {
+        endLine();
+        limits.put(benchmark.name(), limit);
+        progress.println("  " + system + "  " + benchmark.name() + ":  "
+                + stop(benchmark).orElseThrow());
+    }
+
+    /** Says at which limit a run of the benchmark was stopped, if one was. */
+    Optional<String> stop(Benchmark benchmark) {
+        return Optional.ofNullable(limits.get(benchmark.name()))
+                .map(limit -> "stopped after " + limit.toSeconds() + " s");
     }
 
     void endLine() {

@@ -11,7 +11,8 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
     enum Kind {
         PROGRAMS("<!-- figures of mobula bench, whole programs -->"),
         RATES("<!-- figures of mobula bench -->"),
-        DURABLE("<!-- figures of mobula bench, durable steps -->");
+        DURABLE("<!-- figures of mobula bench, durable steps -->"),
+        TABLES("<!-- figures of mobula bench, tables -->");
 
         private final String marker;
 
@@ -27,7 +28,7 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
 
     /**
      * The tables that the options ask for. Without peers, these are all benchmarks. Peers select the tables that they stand in, but Ray
-     * selects the whole programs only together with a pattern that names them.
+     * selects the whole programs only together with a pattern that names them. Beside Daft or DuckDB, or with a pattern that names the jobs on tables, Ray runs those instead of its rates.
      *
      * @throws IllegalArgumentException if no benchmark is selected, or a peer has none
      */
@@ -60,7 +61,13 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
                     WholeProgram.BENCHMARKS,
                     peers.stream().filter(runsOne).toList()));
         }
-        if (peers.isEmpty() || peers.contains(Peer.RAY)) {
+        boolean tables = selection.names(TableCase.PREFIX) || peers.contains(Peer.DAFT) || peers.contains(Peer.DUCKDB);
+        if (tables)
+            offered.add(new Section(
+                    Kind.TABLES,
+                    TableCase.BENCHMARKS,
+                    peers.stream().filter(Peer::hasTables).toList()));
+        if (peers.isEmpty() || (peers.contains(Peer.RAY) && !tables)) {
             Stream<Benchmark> rates = Stream.concat(
                     (peers.isEmpty() ? Benchmark.ALL : Benchmark.BESIDE_RAY).stream(),
                     selection.names(EmbeddingService.PREFIX) ? EmbeddingService.ALL.stream() : Stream.empty());

@@ -44,11 +44,12 @@ final class WarmRates {
                 yield durable(java.name(), java::measureSteps);
             }
             case HAZELCAST, IGNITE -> throw new IllegalArgumentException(peer.word() + " runs only whole programs");
+            case DAFT, DUCKDB -> throw new IllegalArgumentException(peer.word() + " runs only jobs on tables");
         };
     }
 
     private PythonPeer python(Peer peer) throws IOException, InterruptedException {
-        return PythonPeer.install(peer, folders.cache(), folders.programs(), System.err::println);
+        return PythonPeer.find(peer, options.python(), folders);
     }
 
     @FunctionalInterface

@@ -29,6 +29,16 @@ class SectionTest {
     }
 
     @Test
+    void besideOtherPeersOfTablesRayRunsOnlyTables() {
+        assertEquals(
+                List.of(new Section(Kind.TABLES, TableCase.BENCHMARKS, List.of(Peer.DAFT, Peer.RAY, Peer.DUCKDB))),
+                sections("--peer", "daft,ray,duckdb"));
+        assertEquals(
+                List.of(new Section(Kind.TABLES, List.of(TableCase.ALL.getLast().benchmark()), List.of(Peer.RAY))),
+                sections("--peer", "ray", "--only", "tables: map as a function, 100"));
+    }
+
+    @Test
     void severalPeersAreMeasuredOnceEachInTheGivenOrder() {
         List<Peer> peers = List.of(Peer.LUIGI, Peer.DBOS, Peer.TEMPORAL, Peer.PREFECT);
         assertEquals(
