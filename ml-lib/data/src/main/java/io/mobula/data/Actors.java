@@ -2,10 +2,18 @@ package io.mobula.data;
 
 import io.mobula.api.ActorFactory;
 import io.mobula.api.resource.Resources;
+import io.mobula.data.batch.BatchFunction;
+import io.mobula.data.batch.JavaStep;
+import io.mobula.data.batch.JavaStep.Effect;
+import io.mobula.data.batch.RowWriter;
+import io.mobula.data.plan.Plan;
+import io.mobula.data.plan.Step;
 import io.mobula.data.pool.ActorSet;
+import io.mobula.data.pool.PoolPlan;
 import io.mobula.data.pool.PoolSize;
 import java.io.Serializable;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * A pool of actors that each hold a model, for {@link DataTable#mapBatches(Class, Class, Actors, Function)}.
@@ -74,13 +82,19 @@ public final class Actors<M> implements Serializable {
         return new Actors<>(new ActorSet(pool.factory(), pool.size(), resources.amounts()), batchSize);
     }
 
-    /** The most rows in one call. The last batch of a shard has fewer, and so has a batch of very large rows. */
+    /** The most rows in one call. The last batch of a shard has fewer, and so has a batch of records above 64 MiB. */
     public Actors<M> batchSize(int rows) {
         return new Actors<>(pool, positive("batchSize", rows));
     }
 
-    ActorSet pool() {
-        return pool;
+    /** An operator that runs the step on this pool. */
+    UnaryOperator<Plan> running(Step step) {
+        return input -> new PoolPlan(input, step, pool);
+    }
+
+    <A> UnaryOperator<Plan> running(Effect effect, Class<A> in, Class<?> out, Function<M, A, ?> function) {
+        return running(
+                new JavaStep<>(effect, in, RowWriter.records(out), batchSize, new BatchFunction.WithModel<>(function)));
     }
 
     int batchSize() {

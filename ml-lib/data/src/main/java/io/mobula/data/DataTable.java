@@ -3,6 +3,7 @@ package io.mobula.data;
 import io.mobula.api.Fn;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Bytes;
+import io.mobula.data.batch.ArrowStep;
 import io.mobula.data.batch.BatchFunction;
 import io.mobula.data.batch.DriverRows;
 import io.mobula.data.batch.JavaStep;
@@ -37,7 +38,6 @@ import io.mobula.data.plan.Plan;
 import io.mobula.data.plan.Source;
 import io.mobula.data.plan.Stage;
 import io.mobula.data.plan.Step;
-import io.mobula.data.pool.PoolPlan;
 import io.mobula.train.feature.EncodedData;
 import io.mobula.train.feature.FeatureEncoder;
 import io.mobula.train.feature.Features;
@@ -212,7 +212,7 @@ public final class DataTable implements Serializable {
     /** Adds columns on a pool of actors. The function returns one record for each row of its batch, in order. */
     public <M, A, B extends Record> DataTable withColumns(
             Class<A> in, Class<B> out, Actors<M> actors, Actors.Function<M, A, B> function) {
-        return onActors(Effect.ADD, in, out, actors, function);
+        return with(actors.running(Effect.ADD, in, out, function));
     }
 
     /** Replaces each batch of at most {@code batchSize} rows by any number of records. */
@@ -225,7 +225,7 @@ public final class DataTable implements Serializable {
     /** Replaces each batch by any number of records, on a pool of actors that each hold a model. */
     public <M, A, B extends Record> DataTable mapBatches(
             Class<A> in, Class<B> out, Actors<M> actors, Actors.Function<M, A, B> function) {
-        return onActors(Effect.MAP, in, out, actors, function);
+        return with(actors.running(Effect.MAP, in, out, function));
     }
 
     /** Adds or replaces a column with a model's prediction: a {@code FLOAT}, or a list of them for several classes. */
@@ -233,11 +233,13 @@ public final class DataTable implements Serializable {
         return with(input -> new Prediction(input, name, model));
     }
 
-    private <M, A, B> DataTable onActors(
-            Effect effect, Class<A> in, Class<B> out, Actors<M> actors, Actors.Function<M, A, B> function) {
-        var step = new JavaStep<>(
-                effect, in, RowWriter.records(out), actors.batchSize(), new BatchFunction.WithModel<>(function));
-        return with(input -> new PoolPlan(input, step, actors.pool()));
+    /** Replaces each batch of at most {@code batchSize} rows, as Arrow's vectors, by any number of rows. */
+    public DataTable mapArrow(Schema out, int batchSize, ArrowFunction function) {
+        return then(ArrowStep.of(out, batchSize, function));
+    }
+
+    public <M> DataTable mapArrow(Schema out, Actors<M> actors, ArrowFunction.WithModel<M> function) {
+        return with(actors.running(ArrowStep.withModel(out, actors.batchSize(), function)));
     }
 
     // Operators on the whole table

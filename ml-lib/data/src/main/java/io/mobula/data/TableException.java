@@ -30,7 +30,7 @@ public final class TableException extends CodedException {
         TABLE_OUT_OF_MEMORY,
         /** A value does not fit its Java type or its column exactly, or a function has returned no valid row. */
         TABLE_BAD_VALUE,
-        /** A function has thrown a checked exception or an error, which is the cause. */
+        /** A function has thrown a checked exception or an error, which is the cause, or its actors die again and again. */
         TABLE_FUNCTION_FAILED,
         /** The table has more rows than {@code toList} accepts. */
         TABLE_TOO_MANY_ROWS,

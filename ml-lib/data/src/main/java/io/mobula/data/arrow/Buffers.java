@@ -11,6 +11,11 @@ import java.util.List;
 public final class Buffers implements AutoCloseable {
     private final List<Runnable> releases = new ArrayList<>();
 
+    /** Native memory that the caller keeps alive. */
+    public static MemorySegment at(long address, long bytes) {
+        return Native.at(address, bytes);
+    }
+
     /** Memory that is filled with zeros. */
     long zeros(long bytes) {
         long address = allocate(bytes);

@@ -19,7 +19,7 @@ public final class QueryStream implements AutoCloseable {
     public enum Types {
         /** As extension types, from which DuckDB gets the same values back. */
         LOSSLESS,
-        /** As the nearest of Arrow's own types: a UUID as text. */
+        /** As the nearest of Arrow's own types: a UUID as text, and offsets of 32 bits. */
         PLAIN
     }
 
@@ -29,8 +29,8 @@ public final class QueryStream implements AutoCloseable {
         var connection = (DuckDBConnection) statement.getConnection();
         try (var buffers = new Buffers()) {
             // Offsets of 64 bits, so that the texts of a batch may have more than 2 GB.
-            statement.execute("SET arrow_output_version = '1.0'; SET arrow_large_buffer_size = true; "
-                    + "SET arrow_lossless_conversion = " + (types == Types.LOSSLESS));
+            statement.execute("SET arrow_output_version = '1.0'; SET arrow_large_buffer_size = "
+                    + (types == Types.LOSSLESS) + "; SET arrow_lossless_conversion = " + (types == Types.LOSSLESS));
             stream = DriverAccess.export(connection, statement.executeQuery(query), batchRows);
             long schema = buffers.zeros(ArrowType.STRUCT_BYTES);
             check(Native.fill(Native.getLong(stream), stream, schema));

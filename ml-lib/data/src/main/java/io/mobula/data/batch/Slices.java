@@ -61,6 +61,15 @@ public final class Slices {
         return true;
     }
 
+    /** Moves to the next batch, and takes it as one slice, whatever its size. Null after the last one. */
+    @Nullable
+    ArrowArray nextWhole() {
+        if (!next()) return null;
+        ArrowArray whole = Objects.requireNonNull(batch).array();
+        count = whole.length();
+        return whole;
+    }
+
     ArrowArray column(int index) {
         return Objects.requireNonNull(batch).array().child(index);
     }

@@ -6,6 +6,7 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.resource.Resources;
+import io.mobula.data.TableException;
 import io.mobula.data.plan.Pool;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,13 +21,19 @@ import java.util.concurrent.Future.State;
  */
 final class RunningPool implements Pool.Workers {
     private static final Duration WAIT = Duration.ofSeconds(1);
+
+    /** Actors load at about the same time, and one that misses the first shards waits until the driver asks again. */
+    private static final Duration WAIT_FOR_OTHERS = Duration.ofMillis(100);
+
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(30);
     private static final int MAX_DEATHS_PER_ACTOR = 3;
 
     private final Mobula mobula;
     private final ActorSet pool;
     private final List<Member> members = new ArrayList<>();
-    private int replacementsLeft;
+    private final int maxDeaths;
+    private int deaths;
+    private boolean working;
 
     private static final class Member {
         private final ActorHandle<Object> actor;
@@ -51,7 +58,7 @@ final class RunningPool implements Pool.Workers {
         this.mobula = mobula;
         this.pool = pool;
         int count = pool.count(mobula);
-        replacementsLeft = MAX_DEATHS_PER_ACTOR * count;
+        maxDeaths = MAX_DEATHS_PER_ACTOR * count;
         for (int i = 0; i < count; i++) start();
     }
 
@@ -68,8 +75,11 @@ final class RunningPool implements Pool.Workers {
                 if (member.loaded.state() == State.FAILED && !recovers(member.loaded)) member.loaded.get();
             }
             int loaded = (int) members.stream().filter(Member::isLoaded).count();
-            if (loaded > 0) return loaded;
-            mobula.await(members.stream().map(member -> member.loaded).toList(), 1, WAIT);
+            if (loaded > 0 && working) return loaded;
+            working = loaded > 0;
+            var loads = members.stream().map(member -> member.loaded).toList();
+            if (working) mobula.await(loads, loads.size(), WAIT_FOR_OTHERS);
+            else mobula.await(loads, 1, WAIT);
         }
     }
 
@@ -91,13 +101,21 @@ final class RunningPool implements Pool.Workers {
             call.get();
             return false;
         } catch (MobulaException e) {
-            if (e.code() != ErrorCode.ACTOR_DIED || replacementsLeft == 0) return false;
+            if (e.code() != ErrorCode.ACTOR_DIED) return false;
+            if (members.removeIf(member -> member.lastCall.equals(call) || member.failedCalls.contains(call))) {
+                if (++deaths > maxDeaths) throw diesAgain(e);
+                start();
+            }
+            return true;
         }
-        if (members.removeIf(member -> member.lastCall.equals(call) || member.failedCalls.contains(call))) {
-            replacementsLeft--;
-            start();
-        }
-        return true;
+    }
+
+    private TableException diesAgain(MobulaException last) {
+        return new TableException(
+                TableException.Code.TABLE_FUNCTION_FAILED,
+                "Actors of the pool have died " + deaths + " times. If they lack memory, lower batchSize or count, or"
+                        + " raise executor.heap. The last death: " + last.getMessage(),
+                last);
     }
 
     /** Waits until the models are closed, so that their resources are free for the next stage. */
