@@ -69,7 +69,10 @@ public sealed interface Block extends Serializable {
         }
     }
 
-    /** One of the blocks in the result of a task. If the result is lost, that task runs again. */
+    /**
+     * One of the blocks in the result of a task. If the result is lost, that task runs again. It is freed only with
+     * the job, because a task that has read it may run again too.
+     */
     record InResult(ObjectRef<Sink.Output<List<Block>>> result, int index, int count, long rows, long bytes)
             implements Block {
         @Override
@@ -98,11 +101,6 @@ public sealed interface Block extends Serializable {
                     "A lost shard was computed again, and one of its blocks now has " + block.rows()
                             + " rows instead of " + rows + ". Use only functions that give the same result each time,"
                             + " or write the table before it is grouped, joined or sorted.");
-        }
-
-        @Override
-        public void free() {
-            result.release();
         }
     }
 }
