@@ -71,7 +71,7 @@ public final class Backfills {
             BackfillRefresh work = refresh.get();
             return new Preview(
                     work.workflow(),
-                    work.request().toString(),
+                    work.items(),
                     work.total(),
                     work.plan().jobs().size());
         }

@@ -24,12 +24,9 @@ record AssetTrial(Console console, Mobula mobula) {
         SeenVersions seen = SeenVersions.stored(journal, trigger);
         SeenVersions current = SeenVersions.current(source.assets(), new AssetReader(journal, client.now()));
         console.table(
-                List.of("ASSET", "VERSION", "CHANGED SINCE THE LAST FIRING"),
+                List.of("ASSET", "CHANGED SINCE THE LAST FIRING"),
                 source.assets().stream()
-                        .map(asset -> List.of(
-                                asset,
-                                current.byAsset().getOrDefault(asset, ""),
-                                current.hasChanged(asset, seen) ? "yes" : "no"))
+                        .map(asset -> List.of(asset, current.hasChanged(asset, seen) ? "yes" : "no"))
                         .toList());
     }
 }

@@ -54,6 +54,10 @@ public record BackfillRefresh(RunClient client, String workflow, RefreshRequest 
         return new BackfillRefresh(client, workflow, request, plan);
     }
 
+    public String items() {
+        return "partitions of " + request;
+    }
+
     /** The jobs, and the partitions that were asked for and need none. */
     public int total() {
         var fresh = new HashSet<>(request.addresses(plan.reader()));
@@ -66,7 +70,7 @@ public record BackfillRefresh(RunClient client, String workflow, RefreshRequest 
     public String start() {
         Journal journal = client.storage().journal();
         var backfills = new BackfillStore(journal);
-        var facts = new StoredBackfill.Facts(workflow, request.toString(), total(), client.now());
+        var facts = new StoredBackfill.Facts(workflow, items(), total(), client.now());
         while (true) {
             long number = backfills.nextNumber();
             if (new RefreshStore(journal)
