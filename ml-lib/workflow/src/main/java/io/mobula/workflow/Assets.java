@@ -125,7 +125,7 @@ public final class Assets {
      * Deletes the snapshots of a store that no version, pin, run or cached step names, and the files that only they have.
      * Plain artifacts stay.
      *
-     * <p>Failure: {@link IllegalStateException} if another journal uses the store; nothing is deleted then.
+     * <p>Failure: {@code STORE_NOT_PRUNED} if another journal uses the store; nothing is deleted then.
      */
     @CanIgnoreReturnValue
     public Prune.Result prune(Prune request) throws IOException {

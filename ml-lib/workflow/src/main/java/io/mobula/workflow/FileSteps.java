@@ -39,21 +39,27 @@ record FileSteps(String path, Policy policy, TaskStep.Call call, Partitions.ByFi
                 .list(values.values(), RecordWriter::number)
                 .sha256();
 
-        String planPath = StepPaths.child(path, "plan");
         Value plan = own(
                 scope,
-                planPath,
+                planPath(),
                 new TaskAssets(List.of(), declared.reads(), declared.sources(), Optional.empty(), declared.mappings()),
                 new FileBodies.Plan(output.name(), partitions, declared.reads(), code));
         // A dry run may have a stand-in.
         List<Value> results =
                 scope.load(plan) instanceof FileBodies.Planned planned ? process(scope, planned) : List.of();
-        List<String> versionsRead = List.of(planPath + TaskAssets.READ);
-        return own(
-                scope,
-                path,
-                new TaskAssets(declared.produces(), List.of(), versionsRead, Optional.empty(), declared.mappings()),
-                new FileBodies.Merge(output.name(), code, plan, scope.gather(results)));
+        var merge = new FileBodies.Merge(output.name(), code, plan, scope.gather(results));
+        return own(scope, path, withInputsOfPlan(declared.produces()), merge);
+    }
+
+    private String planPath() {
+        return StepPaths.child(path, "plan");
+    }
+
+    /** The assets of a step that reads the same versions as the plan. */
+    private TaskAssets withInputsOfPlan(List<TaskAssets.Output> outputs) {
+        List<String> sources = List.of(planPath() + TaskAssets.READ);
+        return new TaskAssets(
+                outputs, List.of(), sources, Optional.empty(), policy.assets().mappings());
     }
 
     /** For each partition: its outputs, or the text of its failure. */
@@ -76,8 +82,11 @@ record FileSteps(String path, Policy policy, TaskStep.Call call, Partitions.ByFi
                     user.method(),
                     Stream.concat(user.arguments().stream(), Stream.of(files)).toList());
         };
+        // Inputs cost an entry for each file. The body needs them only to find the partitions and places of further
+        // ones.
+        TaskAssets inputs = policy.assets().reads().size() > 1 ? withInputsOfPlan(List.of()) : TaskAssets.NONE;
         try {
-            return task(item, StepPaths.child(item.path(), "run"), policy.withAssets(TaskAssets.NONE), withFiles, true);
+            return task(item, StepPaths.child(item.path(), "run"), policy.withAssets(inputs), withFiles, true);
         } catch (StepFailure failed) {
             if (failed.isCancel() || failed.failure().reason() == Failure.Reason.CODE_CHANGED) throw failed;
             return item.save(failed.failure().describe(), "the failure of " + item.path());

@@ -52,6 +52,11 @@ record KeysOfStore(ArtifactStore store) implements StoreKeys {
     }
 
     @Override
+    public RuntimeException notPruned(String message) {
+        return new WorkflowException(WorkflowException.Code.STORE_NOT_PRUNED, message);
+    }
+
+    @Override
     public RuntimeException damaged(String message) {
         return new WorkflowException(WorkflowException.Code.ARTIFACT_DAMAGED, message);
     }

@@ -51,7 +51,9 @@ public final class WorkflowException extends CodedException {
         /** No refresh has this id. */
         REFRESH_UNKNOWN,
         /** There is no such model, or it has no version with this number or alias. */
-        MODEL_UNKNOWN
+        MODEL_UNKNOWN,
+        /** A prune cannot know which files of the store are needed. */
+        STORE_NOT_PRUNED
     }
 
     private final Code code;

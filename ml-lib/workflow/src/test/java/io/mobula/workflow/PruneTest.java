@@ -124,7 +124,7 @@ class PruneTest {
             foreign = commit(Assets.on(other).folder(Asset.named("foreign"), store), "foreign");
         }
         age();
-        String id = refusal().replaceFirst(".*--retire ", "");
+        String id = refusal().replaceFirst(".*--retire (\\w+).*", "$1");
         assertTrue(isStored(foreign) && isStored(unnamed));
         assertEquals(2, assets.prune(Prune.of(store).retire(id)).snapshots());
 
@@ -136,7 +136,8 @@ class PruneTest {
     }
 
     private String refusal() {
-        return String.valueOf(assertThrows(IllegalStateException.class, () -> assets.prune(Prune.of(store)))
-                .getMessage());
+        var refused = assertThrows(WorkflowException.class, () -> assets.prune(Prune.of(store)));
+        assertEquals(WorkflowException.Code.STORE_NOT_PRUNED, refused.code());
+        return String.valueOf(refused.getMessage());
     }
 }

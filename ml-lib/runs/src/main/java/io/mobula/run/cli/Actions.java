@@ -4,7 +4,6 @@ import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.SimilarWord;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -198,7 +197,7 @@ public final class Actions<A> {
         } catch (ReflectiveOperationException failure) {
             if (failure.getCause() instanceof RuntimeException thrown) throw thrown;
             if (failure.getCause() instanceof IOException thrown)
-                throw new UncheckedIOException(thrown.getMessage(), thrown);
+                throw new FileProblem(thrown);
             if (failure.getCause() instanceof Error thrown) throw thrown;
             throw new IllegalStateException("Could not call " + method, failure);
         }

@@ -27,5 +27,7 @@ public interface StoreKeys {
 
     RuntimeException missing(String message);
 
+    RuntimeException notPruned(String message);
+
     RuntimeException damaged(String message);
 }

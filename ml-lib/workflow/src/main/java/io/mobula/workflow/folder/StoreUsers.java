@@ -39,7 +39,7 @@ public record StoreUsers(StoreKeys store, RunStorage storage) {
         }
     }
 
-    /** Throws {@link IllegalStateException} unless this journal is the only one that uses the store, besides those given. */
+    /** Throws {@code STORE_NOT_PRUNED} unless this journal is the only one that uses the store, besides those given. */
     void checkAlone(Set<String> retired) throws IOException {
         var others = new TreeSet<String>();
         for (ArtifactStore.StoredKey mark : store.list(FOLDER))
@@ -80,7 +80,7 @@ public record StoreUsers(StoreKeys store, RunStorage storage) {
         return ownId().orElseThrow();
     }
 
-    private IllegalStateException refusal(String why) {
-        return new IllegalStateException(PrintableText.of("Will not prune " + store.location("") + ": " + why));
+    private RuntimeException refusal(String why) {
+        return store.notPruned(PrintableText.of("Will not prune " + store.location("") + ": " + why));
     }
 }
