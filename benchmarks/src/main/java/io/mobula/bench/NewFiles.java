@@ -1,5 +1,7 @@
 package io.mobula.bench;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.workflow.ArtifactStore;
@@ -16,8 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Measures how soon one new file in a large versioned folder starts its step, in an embedded program. */
 final class NewFiles {
@@ -33,8 +33,6 @@ final class NewFiles {
 
     /** A class of its own, so that a step need not initialise the list of benchmarks. */
     private static final class Work {
-        static final Queue<Long> BEGUN_NANOS = new ConcurrentLinkedQueue<>();
-
         static final Workflow<Void, Void> WORKFLOW = Workflow.define(
                 "files",
                 Void.class,
@@ -44,9 +42,7 @@ final class NewFiles {
                             long nowNanos = System.nanoTime();
                             StepFiles files = StepFiles.current();
                             if (!files.key().endsWith(".new")) return;
-                            BEGUN_NANOS.add(nowNanos);
-                            Files.copy(
-                                    files.in().resolve(files.key()), files.out().resolve(files.key()));
+                            Files.writeString(files.out().resolve(files.key()), Long.toString(nowNanos));
                         }));
     }
 
@@ -75,9 +71,9 @@ final class NewFiles {
                 long startNanos = System.nanoTime();
                 inputs.commit("", change -> change.put(name, sample));
                 refresh(assets);
-                if (Work.BEGUN_NANOS.size() != 1)
-                    throw new IOException("The step did not run for exactly one new file");
-                results.add(STARTED.name(), (Work.BEGUN_NANOS.remove() - startNanos) / 1e6);
+                byte[] begunNanos =
+                        assets.folder("outputs").orElseThrow().snapshot().bytes(name);
+                results.add(STARTED.name(), (Long.parseLong(new String(begunNanos, UTF_8)) - startNanos) / 1e6);
             }
         }
     }

@@ -196,8 +196,7 @@ public final class Actions<A> {
             return method.invoke(actions, values) instanceof Integer exitCode ? exitCode : 0;
         } catch (ReflectiveOperationException failure) {
             if (failure.getCause() instanceof RuntimeException thrown) throw thrown;
-            if (failure.getCause() instanceof IOException thrown)
-                throw new FileProblem(thrown);
+            if (failure.getCause() instanceof IOException thrown) throw new FileProblem(thrown);
             if (failure.getCause() instanceof Error thrown) throw thrown;
             throw new IllegalStateException("Could not call " + method, failure);
         }

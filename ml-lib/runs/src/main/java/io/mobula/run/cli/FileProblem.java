@@ -9,6 +9,10 @@ final class FileProblem extends RuntimeException {
 
     FileProblem(IOException cause) {
         // The message of such an exception is only a path.
-        super(cause instanceof FileSystemException plain && plain.getReason() == null ? cause.toString() : cause.getMessage(), cause);
+        super(
+                cause instanceof FileSystemException plain && plain.getReason() == null
+                        ? cause.toString()
+                        : cause.getMessage(),
+                cause);
     }
 }
