@@ -26,7 +26,11 @@ export function VersionCard({ asset: { maxAgeMillis }, partition, version }: Ver
           ))}
         </ul>
       )}
-      {version ? <Entries version={version} maxAgeMillis={maxAgeMillis} /> : <p className="muted">It has no version yet.</p>}
+      {version ? (
+        <Entries version={version} maxAgeMillis={maxAgeMillis} />
+      ) : (
+        <p className="muted">It has no version yet.</p>
+      )}
     </Card>
   );
 }
