@@ -3,6 +3,7 @@
 import table_jobs
 from table_jobs import files
 
+# isort: split
 import daft
 import numpy as np
 from daft import DataType, Expression, Series, col

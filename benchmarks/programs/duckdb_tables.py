@@ -1,10 +1,12 @@
 """DuckDB's side of the table benchmarks. It also makes the input, and checks the results of all systems."""
 
 import os
+from itertools import pairwise
 
 import table_jobs
 from table_jobs import files
 
+# isort: split
 import duckdb
 import numpy as np
 
@@ -44,7 +46,7 @@ def make_model(seed: str, target: str) -> None:
 
     random = np.random.default_rng(int(seed))
     nodes, weights, value = [], [], "features"
-    for layer, shape in enumerate(zip(LAYERS, LAYERS[1:], strict=False)):
+    for layer, shape in enumerate(pairwise(LAYERS)):
         weights.append(numpy_helper.from_array(random.normal(0, shape[0] ** -0.5, shape).astype(np.float32), f"weights{layer}"))
         nodes.append(helper.make_node("MatMul", [value, f"weights{layer}"], [f"sums{layer}"]))
         value = f"layer{layer}"

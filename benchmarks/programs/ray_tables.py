@@ -6,6 +6,7 @@ import tempfile
 import ray_settings  # noqa: F401
 import table_jobs
 
+# isort: split
 import pyarrow
 import ray
 from ray.data.aggregate import Sum
