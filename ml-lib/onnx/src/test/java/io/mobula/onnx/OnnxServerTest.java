@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.CommandProvider;
 import io.mobula.serve.Serve;
+import io.mobula.serve.ServeCommand;
 import io.mobula.serve.spi.OpenModel;
 import io.mobula.train.feature.FeatureEncoder;
 import io.mobula.train.feature.Features;
@@ -14,6 +16,8 @@ import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.FolderSnapshot;
 import io.mobula.workflow.Models;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -33,6 +37,23 @@ class OnnxServerTest {
 
     @TempDir
     private Path folder;
+
+    private record Output(Mobula mobula, StringWriter text) implements CommandProvider.Terminal {
+        @Override
+        public PrintWriter out() {
+            return new PrintWriter(text);
+        }
+
+        @Override
+        public PrintWriter err() {
+            return out();
+        }
+
+        @Override
+        public void table(List<String> titles, List<List<String>> rows) {
+            throw new AssertionError("deploy prints no table");
+        }
+    }
 
     private Path negation(int type) throws IOException {
         Path model = Files.createDirectories(folder.resolve("model"));
@@ -57,12 +78,20 @@ class OnnxServerTest {
     }
 
     @Test
-    void answersRowsAndTensorsExactlyAndRefusesWrongOnes() throws Exception {
+    void aModelFromAFileAnswersExactlyAndRefusesWrongInputs() throws Exception {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder));
                 Serve serve = Serve.on(mobula).http(0)) {
             var files = FolderSnapshot.save(ArtifactStore.folder(folder.resolve("store")), negation(OnnxFiles.INT64));
             Models.on(mobula).add("minus", files, Map.of());
-            serve.model("minus@1").deploy();
+            Models.on(mobula).setAlias("minus", "champion", 1);
+            Path file =
+                    Files.writeString(folder.resolve("serve.yaml"), "deployments: {minus: {model: minus@champion}}");
+            var terminal = new Output(mobula, new StringWriter());
+            int exit = new ServeCommand().run(List.of("deploy", file.toString()), terminal);
+            assertEquals(0, exit, terminal.text().toString());
+            assertTrue(
+                    terminal.text().toString().contains("with model minus@1"),
+                    terminal.text().toString());
 
             assertAnswers(serve, "/minus", "{\"x\": [1, 9007199254740993]}", 200, "{\"y\":[-1,-9007199254740993]}");
             assertAnswers(serve, "/minus", "{\"z\": [1, 2]}", 400, "is missing");
