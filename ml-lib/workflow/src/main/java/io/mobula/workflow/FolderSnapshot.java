@@ -183,6 +183,9 @@ public final class FolderSnapshot {
     /** Makes this snapshot the version in a report. */
     AssetReport addTo(AssetReport report) {
         String address = store.toAddress();
+        if (!address.startsWith("s3://") && !Path.of(address).isAbsolute())
+            throw new IllegalArgumentException("An asset cannot record the store of " + this
+                    + ": readers could not open it by its address. Use a store in a folder or in S3");
         if (!AssetTexts.note(address).equals(address))
             throw new IllegalArgumentException(
                     "An asset cannot record the store of " + this

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.run.asset.AssetReport;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -60,6 +63,47 @@ class FolderSnapshotTest {
         assertEquals(saved, FolderSnapshot.save(store, saved.copyTo(temp.resolve("out"))));
         assertThrows(IOException.class, () -> saved.copyTo(temp.resolve("out")));
         assertThrows(NoSuchFileException.class, () -> saved.bytes("a"));
+    }
+
+    /** A store of a user, which {@link ArtifactStore#at} does not know. */
+    private static final class OwnStore extends ArtifactStore {
+        private final ArtifactStore files;
+        private final String prefix;
+
+        OwnStore(ArtifactStore files, String prefix) {
+            this.files = files;
+            this.prefix = prefix;
+        }
+
+        @Override
+        protected void put(String key, Path file) throws IOException {
+            files.put(key, file);
+        }
+
+        @Override
+        protected Optional<InputStream> get(String key) throws IOException {
+            return files.get(key);
+        }
+
+        @Override
+        protected OptionalLong size(String key) throws IOException {
+            return files.size(key);
+        }
+
+        @Override
+        protected String location(String key) {
+            return prefix + key;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "database:", "vault://files/"})
+    void anAssetRefusesAStoreThatReadersCannotOpen(String prefix) throws IOException {
+        write("in/a", "a");
+        FolderSnapshot saved = FolderSnapshot.save(new OwnStore(store, prefix), temp.resolve("in"));
+
+        var refusal = assertThrows(IllegalArgumentException.class, () -> saved.addTo(AssetReport.EMPTY));
+        assertTrue(String.valueOf(refusal.getMessage()).contains("in a folder or in S3"));
     }
 
     @Test
