@@ -41,6 +41,16 @@ class FaultsTest extends TableFixture {
     }
 
     @Test
+    void aMisspelledColumnGetsItsSuggestionInTheSameLine() {
+        try (Session session = Session.open(MEMORY)) {
+            assertFails(
+                    Code.TABLE_BAD_SQL,
+                    () -> session.rows("SELECT amout FROM (SELECT 1 AS amount)"),
+                    "! Similar columns: \"amount\"");
+        }
+    }
+
+    @Test
     void anInterruptStopsAQuery() {
         try (Session session = Session.open(MEMORY)) {
             Thread.currentThread().interrupt();

@@ -128,6 +128,20 @@ public class TableAssetsTest extends FormatFixture {
     }
 
     @Test
+    void aScanSaysHowAJsonFileBecomesATable() throws IOException {
+        save("logs/events.json", "{\"n\": 1}\n");
+
+        String catalog = new FolderScan(path("logs"), TableProvider.find(), _ -> {}).write(Optional.empty());
+
+        assertEquals(
+                1,
+                catalog.lines()
+                        .filter(line -> line.contains("set the format json-lines"))
+                        .count(),
+                catalog);
+    }
+
+    @Test
     void aScanWritesEntriesThatReadTheFiles() throws IOException {
         save("in/sales-2026-01-01.csv", "Report\ncity;amount\nBern;1,5\n");
         save("in/sales-2026-01-02.csv", "Report\ncity;amount\nGraz;2,5\n");

@@ -25,6 +25,8 @@ final class SqlErrors {
                     Code.TABLE_WRITE_FAILED, cause + ". Make room on that disk, then run the action again.", error);
         }
         boolean invalid = cause.matches("(?s)(Parser|Binder|Catalog) Error.*");
+        // Progress lines show only the first line of a failure, and the similar names are the remedy.
+        cause = cause.replaceFirst("\\n+Candidate bindings:", " Similar columns:");
         return new TableException(invalid ? Code.TABLE_BAD_SQL : Code.TABLE_QUERY_FAILED, cause, error);
     }
 }

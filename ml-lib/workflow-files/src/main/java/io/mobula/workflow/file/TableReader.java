@@ -62,7 +62,7 @@ record TableReader(FileContext file, ValueReader values) {
                 asset(node.get("read")),
                 joins,
                 node.find("add").map(this::textMap).orElse(Map.of()),
-                node.find("where").map(values::fixed),
+                node.find("where").map(this::condition),
                 problems.read(node, "map", name -> mapper(name, node)),
                 node.find("compute").map(columns -> new TableStep.Group(texts(node, "group-by"), textMap(columns))),
                 texts(node, "select"),
@@ -78,6 +78,13 @@ record TableReader(FileContext file, ValueReader values) {
                 options.policies(),
                 options.assets().reading(List.copyOf(reads)));
         return StepReader.task(all, node, new TableRecipe(step), Shape.NUMBER);
+    }
+
+    private String condition(YamlNode node) {
+        if (node.isSingle() && node.text().matches("(?s).*\\$\\{\\{\\s*partition\\b.*"))
+            throw node.mistake("a table step cannot choose rows by its partition. Read an asset that has partitions,"
+                    + " such as a source with {partition} in its path, or use a Java step");
+        return values.fixed(node);
     }
 
     private TableStep.Join join(YamlNode node) {

@@ -50,10 +50,14 @@ class CatalogFilesTest extends FileTests {
                   a: {table: {read: x}}
                   b: {table: {read: x, group-by: city}, produces: y}
                   c: {table: {read: x, map: java.lang.String}, produces: z}
+                  d:
+                    table: {read: x, where: "day = '${{ partition }}'"}
+                    produces: {asset: daily, partitions: {days: 2025-03-03}}
                 """));
 
         assertContains("Name it with \"produces\"", found);
         assertContains("\"group-by\" needs \"compute\"", found);
         assertContains("must implement", found);
+        assertContains("cannot choose rows by its partition", found);
     }
 }

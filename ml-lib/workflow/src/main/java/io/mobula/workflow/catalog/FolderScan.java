@@ -109,6 +109,8 @@ public final class FolderScan {
         group.byDay().ifPresent(path -> comments.add("For a step that reads one day, use the path " + path));
         if (group.format() == Format.CSV && csv.isEmpty())
             comments.add("The dialect is not checked. " + TableProvider.MISSING);
+        if (group.format() == Format.BYTES && group.path().endsWith(".json"))
+            comments.add("If each line is one JSON object, set the format json-lines to read it as a table");
         csv.ifPresent(found -> comments.addAll(found.notes()));
         problem.ifPresent(why -> comments.add("DECIDE: " + why));
         if (problem.isPresent()) undecided++;
