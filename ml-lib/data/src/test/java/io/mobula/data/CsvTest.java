@@ -44,6 +44,13 @@ class CsvTest extends FormatFixture {
     }
 
     @Test
+    void repeatedHeaderIsAnErrorOrIsSkipped() {
+        String text = "a,b\nx,y\na,b\nz,w\n";
+        assertFails(TABLE_BAD_FILE, () -> read(text), "in.csv, line 3", "repeats the header", "skipBadRows");
+        assertEquals("[[x, y], [z, w]]", read(text, Csv.detect().skipBadRows()));
+    }
+
+    @Test
     void lateFractionIsNotRounded() {
         String text = "a,b\n" + "x,1\n".repeat(30_000) + "y,2.6\n";
         assertEquals("[[y, 2.6]]", text(DataTable.csv(save("in.csv", text)).where("a = 'y'")));

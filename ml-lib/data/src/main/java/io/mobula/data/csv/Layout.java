@@ -27,6 +27,8 @@ record Layout(TextFile file, Dialect dialect, List<String> names, int titleRows,
                     row.flaw() + ", in " + row.excerpt()
                             + ". A quote within quotes must be doubled. If quotes are ordinary text, set the option quote to none");
         int width = row.cells().size();
+        if (width > 1 && row.cells().equals(names))
+            return Optional.of("the row " + row.excerpt() + " repeats the header. Remove the row");
         if (width == names.size()) return Optional.empty();
         boolean fits = width > names.size()
                 ? row.cells().stream().skip(names.size()).allMatch(Layout::isEmpty)
