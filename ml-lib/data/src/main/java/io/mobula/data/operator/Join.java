@@ -96,9 +96,11 @@ public record Join(Plan left, Plan right, JoinType type, List<String> keys) impl
     private List<Chain> chains(Job job, Stage first, Stage second, Shape shape) {
         long small = job.limits().shardBytes();
         Blocks rights = Blocks.store(job, "join", second);
-        if (mayRepeatRight() && rights.bytes() <= small) return joined(first, rights, Side.RIGHT, shape);
+        if (mayRepeatRight() && rights.bytes() <= small)
+            return joined(first, new With(rights, Side.RIGHT, shape, false));
         Blocks lefts = Blocks.store(job, "join", first);
-        if (mayRepeatLeft() && lefts.bytes() <= small) return joined(rights.stage(job), lefts, Side.LEFT, shape);
+        if (mayRepeatLeft() && lefts.bytes() <= small)
+            return joined(rights.stage(job), new With(lefts, Side.LEFT, shape, true));
         int buckets = Shuffle.buckets(job, Math.max(lefts.bytes(), rights.bytes()));
         List<Blocks> leftBuckets = Shuffle.byKeys(job, lefts, keys, buckets);
         List<Blocks> rightBuckets = Shuffle.byKeys(job, rights, keys, buckets);
@@ -107,19 +109,19 @@ public record Join(Plan left, Plan right, JoinType type, List<String> keys) impl
             Blocks l = leftBuckets.get(i);
             Blocks r = rightBuckets.get(i);
             if (mayRepeatLeft() && r.bytes() > 2 * l.bytes()) {
-                chains.addAll(joined(r.stage(job), l, Side.LEFT, shape));
+                chains.addAll(joined(r.stage(job), new With(l, Side.LEFT, shape, true)));
             } else {
                 boolean divide = mayRepeatRight() && l.bytes() > 2 * r.bytes();
                 chains.addAll(joined(
-                        divide ? l.stage(job) : Stage.ofShards(l.schema(), () -> List.of(l)), r, Side.RIGHT, shape));
+                        divide ? l.stage(job) : Stage.ofShards(l.schema(), () -> List.of(l)),
+                        new With(r, Side.RIGHT, shape, true)));
             }
         }
         return chains;
     }
 
-    private static List<Chain> joined(Stage rows, Blocks other, Side side, Shape shape) {
-        var step = new With(other, side, shape);
-        return rows.thenEach(shape.output(), _ -> step).chains();
+    private static List<Chain> joined(Stage rows, With step) {
+        return rows.thenEach(step.shape().output(), _ -> step).chains();
     }
 
     private enum Side {
@@ -128,7 +130,7 @@ public record Join(Plan left, Plan right, JoinType type, List<String> keys) impl
     }
 
     /** Joins the rows of a shard with stored rows, which are this side of the join. */
-    private record With(Blocks stored, Side side, Shape shape) implements Step {
+    private record With(Blocks stored, Side side, Shape shape, boolean readsBlocks) implements Step {
         @Override
         public Schema schema(Session session, Schema input) {
             return shape.output();
@@ -136,10 +138,18 @@ public record Join(Plan left, Plan right, JoinType type, List<String> keys) impl
 
         @Override
         public String apply(ShardRun run, Relation input) throws IOException {
-            String other = stored.open(run.session());
-            return "SELECT " + shape.columns() + " FROM (" + (side == Side.LEFT ? other : input.query()) + ") l "
-                    + shape.type() + " JOIN (" + (side == Side.LEFT ? input.query() : other) + ") r ON "
+            String other = inOneTable(run.session(), stored.open(run.session()));
+            String rows = readsBlocks ? inOneTable(run.session(), input.query()) : input.query();
+            return "SELECT " + shape.columns() + " FROM (" + (side == Side.LEFT ? other : rows) + ") l "
+                    + shape.type() + " JOIN (" + (side == Side.LEFT ? rows : other) + ") r ON "
                     + shape.condition();
+        }
+
+        /** Blocks open as a union, and DuckDB would begin a hash table of several megabytes for each of its parts. */
+        private static String inOneTable(Session session, String query) {
+            String table = session.newName();
+            session.execute("CREATE TEMP TABLE " + table + " AS " + query);
+            return "SELECT * FROM " + table;
         }
 
         @Override
