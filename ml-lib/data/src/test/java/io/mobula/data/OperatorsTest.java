@@ -107,6 +107,19 @@ class OperatorsTest extends TableFixture {
     }
 
     @Test
+    void joinsASmallTableWithALargerOneThatHasAFrequentKey() {
+        String few = parquet("few.parquet", "SELECT nullif(i * 3, 6) AS k, i AS a FROM range(40) t(i)");
+        String many = parquet(
+                "many.parquet", "SELECT if(i % 2 = 0, 0, nullif(i % 60, 7)) AS k, i AS b FROM range(6000) t(i)");
+        DataTable small = DataTable.parquet(few).shardSize(Bytes.kibi(32));
+        for (JoinType type : JoinType.values()) {
+            assertSameRows(
+                    "SELECT k, a, b FROM '" + few + "' " + type + " JOIN '" + many + "' USING (k)",
+                    small.join(DataTable.parquet(many), type, "k"));
+        }
+    }
+
+    @Test
     void sortsStablyWithNullsLast() {
         assertSameOrder(all + "ORDER BY name DESC, k NULLS FIRST, id", table.sort("name DESC", "k NULLS FIRST"));
         assertSameOrder(

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * Joins two tables on columns of equal names.
  *
  * <p>A side that fits into a shard goes whole to every shard of the other side. Otherwise both are shuffled. The larger
- * side of each bucket is then divided again, so a frequent key does not end in one task. Both ways need a join type
+ * side of each bucket is then divided again, so a frequent key does not end in one task. The first way needs a join type
  * that drops the unmatched rows of the side that is sent several times.
  */
 public record Join(Plan left, Plan right, JoinType type, List<String> keys) implements Plan {
@@ -64,7 +64,17 @@ public record Join(Plan left, Plan right, JoinType type, List<String> keys) impl
     }
 
     /** @param columns the list of the {@code SELECT}, over the tables {@code l} and {@code r} */
-    private record Shape(Schema output, String columns, JoinType type, String condition) implements Serializable {}
+    private record Shape(Schema output, String columns, JoinType type, String condition) implements Serializable {
+        Shape as(JoinType other) {
+            return new Shape(output, columns, other, condition);
+        }
+
+        /** The query that joins two queries, of which the first is this side. */
+        String query(Side side, String one, String other) {
+            return "SELECT " + columns + " FROM (" + (side == Side.LEFT ? one : other) + ") l " + type + " JOIN ("
+                    + (side == Side.LEFT ? other : one) + ") r ON " + condition;
+        }
+    }
 
     private Shape shape(Schema first, Schema second, Schema common) {
         var output = new ArrayList<>(first.columns());
@@ -108,16 +118,28 @@ public record Join(Plan left, Plan right, JoinType type, List<String> keys) impl
         for (int i = 0; i < buckets; i++) {
             Blocks l = leftBuckets.get(i);
             Blocks r = rightBuckets.get(i);
-            if (mayRepeatLeft() && r.bytes() > 2 * l.bytes()) {
-                chains.addAll(joined(r.stage(job), new With(l, Side.LEFT, shape, true)));
-            } else {
-                boolean divide = mayRepeatRight() && l.bytes() > 2 * r.bytes();
-                chains.addAll(joined(
-                        divide ? l.stage(job) : Stage.ofShards(l.schema(), () -> List.of(l)),
-                        new With(r, Side.RIGHT, shape, true)));
-            }
+            if (r.bytes() > 2 * l.bytes()) chains.addAll(divided(job, r, l, Side.LEFT, shape));
+            else if (l.bytes() > 2 * r.bytes()) chains.addAll(divided(job, l, r, Side.RIGHT, shape));
+            else chains.addAll(joined(whole(l), new With(r, Side.RIGHT, shape, true)));
         }
         return chains;
+    }
+
+    /** Joins each part of the larger side with all of the smaller one. One more task finds the smaller side's unmatched rows. */
+    private List<Chain> divided(Job job, Blocks larger, Blocks smaller, Side smallerSide, Shape shape) {
+        boolean isLeft = smallerSide == Side.LEFT;
+        if (isLeft ? mayRepeatLeft() : mayRepeatRight())
+            return joined(larger.stage(job), new With(smaller, smallerSide, shape, true));
+        JoinType ofParts = type != JoinType.FULL ? JoinType.INNER : isLeft ? JoinType.RIGHT : JoinType.LEFT;
+        var chains =
+                new ArrayList<>(joined(larger.stage(job), new With(smaller, smallerSide, shape.as(ofParts), true)));
+        var unmatched = new Unmatched(larger, smallerSide, shape, keys);
+        chains.addAll(whole(smaller).thenEach(shape.output(), _ -> unmatched).chains());
+        return chains;
+    }
+
+    private static Stage whole(Blocks rows) {
+        return Stage.ofShards(rows.schema(), () -> List.of(rows));
     }
 
     private static List<Chain> joined(Stage rows, With step) {
@@ -140,22 +162,43 @@ public record Join(Plan left, Plan right, JoinType type, List<String> keys) impl
         public String apply(ShardRun run, Relation input) throws IOException {
             String other = inOneTable(run.session(), stored.open(run.session()));
             String rows = readsBlocks ? inOneTable(run.session(), input.query()) : input.query();
-            return "SELECT " + shape.columns() + " FROM (" + (side == Side.LEFT ? other : rows) + ") l "
-                    + shape.type() + " JOIN (" + (side == Side.LEFT ? rows : other) + ") r ON "
-                    + shape.condition();
-        }
-
-        /** Blocks open as a union, and DuckDB would begin a hash table of several megabytes for each of its parts. */
-        private static String inOneTable(Session session, String query) {
-            String table = session.newName();
-            session.execute("CREATE TEMP TABLE " + table + " AS " + query);
-            return "SELECT * FROM " + table;
+            return shape.query(side, other, rows);
         }
 
         @Override
         public String describe() {
             return "join";
         }
+    }
+
+    /** Keeps the rows of a shard, which is this side of the join, that match no stored row. It holds only the stored keys. */
+    private record Unmatched(Blocks stored, Side side, Shape shape, List<String> keys) implements Step {
+        @Override
+        public Schema schema(Session session, Schema input) {
+            return shape.output();
+        }
+
+        @Override
+        public String apply(ShardRun run, Relation input) throws IOException {
+            String other = stored.open(run.session());
+            String names = keys.stream().map(Sql::name).collect(Collectors.joining(", "));
+            String known = inOneTable(run.session(), "SELECT " + names + " FROM (" + other + ")");
+            String rows = "SELECT * FROM (" + inOneTable(run.session(), input.query())
+                    + ") ANTI JOIN (SELECT DISTINCT * FROM (" + known + ")) USING (" + names + ")";
+            return shape.query(side, rows, "SELECT * FROM (" + other + ") WHERE false");
+        }
+
+        @Override
+        public String describe() {
+            return "join";
+        }
+    }
+
+    /** Blocks open as a union, and DuckDB would begin a hash table of several megabytes for each of its parts. */
+    private static String inOneTable(Session session, String query) {
+        String table = session.newName();
+        session.execute("CREATE TEMP TABLE " + table + " AS " + query);
+        return "SELECT * FROM " + table;
     }
 
     @Override
