@@ -81,7 +81,7 @@ public record Join(Plan left, Plan right, JoinType type, List<String> keys) impl
         var columns = new ArrayList<String>();
         for (Column column : first.columns()) {
             String name = Sql.name(column.name());
-            boolean mayLackLeft = common.find(column.name()).isPresent() && !mayRepeatRight();
+            boolean mayLackLeft = common.find(column.name()).isPresent() && keepsUnmatched(Side.RIGHT);
             columns.add((mayLackLeft ? "coalesce(l." + name + ", r." + name + ")" : "l." + name) + " AS " + name);
         }
         for (Column column : second.columns()) {
@@ -95,21 +95,17 @@ public record Join(Plan left, Plan right, JoinType type, List<String> keys) impl
         return new Shape(new Schema(output), String.join(", ", columns), type, condition);
     }
 
-    private boolean mayRepeatRight() {
-        return type == JoinType.INNER || type == JoinType.LEFT;
-    }
-
-    private boolean mayRepeatLeft() {
-        return type == JoinType.INNER || type == JoinType.RIGHT;
+    private boolean keepsUnmatched(Side side) {
+        return type == JoinType.FULL || type == side.outerJoin;
     }
 
     private List<Chain> chains(Job job, Stage first, Stage second, Shape shape) {
         long small = job.limits().shardBytes();
         Blocks rights = Blocks.store(job, "join", second);
-        if (mayRepeatRight() && rights.bytes() <= small)
+        if (!keepsUnmatched(Side.RIGHT) && rights.bytes() <= small)
             return joined(first, new With(rights, Side.RIGHT, shape, false));
         Blocks lefts = Blocks.store(job, "join", first);
-        if (mayRepeatLeft() && lefts.bytes() <= small)
+        if (!keepsUnmatched(Side.LEFT) && lefts.bytes() <= small)
             return joined(rights.stage(job), new With(lefts, Side.LEFT, shape, true));
         int buckets = Shuffle.buckets(job, Math.max(lefts.bytes(), rights.bytes()));
         List<Blocks> leftBuckets = Shuffle.byKeys(job, lefts, keys, buckets);
@@ -127,14 +123,13 @@ public record Join(Plan left, Plan right, JoinType type, List<String> keys) impl
 
     /** Joins each part of the larger side with all of the smaller one. One more task finds the smaller side's unmatched rows. */
     private List<Chain> divided(Job job, Blocks larger, Blocks smaller, Side smallerSide, Shape shape) {
-        boolean isLeft = smallerSide == Side.LEFT;
-        if (isLeft ? mayRepeatLeft() : mayRepeatRight())
-            return joined(larger.stage(job), new With(smaller, smallerSide, shape, true));
-        JoinType ofParts = type != JoinType.FULL ? JoinType.INNER : isLeft ? JoinType.RIGHT : JoinType.LEFT;
-        var chains =
-                new ArrayList<>(joined(larger.stage(job), new With(smaller, smallerSide, shape.as(ofParts), true)));
-        var unmatched = new Unmatched(larger, smallerSide, shape, keys);
-        chains.addAll(whole(smaller).thenEach(shape.output(), _ -> unmatched).chains());
+        Shape ofParts = shape.as(keepsUnmatched(smallerSide.other()) ? smallerSide.other().outerJoin : JoinType.INNER);
+        var chains = new ArrayList<>(joined(larger.stage(job), new With(smaller, smallerSide, ofParts, true)));
+        if (keepsUnmatched(smallerSide)) {
+            var unmatched = new Unmatched(larger, smallerSide, shape, keys);
+            chains.addAll(
+                    whole(smaller).thenEach(shape.output(), _ -> unmatched).chains());
+        }
         return chains;
     }
 
@@ -147,8 +142,19 @@ public record Join(Plan left, Plan right, JoinType type, List<String> keys) impl
     }
 
     private enum Side {
-        LEFT,
-        RIGHT
+        LEFT(JoinType.LEFT),
+        RIGHT(JoinType.RIGHT);
+
+        /** The join that keeps the unmatched rows of this side only. */
+        final JoinType outerJoin;
+
+        Side(JoinType outerJoin) {
+            this.outerJoin = outerJoin;
+        }
+
+        Side other() {
+            return this == LEFT ? RIGHT : LEFT;
+        }
     }
 
     /** Joins the rows of a shard with stored rows, which are this side of the join. */
@@ -181,7 +187,7 @@ public record Join(Plan left, Plan right, JoinType type, List<String> keys) impl
         @Override
         public String apply(ShardRun run, Relation input) throws IOException {
             String other = stored.open(run.session());
-            String names = keys.stream().map(Sql::name).collect(Collectors.joining(", "));
+            String names = Sql.names(keys);
             String known = inOneTable(run.session(), "SELECT " + names + " FROM (" + other + ")");
             String rows = "SELECT * FROM (" + inOneTable(run.session(), input.query())
                     + ") ANTI JOIN (SELECT DISTINCT * FROM (" + known + ")) USING (" + names + ")";
