@@ -1,11 +1,12 @@
 package io.mobula.data;
 
 import io.mobula.api.error.CodedException;
+import io.mobula.api.spi.RetryAdvice;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when a table cannot be read, computed or written. An action that fails has committed no output. */
-public final class TableException extends CodedException {
+public final class TableException extends CodedException implements RetryAdvice {
     private static final long serialVersionUID = 1L;
 
     /** The reason of the failure. The message ends with it. */
@@ -57,6 +58,12 @@ public final class TableException extends CodedException {
 
     public Code code() {
         return code;
+    }
+
+    /** False for a mistake in an expression or in the name of a column. */
+    @Override
+    public boolean retryMayHelp() {
+        return code != Code.TABLE_BAD_SQL && code != Code.TABLE_BAD_COLUMN;
     }
 
     @Override

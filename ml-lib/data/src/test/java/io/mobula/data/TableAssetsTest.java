@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Fn;
+import io.mobula.api.Mobula;
+import io.mobula.api.Retry;
 import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.Asset;
 import io.mobula.workflow.AssetLocation;
@@ -20,9 +22,11 @@ import io.mobula.workflow.spi.TableProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 public class TableAssetsTest extends FormatFixture {
@@ -35,6 +39,34 @@ public class TableAssetsTest extends FormatFixture {
                     .map(sale -> new Sale(sale.city(), 2 * sale.amount()))
                     .toList();
         }
+    }
+
+    private static final AtomicInteger ATTEMPTS = new AtomicInteger();
+
+    @Test
+    void aStepIsNotRepeatedForAMistakeInItsSql() {
+        Retry once = Retry.times(1).backoff(Duration.ofMillis(1), 1);
+
+        assertEquals(1, attempts("amont > 0", once));
+        assertEquals(2, attempts("amont > 0", once.on(TableException.class)));
+        assertEquals(2, attempts("city::INTEGER > 0", once));
+    }
+
+    private int attempts(String condition, Retry retry) {
+        ATTEMPTS.set(0);
+        Workflow<Void, Long> counts = Workflow.define(
+                "counts",
+                Void.class,
+                (w, _) -> w.task("count").retry(retry).run(() -> {
+                    ATTEMPTS.incrementAndGet();
+                    return DataTable.of(List.of(new Sale("Bern", 1)))
+                            .where(condition)
+                            .count(Mobula.current());
+                }));
+        assertThrows(
+                RuntimeException.class,
+                () -> Workflows.on(mobula).start(counts, null).result());
+        return ATTEMPTS.get();
     }
 
     @Test

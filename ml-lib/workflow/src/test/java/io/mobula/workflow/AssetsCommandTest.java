@@ -78,6 +78,9 @@ class AssetsCommandTest {
         String first = assets("commit notes " + source + " --store " + work.resolve("store"));
         assertContains("has 2 files: 2 added", first);
         String version = first.split(" ", -1)[1];
+        assertContains("|" + version + "|", assets("list"));
+        Path catalog = work.resolve("catalog.yaml");
+        assertContains("Wrote 2 entries to " + catalog, assets("scan " + source + " --output " + catalog));
 
         Files.writeString(note, "two\n");
         assets("branch notes trial");

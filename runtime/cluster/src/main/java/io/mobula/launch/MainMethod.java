@@ -1,10 +1,12 @@
 package io.mobula.launch;
 
+import io.mobula.api.spi.OptionalModules;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -55,7 +57,7 @@ public final class MainMethod {
             Object receiver = Modifier.isStatic(method.getModifiers()) ? null : instance();
             method.invoke(receiver, values);
         } catch (InvocationTargetException thrown) {
-            throw trimmed(thrown.getCause());
+            throw trimmed(withRemedy(thrown.getCause()));
         }
     }
 
@@ -63,6 +65,17 @@ public final class MainMethod {
         Constructor<?> constructor = named.getDeclaredConstructor();
         constructor.setAccessible(true);
         return constructor.newInstance();
+    }
+
+    /** Adds the remedy if a class of an optional module is missing. */
+    private static Throwable withRemedy(Throwable failure) {
+        if (!(failure instanceof NoClassDefFoundError)) return failure;
+        String name = String.valueOf(failure.getMessage());
+        Optional<String> module = OptionalModules.of(name);
+        if (module.isEmpty()) return failure;
+        var explained = new NoClassDefFoundError(name + ". " + OptionalModules.remedy(List.of(module.get())));
+        explained.setStackTrace(failure.getStackTrace());
+        return explained;
     }
 
     private static Throwable trimmed(Throwable failure) {

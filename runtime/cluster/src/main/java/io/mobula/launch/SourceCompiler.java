@@ -2,7 +2,9 @@ package io.mobula.launch;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.ImportTree;
 import com.sun.source.util.JavacTask;
+import io.mobula.api.spi.OptionalModules;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -10,6 +12,7 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,9 +69,23 @@ final class SourceCompiler extends ForwardingJavaFileManager<StandardJavaFileMan
                             .toList());
             var memory = new SourceCompiler(files, root.get());
             if (!javac.getTask(null, memory, null, OPTIONS, null, files.getJavaFileObjects(file))
-                    .call()) throw new LaunchFailure(file + " does not compile. Correct the errors above");
+                    .call()) throw new LaunchFailure(file + " does not compile. " + remedy(unit, files));
             return Optional.of(new CompiledSource(root.get(), first.get(), memory.classes, memory.folders));
         }
+    }
+
+    /** Names the optional modules that the file imports and the class path lacks. */
+    private static String remedy(CompilationUnitTree unit, StandardJavaFileManager files) throws IOException {
+        var missing = new ArrayList<String>();
+        for (ImportTree imported : unit.getImports()) {
+            Optional<String> module =
+                    OptionalModules.of(imported.getQualifiedIdentifier().toString());
+            if (module.isEmpty() || missing.contains(module.get())) continue;
+            Iterable<JavaFileObject> found = files.list(
+                    StandardLocation.CLASS_PATH, "io.mobula." + module.get(), Set.of(JavaFileObject.Kind.CLASS), true);
+            if (!found.iterator().hasNext()) missing.add(module.get());
+        }
+        return missing.isEmpty() ? "Correct the errors above" : OptionalModules.remedy(missing);
     }
 
     private static Optional<Path> root(Path file, String packagePrefix) {

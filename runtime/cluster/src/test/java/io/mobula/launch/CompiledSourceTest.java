@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -34,6 +35,18 @@ class CompiledSourceTest {
                 "shop/Main.java",
                 "package shop; import java.util.*; class Main { Date a = new Date(); String b = text.Words.HELLO; }");
         save("text/Words.java", "package text; public class Words { public static final String HELLO = \"first\"; }");
+    }
+
+    @Test
+    void aFileThatImportsMissingModulesNamesThem() throws IOException {
+        save(
+                "shop/Main.java",
+                "package shop; import io.mobula.data.*; import io.mobula.xgboost.Predictor; class Main {}");
+
+        String message =
+                assertThrows(LaunchFailure.class, () -> compile("jars")).getMessage();
+
+        assertTrue(message.contains("`mobula --with data,xgboost`"), message);
     }
 
     @Test

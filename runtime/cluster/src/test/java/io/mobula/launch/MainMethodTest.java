@@ -87,6 +87,22 @@ class MainMethodTest {
         CALLS.clear();
     }
 
+    static class LacksTables {
+        void main() {
+            throw new NoClassDefFoundError("io/mobula/data/DataTable");
+        }
+    }
+
+    @Test
+    void aMissingClassOfAnOptionalModuleNamesTheModule() {
+        String message = assertThrows(
+                        NoClassDefFoundError.class,
+                        () -> MainMethod.of(LacksTables.class).run(new String[0]))
+                .getMessage();
+
+        assertTrue(message.contains("`mobula --with data`"), message);
+    }
+
     @Test
     void callsWhatTheLauncherWouldCall() throws Throwable {
         for (Class<?> type : List.of(Usual.class, Brief.class, Both.class, Inherits.class, InheritsFromAbstract.class))

@@ -39,7 +39,8 @@ final class LocalFiles {
                             + (Files.isDirectory(folder)
                                     ? "Check the pattern: * stays within a folder, ** goes into subfolders, and both"
                                             + " skip names that begin with . or _."
-                                    : "There is no file or folder " + folder + "."));
+                                    : (folder.equals(path) ? "It" : "The folder " + folder) + " does not exist."
+                                            + " A relative path begins at the working folder, and a submitted job has its own."));
         } catch (IOException e) {
             throw new TableException(
                     TableException.Code.TABLE_BAD_FILE,

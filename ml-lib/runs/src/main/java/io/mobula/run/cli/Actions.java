@@ -59,7 +59,10 @@ public final class Actions<A> {
         return new Actions<>(command, type, create, false);
     }
 
-    /** For a command that shows a part of the journal. Its default action is {@code list}, and each takes {@code --local}. */
+    /**
+     * For a command that shows a part of the journal. Its default action is {@code list}, or else {@code status}, and
+     * each takes {@code --local}.
+     */
     public static <A> Actions<A> ofJournal(CommandProvider command, Class<A> type, Function<Console, A> create) {
         return new Actions<>(command, type, create, true);
     }
@@ -69,7 +72,7 @@ public final class Actions<A> {
         var rest = new ArrayList<>(arguments);
         OptionNames all = OptionNames.of(methods.values());
         Optional<String> name = all.removeAction(rest);
-        Method method = name.or(() -> Optional.of("list").filter(_ -> showsJournal))
+        Method method = name.or(this::defaultAction)
                 .map(methods::get)
                 .orElseThrow(() -> noAction(
                         name,
@@ -117,6 +120,12 @@ public final class Actions<A> {
                 .toList();
     }
 
+    private Optional<String> defaultAction() {
+        return Stream.of("list", "status")
+                .filter(name -> showsJournal && methods.containsKey(name))
+                .findFirst();
+    }
+
     private CommandLine overview() {
         var line = new CommandLine(type).setCommandName("mobula " + command.name());
         methods.forEach((name, method) -> {
@@ -124,10 +133,12 @@ public final class Actions<A> {
         });
         line.getCommandSpec()
                 .usageMessage()
-                .synopsisSubcommandLabel(showsJournal ? "[ACTION]" : "ACTION")
+                .synopsisSubcommandLabel(defaultAction().isPresent() ? "[ACTION]" : "ACTION")
                 .description(
                         command.summary(),
-                        (showsJournal ? "The default action is list. " : "") + "Each action has its own --help.");
+                        defaultAction()
+                                        .map(name -> "The default action is " + name + ". ")
+                                        .orElse("") + "Each action has its own --help.");
         return line;
     }
 

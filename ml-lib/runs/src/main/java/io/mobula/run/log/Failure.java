@@ -1,5 +1,6 @@
 package io.mobula.run.log;
 
+import io.mobula.api.spi.RetryAdvice;
 import io.mobula.api.spi.RetryAfter;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,9 @@ public record Failure(String step, Reason reason, String message, Thrown thrown)
 
     /** Begins the entry among the thrown types that has the pause a server has asked for, in milliseconds. */
     private static final String RETRY_AFTER = "retry_after:";
+
+    /** Marks among the thrown types an exception that advises against a retry. */
+    private static final String LASTING = "retry_cannot_help";
 
     public enum Reason {
         THREW,
@@ -66,10 +70,16 @@ public record Failure(String step, Reason reason, String message, Thrown thrown)
         return thrown.types().contains(CHECK);
     }
 
-    /** The entries that the thrown types get if the exception asks for a pause. */
+    /** The entries that the thrown types get if the exception advises against a retry, or asks for a pause. */
     static List<String> marksOf(Throwable thrown) {
+        if (thrown instanceof RetryAdvice advice && !advice.retryMayHelp()) return List.of(LASTING);
         Duration pause = RetryAfter.of(thrown);
         return pause.isPositive() ? List.of(RETRY_AFTER + pause.toMillis()) : List.of();
+    }
+
+    /** Whether the exception has said that the next attempt would fail in the same way. */
+    public boolean isLasting() {
+        return thrown.types().contains(LASTING);
     }
 
     /** The least pause before the next attempt, which a server has asked for; zero if none has. */

@@ -1,6 +1,7 @@
 package io.mobula.run.view;
 
 import io.mobula.api.error.MobulaException;
+import io.mobula.api.spi.OptionalModules;
 import io.mobula.run.RolloutNames;
 import io.mobula.run.RunClient;
 import io.mobula.run.exec.JsonChecks;
@@ -17,16 +18,16 @@ import java.util.Optional;
 public record RunHints(RunClient client, String id) {
     /** For example {@code `mobula runs logs job-1`}. The options follow the id. */
     public String runs(String action, String... options) {
-        return command(("runs " + action + " " + id + " " + String.join(" ", options)).strip());
+        return command(("mobula runs " + action + " " + id + " " + String.join(" ", options)).strip());
     }
 
     /** The command that takes up an interrupted run of this file. */
     public String continueWith(String file) {
-        return command("workflow run " + quote(file) + " --continue " + id);
+        return workflowRun(file, "--continue");
     }
 
     public String retryWith(String file) {
-        return command("workflow run " + quote(file) + " --retry " + id);
+        return workflowRun(file, "--retry");
     }
 
     /** The sentences that say how a failed run of this file goes on. */
@@ -73,8 +74,13 @@ public record RunHints(RunClient client, String id) {
         }
     }
 
+    private String workflowRun(String file, String option) {
+        String mobula = OptionalModules.command(System.getProperty("java.class.path", ""));
+        return command(String.join(" ", mobula, "workflow run", quote(file), option, id));
+    }
+
     private String command(String words) {
-        return "`mobula " + words + (client.storage().isEmbedded() ? " --local`" : "`");
+        return "`" + words + (client.storage().isEmbedded() ? " --local`" : "`");
     }
 
     private static String quote(String word) {

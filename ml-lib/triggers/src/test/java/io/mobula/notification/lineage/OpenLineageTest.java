@@ -263,7 +263,7 @@ class OpenLineageTest {
             runShop();
             assertTrue(command(0, "flush").contains("It has refused 6 events"));
             command(0, "stop");
-            assertEquals("null", command(0, "status", "--json").strip());
+            assertEquals("null", command(0, "--json").strip());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.mobula.workflow.file;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
@@ -10,6 +11,23 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class CatalogFilesTest extends FileTests {
+    @Test
+    void aTableStepWithoutItsModuleFailsOnce() {
+        write("in.csv", "n\n1\n");
+        Path file = write("w.yaml", """
+                name: lacking
+                catalog: {store: store, assets: {in: in.csv}}
+                steps:
+                  copy: {table: {read: in}, produces: out}
+                """);
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder.resolve("journal")))) {
+            String printed = command(() -> mobula, "run", file).err();
+
+            assertContains("`mobula --with data`", printed);
+            assertFalse(printed.contains("attempt"), printed);
+        }
+    }
+
     @Test
     void commandsFindTheirAssetsInTheChosenEnvironment() throws IOException {
         Files.createDirectory(folder.resolve("test"));

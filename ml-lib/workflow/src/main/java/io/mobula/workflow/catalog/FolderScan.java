@@ -34,6 +34,7 @@ public final class FolderScan {
     /** How often each name was wanted, in lower case: the variables of a command do not tell cases apart. */
     private final Map<String, Integer> names = new HashMap<>();
 
+    private int entries;
     private int undecided;
 
     /** @param progress hears the path of each CSV entry before its files are read */
@@ -41,6 +42,10 @@ public final class FolderScan {
         this.root = CatalogPaths.root(folder);
         this.tables = tables;
         this.progress = progress;
+    }
+
+    public int entries() {
+        return entries;
     }
 
     /** The number of entries that cannot be read as they are. */
@@ -113,6 +118,7 @@ public final class FolderScan {
             comments.add("If each line is one JSON object, set the format json-lines to read it as a table");
         csv.ifPresent(found -> comments.addAll(found.notes()));
         problem.ifPresent(why -> comments.add("DECIDE: " + why));
+        entries++;
         if (problem.isPresent()) undecided++;
         comments.forEach(line -> comment("  ", line));
 

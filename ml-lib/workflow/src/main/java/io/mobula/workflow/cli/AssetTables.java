@@ -26,7 +26,7 @@ record AssetTables(Console console, Instant now) {
                         .map(asset -> List.of(
                                 asset.name(),
                                 Words.of(asset.state()),
-                                asset.latest().version(),
+                                brief(asset.latest().version()),
                                 age(asset.latest()),
                                 asset.latest()
                                         .producer()
@@ -34,6 +34,11 @@ record AssetTables(Console console, Instant now) {
                                         .orElse("outside"),
                                 shorten(notes(asset))))
                         .toList());
+    }
+
+    /** Cuts a SHA-256 hash, whose 64 digits would leave no room for the notes. */
+    private static String brief(String version) {
+        return version.matches("[0-9a-f]{64}") ? FolderReports.digits(version) : version;
     }
 
     void show(AssetStatus asset, List<AssetVersion> versions, int mostVersions) {
@@ -79,7 +84,7 @@ record AssetTables(Console console, Instant now) {
     private List<String> row(AssetVersion made) {
         long passed = made.checks().stream().filter(AssetCheck::passed).count();
         return List.of(
-                made.version(),
+                brief(made.version()),
                 age(made),
                 made.producer().map(step -> step.run() + " " + step.path()).orElse("outside"),
                 made.checks().isEmpty() ? "" : passed + " of " + made.checks().size() + " passed",

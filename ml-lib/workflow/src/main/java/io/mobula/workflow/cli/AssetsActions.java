@@ -131,6 +131,8 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
         } catch (IOException failure) {
             throw new IllegalArgumentException(PrintableText.of("Could not write the catalog: " + failure), failure);
         }
+        output.ifPresent(file -> console.warn("Wrote %d %s to %s. A workflow file uses it with the key \"catalog\"."
+                .formatted(scan.entries(), scan.entries() == 1 ? "entry" : "entries", file)));
         if (scan.undecided() > 0)
             console.warn("Entries that need an option, and are marked with DECIDE: " + scan.undecided());
         return scan.undecided() > 0 ? 1 : 0;

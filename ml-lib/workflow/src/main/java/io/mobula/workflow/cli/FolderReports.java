@@ -129,7 +129,8 @@ record FolderReports(Console console) {
         return ArtifactReports.size(file.sizeBytes());
     }
 
-    private static String digits(String hash) {
+    /** The first digits of a hash, which the commands accept in its place. */
+    static String digits(String hash) {
         return hash.substring(0, Math.min(hash.length(), SHOWN_DIGITS));
     }
 }

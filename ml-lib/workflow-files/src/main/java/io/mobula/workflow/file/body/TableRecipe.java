@@ -17,7 +17,7 @@ public record TableRecipe(TableStep step) implements Recipe {
     @Override
     public Task<?> body(Sources sources) {
         return () -> TableProvider.find()
-                .orElseThrow(() -> new IllegalStateException(TableProvider.MISSING))
+                .orElseThrow(() -> new MissingModuleException(TableProvider.MISSING))
                 .run(step);
     }
 
