@@ -2,12 +2,12 @@ package io.mobula.data;
 
 /** Says which rows without a partner a join keeps. They get nulls in the columns of the other table. */
 public enum JoinType {
-    /** None. */
+    /** Keeps no row without a partner. */
     INNER,
-    /** Those of the table on which {@code join} is called. */
+    /** Keeps all rows of the table on which {@code join} is called. */
     LEFT,
-    /** Those of the table that is passed to {@code join}. */
+    /** Keeps all rows of the table that is passed to {@code join}. */
     RIGHT,
-    /** Those of both tables. */
+    /** Keeps all rows of both tables. */
     FULL
 }

@@ -62,7 +62,7 @@ public final class TableAssets {
                 Mobula.current(),
                 (job, stage) -> location.isPresent()
                         ? new AssetWriter(job, stage).to(asset, location.get())
-                        : new AssetWriter(job, stage).toStore(store.orElseThrow()));
+                        : new AssetWriter(job, stage).toStore(store.orElseThrow(), AssetData.notes(asset)));
         written.addTo(AssetOutput.of(asset));
         return written.preview().rowCount();
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** What goes wrong while DuckDB computes, and what it would do by default. */
+/** Tests failures during a query, and the settings that replace DuckDB's unsafe defaults. */
 class FaultsTest extends TableFixture {
     private static final long MEMORY = Bytes.mebi(64).count();
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Bytes;
+import io.mobula.workflow.Catalog;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.WorkflowException;
@@ -42,12 +43,15 @@ class ResumeTest extends TableFixture {
             Workflow.define("scale", Paths.class, (w, paths) -> w.task("write", () -> write(paths.get())));
 
     private static long write(Paths paths) {
+        return scaled(paths).writeParquet(Mobula.current(), paths.out());
+    }
+
+    private static DataTable scaled(Paths paths) {
         long captured = factor;
         DataTable table = DataTable.parquet(paths.in())
                 .shardSize(Bytes.kibi(100))
                 .map(Long.class, Scaled.class, id -> scale(id, captured));
-        return (paths.grouped() ? table.groupBy("id").aggregate("max(scaled) AS scaled") : table)
-                .writeParquet(Mobula.current(), paths.out());
+        return paths.grouped() ? table.groupBy("id").aggregate("max(scaled) AS scaled") : table;
     }
 
     record Scaled(long id, long scaled) {}
@@ -83,9 +87,13 @@ class ResumeTest extends TableFixture {
 
     /** Returns the ids that the second program has computed. */
     private Set<Long> resume(Paths paths, Runnable meanwhile) {
+        return resume(SCALE, paths, meanwhile);
+    }
+
+    private Set<Long> resume(Workflow<Paths, Long> workflow, Paths paths, Runnable meanwhile) {
         lastShard = LastShard.HANGS;
         try (Mobula first = program()) {
-            Run<Long> run = Workflows.on(first).startOnce("key", SCALE, paths);
+            Run<Long> run = Workflows.on(first).startOnce("key", workflow, paths);
             while (workFiles().stream()
                             .filter(file -> file.toString().endsWith(".json"))
                             .count()
@@ -98,7 +106,7 @@ class ResumeTest extends TableFixture {
         lastShard = LastShard.ENDS;
         COMPUTED.clear();
         try (Mobula second = program()) {
-            var _ = Workflows.on(second).startOnce("key", SCALE, paths).result();
+            var _ = Workflows.on(second).startOnce("key", workflow, paths).result();
         }
         assertEquals(List.of(), workFiles());
         return Set.copyOf(COMPUTED);
@@ -126,6 +134,31 @@ class ResumeTest extends TableFixture {
         assertTrue(folder.resolve("out").toFile().mkdir());
         assertEquals(Set.of(LAST), resume(new Paths(path("in"), "folder://" + path("out"), false), () -> {}));
         assertEquals("[[0, 0, 10000], [1, 10, 10000], [2, 20, 10000]]", output());
+    }
+
+    @Test
+    void continuesATableInAStoreAndRepeatsADeletedPart() {
+        Workflow<Paths, Long> save = Workflow.define(
+                        "save",
+                        Paths.class,
+                        (w, paths) -> w.task("save")
+                                .produces("scaled")
+                                .run(() -> TableAssets.save("scaled", scaled(paths.get()))))
+                .catalog(Catalog.at(folder.toString()).store("out"));
+        Set<Long> computed = resume(save, new Paths(path("in"), "", false), () -> {
+            File[] prefixes = folder.resolve("out/folders/contents").toFile().listFiles();
+            assertTrue(prefixes[0].listFiles()[0].delete());
+        });
+        assertTrue(Set.of(Set.of(0L, LAST), Set.of(1L, LAST)).contains(computed), computed::toString);
+        try (Mobula program = program()) {
+            assertEquals(
+                    List.of(new Scaled(0, 0), new Scaled(1, 100_000), new Scaled(2, 200_000)),
+                    TableAssets.read("scaled")
+                            .groupBy("id")
+                            .aggregate("sum(scaled) AS scaled")
+                            .sort("id")
+                            .toList(program, Scaled.class));
+        }
     }
 
     @Test

@@ -30,11 +30,11 @@ public final class Backfill {
         /** All, also those that have succeeded before. */
         ALL,
         /**
-         * Those without a run. A run that was deleted counts as missing. If the workflow produces assets with such
+         * The times or names without a run. A run that was deleted counts as missing. If the workflow produces assets with such
          * partitions, runs do not count: a {@link io.mobula.workflow.Refresh} makes the missing and stale partitions.
          */
         MISSING,
-        /** Those whose latest run has failed or was cancelled. */
+        /** The times or names whose latest run has failed or was cancelled. */
         FAILED,
         /** Both. For assets with partitions, the same as {@link #MISSING}. */
         MISSING_OR_FAILED

@@ -5,9 +5,9 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.json.JsonRules;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
+import io.mobula.run.log.Digests;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Values;
-import io.mobula.workflow.artifact.VerifiedInput;
 import io.mobula.workflow.folder.StoreKeys;
 import io.mobula.workflow.folder.StoreUsers;
 import io.mobula.workflow.spi.RemoteStorage;
@@ -173,7 +173,7 @@ public abstract class ArtifactStore {
         Artifact<T> artifact;
         Path partial = newPartialFile();
         try {
-            MessageDigest digest = VerifiedInput.newDigest();
+            MessageDigest digest = Digests.newSha256();
             try (var out = new BufferedOutputStream(new DigestOutputStream(Files.newOutputStream(partial), digest))) {
                 contents.writeTo(out);
             }

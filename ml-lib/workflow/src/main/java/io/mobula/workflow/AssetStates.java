@@ -24,7 +24,7 @@ final class AssetStates {
                 assets.stream().flatMap(asset -> addresses(asset).stream()).toList(), reader);
     }
 
-    /** Those that are due, and the current period if it has a version. */
+    /** The addresses of the partitions that are due, and the current period if it has a version. */
     private List<String> addresses(String asset) {
         var addresses = new ArrayList<>(reader.addresses(asset));
         if (reader.partitions(asset).orElse(null) instanceof Periods periods)

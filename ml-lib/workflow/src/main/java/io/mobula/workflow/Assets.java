@@ -59,12 +59,18 @@ public final class Assets {
         return name.contains("\t") ? Optional.empty() : new AssetStates(reader(), List.of(name)).status(name);
     }
 
-    /** The state of each partition. Empty if the asset has no partitions, or no registration or version has declared them yet. */
+    /**
+     * The state of each partition. Empty if the asset has no partitions, or no registration or version has declared them
+     * yet. Partitions by file appear with the asset's first version, share its newest one, and are read from its store.
+     */
     public Optional<AssetPartitions> partitions(String name) {
-        return new AssetStates(reader(), List.of(AssetTexts.checkAsset(name))).partitions(name);
+        AssetReader reader = reader();
+        return new AssetStates(reader, List.of(AssetTexts.checkAsset(name)))
+                .partitions(name)
+                .or(() -> FilePartitionStates.of(reader, name));
     }
 
-    /** The names of the assets that have partitions, sorted. Unlike {@link #list}, it has those without a version too. */
+    /** The names of the assets that have partitions by time or name, sorted. Unlike {@link #list}, it has those without a version too. */
     public List<String> partitioned() {
         return new PartitionStore(store.journal()).assets();
     }

@@ -43,7 +43,7 @@ final class FileBodies {
     /**
      * The result of {@link Plan}, which runs store.
      *
-     * @param state that of the next version, without its ledger
+     * @param state the state of the next version, without its ledger
      */
     record Planned(Folders folders, FilePlan plan, FileState state, String code) {}
 
@@ -86,7 +86,7 @@ final class FileBodies {
                                         input.fileCount(),
                                         source,
                                         input.files("", 1).getFirst().path())));
-            var state = new FileState(source, input.id(), Index.EMPTY_ID, recipe);
+            var state = new FileState(source, input.id(), Index.EMPTY_ID, recipe, partitions.glob());
             return new Planned(new Folders(input.store(), others), plan, state, code);
         }
 
@@ -140,7 +140,12 @@ final class FileBodies {
             FolderSnapshot files = FolderSnapshot.open(store, merge.saveOutput());
             // A retry with other code has mixed the outputs of both, so the next run must keep none.
             String recipe = code.equals(work.code()) ? work.state().recipe() : "";
-            var state = new FileState(work.state().source(), work.state().input(), merge.saveLedger(), recipe);
+            var state = new FileState(
+                    work.state().source(),
+                    work.state().input(),
+                    merge.saveLedger(),
+                    recipe,
+                    work.state().glob());
             ArtifactTracker.find().orElseThrow().report(asset, state::addTo);
             AssetOutput.of(asset)
                     .folder(files)

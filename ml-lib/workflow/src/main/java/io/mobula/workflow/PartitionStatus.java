@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record PartitionStatus(
         String key, State state, List<AssetStatus.Reason> reasons, Optional<AssetVersion> latest) {
-    /** Those of {@link AssetStatus.State}, and one more. */
+    /** The states of {@link AssetStatus.State}, and {@link #MISSING}. */
     public enum State {
         FRESH,
         STALE,

@@ -97,7 +97,7 @@ public final class Refreshes {
         return RefreshStatus.of(require(id));
     }
 
-    /** Those that have not ended and at least the latest 200, the newest first. */
+    /** The refreshes that have not ended, and at least the latest 200, the newest first. */
     public List<RefreshStatus> list() {
         return store.list().stream().map(RefreshStatus::of).toList();
     }

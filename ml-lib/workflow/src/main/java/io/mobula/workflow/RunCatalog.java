@@ -61,7 +61,13 @@ record RunCatalog(Catalog catalog, RunStorage storage) implements AssetPlaces {
 
     @Override
     public StepBody around(StepBody body, List<Use> inputs, List<Use> outputs) {
-        return new LocatedBody(body, new StepLocations(catalog.withoutEntries(), parts(inputs), parts(outputs)));
+        return new LocatedBody(
+                body,
+                new StepLocations(
+                        catalog.withoutEntries(),
+                        catalog.store().map(ArtifactStore::keys),
+                        parts(inputs),
+                        parts(outputs)));
     }
 
     private List<StepLocations.Part> parts(List<Use> uses) {

@@ -40,7 +40,7 @@ sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphPr
         }
     }
 
-    /** How each asset is made. Empty for plain code. */
+    /** The recipe of each asset. Empty for plain code. */
     default List<AssetRecipe> recipes() {
         return List.of();
     }

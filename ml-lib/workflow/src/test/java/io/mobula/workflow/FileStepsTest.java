@@ -117,6 +117,27 @@ class FileStepsTest {
     }
 
     @Test
+    void eachFileHasItsOwnState() throws IOException {
+        commit("states", "changed=C", "deleted=D", "flaky=F", "same=S");
+        IS_BROKEN.set(true);
+        assertFails("1 of 4 have failed", workflow("states", "/*"));
+        IS_BROKEN.set(false);
+        commit("states", "changed=C2", "deleted", "new=N");
+        assertEquals(
+                List.of("changed STALE", "deleted STALE", "flaky BLOCKED", "new MISSING", "same FRESH"),
+                states("states.out"));
+
+        var _ = run(workflow("states", "/*"), "x");
+        assertEquals(List.of("changed FRESH", "flaky FRESH", "new FRESH", "same FRESH"), states("states.out"));
+    }
+
+    private List<String> states(String asset) {
+        return assets.partitions(asset).orElseThrow().partitions().stream()
+                .map(one -> one.key() + " " + one.state())
+                .toList();
+    }
+
+    @Test
     void aGlobChoosesTheFilesAndMustMatchOne() throws IOException {
         commit("globs", "a.png=1", "x/y/b.png=2", "x/c.txt=3");
         assertEquals(List.of("a.png", "x/y/b.png"), run(workflow("globs", "/**/*.png"), ""));

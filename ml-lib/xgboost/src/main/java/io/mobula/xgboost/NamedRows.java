@@ -1,12 +1,10 @@
 package io.mobula.xgboost;
 
+import io.mobula.run.log.Digests;
 import io.mobula.train.feature.EncodedBlock;
 import io.mobula.train.feature.FeatureEncoder;
 import io.mobula.train.feature.FeatureEncoder.Feature;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import ml.dmlc.xgboost4j.java.DMatrix;
@@ -27,12 +25,7 @@ record NamedRows(Table table, FeatureEncoder encoder) implements Rows {
 
     /** The SHA-256 of the encoder's file. */
     static String hash(FeatureEncoder encoder) {
-        try {
-            byte[] json = encoder.toJson().getBytes(StandardCharsets.UTF_8);
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(json));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JDK has SHA-256", e);
-        }
+        return Digests.hex(Digests.sha256(encoder.toJson().getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override

@@ -68,20 +68,26 @@ public final class AssetOperations implements Operations {
         List<PartitionStatus> all = partitions.map(AssetPartitions::partitions).orElse(List.of());
         Optional<PartitionStatus> shown = request.query("partition")
                 .map(key -> all.get(indexOf(key, all)))
-                .or(() -> firstBlocked(all))
-                .or(() -> lastMade(all));
+                .or(() -> hasOwnVersions(name) ? firstBlocked(all).or(() -> lastMade(all)) : Optional.empty());
         Assets assets = assets();
         Map<String, AssetVersion> branches = assets.branches(name);
         return Reply.json(new AssetJson.Details(
                 asset,
                 partitions.map(PartitionSummary::of),
                 shown.map(AssetJson.Partition::of),
-                shown.flatMap(one -> assets.preview(name, one.key())).or(() -> assets.preview(name)),
+                shown.filter(_ -> hasOwnVersions(name))
+                        .flatMap(one -> assets.preview(name, one.key()))
+                        .or(() -> assets.preview(name)),
                 branches.entrySet().stream()
                         .limit(MAX_BRANCHES)
                         .map(branch -> new Branch(branch.getKey(), Version.of(branch.getValue())))
                         .toList(),
                 branches.size()));
+    }
+
+    /** Whether each partition has versions. Partitions by file share those of their asset. */
+    private boolean hasOwnVersions(String name) {
+        return assets().partitioned().contains(name);
     }
 
     private static Optional<PartitionStatus> firstBlocked(List<PartitionStatus> all) {
@@ -130,6 +136,7 @@ public final class AssetOperations implements Operations {
     private Reply versions(ApiRequest request) {
         String name = name(request);
         List<AssetVersion> versions = request.query("partition")
+                .filter(_ -> hasOwnVersions(name) || partitionsOf(name).isEmpty())
                 .map(key -> assets().versions(name, key))
                 .orElseGet(() -> assets().versions(name));
         if (versions.isEmpty())
@@ -155,7 +162,14 @@ public final class AssetOperations implements Operations {
     }
 
     private Optional<AssetPartitions> partitionsOf(String name) {
-        return allPartitions.get(name, () -> assets().partitions(name));
+        return allPartitions.get(name, () -> {
+            try {
+                return assets().partitions(name);
+            } catch (RuntimeException unreadable) {
+                if (hasOwnVersions(name)) throw unreadable;
+                return Optional.empty(); // partitions by file need their store, which this node may not reach
+            }
+        });
     }
 
     private static String name(ApiRequest request) {

@@ -65,6 +65,16 @@ class AssetDetailsTest {
         VersionedFolder notes = assets.folder(Asset.named("notes"), ArtifactStore.folder(folder.resolve("store")));
         FolderSnapshot one = notes.commit("One", change -> change.put("a", new byte[1]));
         FolderSnapshot two = notes.createBranch("trial").commit("Two", change -> change.put("b", new byte[1]));
+        Asset copies = Asset.named("copies").partitions(Partitions.files("notes", "/*"));
+        workflows
+                .start(
+                        Workflow.define(
+                                "copy",
+                                Void.class,
+                                (w, _) -> w.task("copy").produces(copies).run(() -> 1)),
+                        null)
+                .result();
+        notes.commit("Three", change -> change.put("c", new byte[1]));
         Models models = Models.on(api.session());
         models.add("delays", one, Map.of("auc", 0.71));
         models.add("delays", two, Map.of("auc", Double.NaN));
@@ -142,6 +152,20 @@ class AssetDetailsTest {
         assertEquals(
                 List.of("v12"),
                 get("asset-versions?name=days&partition=2020-01-12").findValuesAsString("version"));
+    }
+
+    @Test
+    void partitionsByFileHaveABarAndShareTheVersionsOfTheirAsset() {
+        JsonNode copies = get("asset?name=copies");
+        assertEquals(
+                "{\"fresh\":1,\"stale\":0,\"blocked\":0,\"missing\":1}",
+                copies.at("/partitions/counts").toString());
+        assertFalse(copies.has("partition"));
+        assertEquals(
+                "fresh",
+                get("asset?name=copies&partition=a").at("/partition/state").asString());
+        assertEquals(
+                1, get("asset-versions?name=copies&partition=a").get("items").size());
     }
 
     @Test

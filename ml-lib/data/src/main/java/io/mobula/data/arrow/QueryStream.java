@@ -15,7 +15,7 @@ public final class QueryStream implements AutoCloseable {
     private final ArrowType type;
     private long stream;
 
-    /** How DuckDB's types that Arrow lacks are sent. */
+    /** The form in which a stream sends the DuckDB types that Arrow lacks. */
     public enum Types {
         /** As extension types, from which DuckDB gets the same values back. */
         LOSSLESS,

@@ -10,6 +10,7 @@ import io.mobula.data.json.JsonFormat;
 import io.mobula.data.parquet.ParquetFormat;
 import io.mobula.data.plan.Job;
 import io.mobula.data.plan.Stage;
+import io.mobula.data.plan.WorkFolder;
 import io.mobula.data.sql.Session;
 import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.AssetLocation;
@@ -17,6 +18,7 @@ import io.mobula.workflow.AssetLocation.Format;
 import io.mobula.workflow.AssetOutput;
 import io.mobula.workflow.FolderSnapshot;
 import io.mobula.workflow.TablePreview;
+import io.mobula.workflow.folder.WriteNotes;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +30,24 @@ public record AssetWriter(Job job, Stage stage) {
         public void addTo(AssetOutput output) {
             snapshot.ifPresent(output::folder);
             output.preview(preview).metadata("rows", preview.rowCount());
+        }
+    }
+
+    /** In a step, continues the write of an interrupted attempt. */
+    public Written toStore(ArtifactStore store, WriteNotes notes) {
+        var work = new StoreWorkFolder(notes);
+        boolean mustStay = false;
+        try {
+            work.begin();
+            job.resumeIn(work);
+            return toStore(store);
+        } catch (IOException e) {
+            throw Session.cannotWrite(store, e);
+        } catch (RuntimeException e) {
+            mustStay = WorkFolder.outlasts(e);
+            throw e;
+        } finally {
+            if (!mustStay) work.tryToDelete();
         }
     }
 

@@ -2,8 +2,8 @@ package io.mobula.data.asset;
 
 import io.mobula.data.parquet.ParquetFormat;
 import io.mobula.data.plan.Job;
+import io.mobula.data.plan.ResumableSink;
 import io.mobula.data.plan.ShardRun;
-import io.mobula.data.plan.Sink;
 import io.mobula.data.plan.Stage;
 import io.mobula.data.sql.Relation;
 import io.mobula.workflow.ArtifactStore;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Stores each shard as a Parquet file under its hash. Only the snapshot, which is saved last, makes them a table. */
-public record SnapshotSink(ArtifactStore store) implements Sink<FolderFile> {
+public record SnapshotSink(ArtifactStore store) implements ResumableSink<FolderFile> {
     public record Saved(FolderSnapshot snapshot, long rows) {}
 
     public Saved save(Job job, Stage stage) throws IOException {
@@ -29,6 +29,24 @@ public record SnapshotSink(ArtifactStore store) implements Sink<FolderFile> {
             for (Output<FolderFile> part : parts) change.add(part.value());
         });
         return new Saved(snapshot, parts.stream().mapToLong(Output::rows).sum());
+    }
+
+    @Override
+    public Object settings() {
+        return new ParquetFormat();
+    }
+
+    @Override
+    public List<File> files(Output<FolderFile> output) {
+        FolderFile part = output.value();
+        return List.of(
+                new File(part.path() + StoreWorkFolder.BEFORE_HASH + part.sha256(), output.rows(), part.sizeBytes()));
+    }
+
+    @Override
+    public FolderFile result(List<File> files) {
+        String[] pathAndHash = files.getFirst().name().split(StoreWorkFolder.BEFORE_HASH, 2);
+        return new FolderFile(pathAndHash[0], pathAndHash[1], files.getFirst().bytes());
     }
 
     @Override

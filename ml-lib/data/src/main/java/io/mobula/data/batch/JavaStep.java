@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 /** Takes the rows of a shard through a user's function. */
 public record JavaStep<A>(Effect effect, Class<A> in, RowWriter out, int batchRows, BatchFunction<A> function)
         implements Step {
-    /** What the function's results do to the table. */
+    /** The effect of the function's results on the table. */
     public enum Effect {
-        /** They are the new rows. */
+        /** The results are the new rows. */
         MAP,
-        /** Each adds columns to its row, or replaces those with the same names. */
+        /** Each result adds columns to its row, or replaces the columns with the same names. */
         ADD,
-        /** Each says whether its row stays. */
+        /** Each result says whether its row stays. */
         FILTER
     }
 

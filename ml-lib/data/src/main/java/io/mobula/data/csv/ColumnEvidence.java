@@ -7,7 +7,7 @@ import java.util.EnumMap;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** All that the cells of one column say about its type and its spelling. */
+/** Evidence about the type and the spelling of one column, collected from its cells. */
 final class ColumnEvidence implements Serializable {
     private static final long serialVersionUID = 1L;
     private static final int MAX_EXAMPLE_CHARS = 80;

@@ -3,7 +3,7 @@ package io.mobula.data.csv;
 import java.io.Serializable;
 
 /**
- * How a file separates its cells.
+ * The characters with which a file separates and quotes its cells.
  *
  * @param quotesAll whether its writer puts every cell into quotes, so that {@code ""} means an empty cell
  */

@@ -20,7 +20,7 @@ record Layout(TextFile file, Dialect dialect, List<String> names, int titleRows,
         return new CsvReader(file, dialect, offset, line);
     }
 
-    /** Why a row does not have the shape of the table, and the remedy. */
+    /** The error message for a row that does not have the shape of the table, with its remedy. */
     Optional<String> misfit(CsvRow row) {
         if (row.flaw() != null)
             return Optional.of(

@@ -1,7 +1,5 @@
 package io.mobula.data.file;
 
-import io.mobula.api.error.MobulaException;
-import io.mobula.api.error.TaskFailedException;
 import io.mobula.data.plan.Job;
 import io.mobula.data.plan.ResumableSink;
 import io.mobula.data.plan.ShardRun;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CancellationException;
 
 /** Writes a table as one file for each shard that has rows, and commits them together. */
 public final class FileOutput {
@@ -39,7 +36,7 @@ public final class FileOutput {
                 mustAbort = false;
                 return drafts.stream().mapToLong(Sink.Output::rows).sum();
             } catch (RuntimeException e) {
-                mustAbort = work.isEmpty() || !isInterruption(e);
+                mustAbort = work.isEmpty() || !WorkFolder.outlasts(e);
                 throw e;
             }
         } catch (IOException e) {
@@ -47,13 +44,6 @@ public final class FileOutput {
         } finally {
             if (mustAbort) destination.abort();
         }
-    }
-
-    /** After any other failure, the user may repair something that no key covers, such as a service. */
-    private static boolean isInterruption(RuntimeException failure) {
-        return Thread.currentThread().isInterrupted()
-                || failure instanceof CancellationException
-                || (failure instanceof MobulaException && !(failure instanceof TaskFailedException));
     }
 
     /** Whether a write may have made a file of this name. */

@@ -133,7 +133,7 @@ record Expression(String text, ObjectNode tree) {
         }
     }
 
-    /** Why the SQL cannot be computed from one row. DuckDB's binder also finds the aggregates inside macros. */
+    /** The error message if the SQL cannot be computed from one row. DuckDB's binder also finds the aggregates inside macros. */
     static Optional<String> errorOnOneRow(Session session, String sql, Schema input) {
         try {
             session.describe("SELECT 1" + Relation.empty(input).from() + "WHERE (" + sql + ") IS NULL");

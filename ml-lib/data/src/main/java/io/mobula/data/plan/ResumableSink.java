@@ -7,7 +7,7 @@ public interface ResumableSink<R> extends Sink<R> {
     /** @param bytes the size, if the sink needs it */
     record File(String name, long rows, long bytes) {}
 
-    /** All that decides the content of the files, besides the rows. */
+    /** The settings that affect the content of the files, such as their format. */
     Object settings();
 
     List<File> files(Output<R> output);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Hashes all that decides the output of a shard: its input, its steps with the values that they capture, its sink, and
+ * Hashes the things that decide the output of a shard: its input, its steps with the values that they capture, its sink, and
  * the whole program.
  *
  * <p>Thread safety: for one thread.
@@ -52,7 +52,7 @@ final class ShardKeys {
         return isComparable ? Optional.of(hash) : Optional.empty();
     }
 
-    /** What counts in the place of an object that only points to its content. */
+    /** Replaces a reference, such as a path or an object's ref, with a value that changes when its target changes. */
     private Object content(Object part) {
         switch (part) {
             case Shard shard when !shard.isRepeatable() -> {}

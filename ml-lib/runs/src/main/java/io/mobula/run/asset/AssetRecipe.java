@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How a graph makes an asset, as far as that is known before it runs.
+ * The step and the inputs from which a graph makes an asset, as declared before it runs.
  *
  * @param step the step that produces the asset, or the map, loop or branch around it. Its assets are made together
  * @param inputs all assets that it may be made from

@@ -10,7 +10,7 @@ import javax.crypto.spec.SecretKeySpec;
 /** SHA-256 and its HMAC, which every JDK has. */
 public final class Digests {
     /** A prototype to clone, because a lookup of the provider takes longer than hashing a key. */
-    private static final MessageDigest UNUSED = fromProviders();
+    private static final MessageDigest UNUSED = newSha256();
 
     private Digests() {}
 
@@ -18,11 +18,11 @@ public final class Digests {
         try {
             return ((MessageDigest) UNUSED.clone()).digest(data);
         } catch (CloneNotSupportedException otherProvider) {
-            return fromProviders().digest(data);
+            return newSha256().digest(data);
         }
     }
 
-    private static MessageDigest fromProviders() {
+    public static MessageDigest newSha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException impossible) {

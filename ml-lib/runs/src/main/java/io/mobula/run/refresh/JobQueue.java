@@ -46,7 +46,7 @@ final class JobQueue {
         return Optional.ofNullable(remaining.get(id));
     }
 
-    /** Why a ready job cannot run. */
+    /** The reason why a ready job cannot run. */
     Optional<String> obstacle(RefreshJob job) {
         return Optional.ofNullable(obstacles.get(job.id()));
     }

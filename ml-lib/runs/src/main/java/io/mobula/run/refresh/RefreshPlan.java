@@ -109,7 +109,7 @@ public final class RefreshPlan {
         job.after().remove(job.id());
     }
 
-    /** Why a step cannot read an input that the refresh does not make. */
+    /** The reason why a step cannot read an input that the refresh does not make. */
     private Optional<String> obstacle(String input) {
         String name = AssetAddress.describe(input);
         if (reader.current(input).isEmpty())

@@ -61,7 +61,7 @@ public final class RefreshProgress {
         return total;
     }
 
-    /** Why no run can start at the moment, or why the refresh has stopped; may be empty. */
+    /** The reason why no run can start at the moment, or why the refresh has stopped; may be empty. */
     public String note() {
         return note;
     }

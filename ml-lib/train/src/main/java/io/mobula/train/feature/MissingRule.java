@@ -1,6 +1,6 @@
 package io.mobula.train.feature;
 
-/** How a column encodes null and NaN. */
+/** The rule by which a column encodes null and NaN. */
 enum MissingRule {
     REFUSE,
     KEEP,

@@ -1,29 +1,21 @@
 package io.mobula.workflow.artifact;
 
+import io.mobula.run.log.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Hashes all bytes of a stream, even those that its reader skips or leaves. Closing it does not close that stream. */
 public final class VerifiedInput extends InputStream {
     private final InputStream source;
-    private final MessageDigest digest = newDigest();
+    private final MessageDigest digest = Digests.newSha256();
     private boolean failed;
 
     public VerifiedInput(InputStream source) {
         this.source = source;
-    }
-
-    public static MessageDigest newDigest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("Every JVM has SHA-256", impossible);
-        }
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.mobula.run.exec.AssetPlaces;
 import io.mobula.workflow.AssetLocation;
 import io.mobula.workflow.FolderSnapshot;
 import io.mobula.workflow.StepContext;
+import io.mobula.workflow.folder.WriteNotes;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -62,6 +63,12 @@ public sealed interface AssetData {
     /** The location of an asset that the step on this thread produces; empty if it has none. */
     static Optional<AssetLocation> output(String asset) {
         return StepLocations.current().produced(asset).location();
+    }
+
+    /** The notes with which the step on this thread saves an asset in the store of its catalog. All attempts get the same. */
+    static WriteNotes notes(String asset) {
+        String id = StepContext.find().orElseThrow().idempotencyKey() + "-" + Integer.toHexString(asset.hashCode());
+        return new WriteNotes(StepLocations.current().store().orElseThrow(), id);
     }
 
     private static List<AssetData> newest(Mobula mobula, String asset) throws IOException {

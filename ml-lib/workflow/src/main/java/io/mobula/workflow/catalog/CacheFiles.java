@@ -4,8 +4,6 @@ import io.mobula.run.cache.SharedCache;
 import io.mobula.workflow.folder.StoreKeys;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /** Keeps each shared result as one file in the folder {@code cache} of a store. */
@@ -23,12 +21,7 @@ public record CacheFiles(StoreKeys store) implements SharedCache {
 
     @Override
     public void put(String key, byte[] entry) throws IOException {
-        Path partial = store.newPartialFile();
-        try {
-            store.put(path(key), Files.write(partial, entry));
-        } finally {
-            Files.deleteIfExists(partial);
-        }
+        store.put(path(key), entry);
     }
 
     private static String path(String key) {

@@ -4,6 +4,7 @@ import io.mobula.json.JsonRules;
 import io.mobula.run.exec.AssetPlaces;
 import io.mobula.workflow.AssetLocation;
 import io.mobula.workflow.Catalog;
+import io.mobula.workflow.folder.StoreKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * The assets of one attempt with their locations, as its body sees them.
  *
  * @param catalog without its entries, so that a body reaches only the data that its step declares
+ * @param store the store of the catalog
  */
-public record StepLocations(Catalog catalog, List<Part> inputs, List<Part> outputs) {
+public record StepLocations(Catalog catalog, Optional<StoreKeys> store, List<Part> inputs, List<Part> outputs) {
     private static final ScopedValue<StepLocations> CURRENT = ScopedValue.newInstance();
     /** Linux starts no program with a variable above 128 KiB. */
     private static final int MAX_VARIABLE_CHARS = 30_000;

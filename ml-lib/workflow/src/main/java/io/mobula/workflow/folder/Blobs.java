@@ -1,6 +1,7 @@
 package io.mobula.workflow.folder;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.log.Digests;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.artifact.VerifiedInput;
@@ -52,7 +53,7 @@ public record Blobs(StoreKeys store, String folder) {
     public Blob write(ArtifactStore.Writer contents) throws IOException {
         Path partial = store.newPartialFile();
         try {
-            MessageDigest digest = VerifiedInput.newDigest();
+            MessageDigest digest = Digests.newSha256();
             try (var out = new BufferedOutputStream(new DigestOutputStream(Files.newOutputStream(partial), digest))) {
                 contents.writeTo(out);
             }

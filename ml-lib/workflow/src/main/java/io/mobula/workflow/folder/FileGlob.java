@@ -1,11 +1,13 @@
 package io.mobula.workflow.folder;
 
 import io.mobula.api.spi.PrintableText;
-import java.nio.file.FileSystems;
-import java.nio.file.Path;
-import java.nio.file.PathMatcher;
+import io.mobula.workflow.FolderFile;
+import io.mobula.workflow.spi.GlobRegex;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
@@ -15,7 +17,7 @@ public final class FileGlob {
     public static final String ALL = "/";
 
     private final String glob;
-    private final PathMatcher matcher;
+    private final GlobRegex matcher;
 
     /** Throws {@link IllegalArgumentException} for a wrong glob. */
     public FileGlob(String glob) {
@@ -23,11 +25,18 @@ public final class FileGlob {
         if (!glob.startsWith("/") || (glob.endsWith("/") && !glob.equals(ALL)))
             throw refusal("it must begin with a slash, and end with a name");
         try {
-            // Java's ** between two slashes needs at least one folder, and would skip the files at the top.
-            this.matcher = FileSystems.getDefault().getPathMatcher("glob:" + glob.replace("/**/", "/{,**/}"));
+            this.matcher = new GlobRegex(glob);
         } catch (PatternSyntaxException wrong) {
             throw refusal(wrong.getDescription());
         }
+    }
+
+    /** The keys of all partitions of a snapshot. */
+    public SortedSet<String> keys(Index input) throws IOException {
+        var keys = new TreeSet<String>();
+        for (FolderFile file : input.files("", Integer.MAX_VALUE))
+            key(file.path()).ifPresent(keys::add);
+        return keys;
     }
 
     /** The partition of a file; empty if it has none. */
@@ -35,7 +44,7 @@ public final class FileGlob {
         if (glob.equals(ALL)) return Optional.of(ALL);
         List<String> folders = glob.contains("**") ? List.of() : FolderPaths.parents(path);
         return Stream.concat(folders.stream(), Stream.of(path))
-                .filter(candidate -> matcher.matches(Path.of("/" + candidate)))
+                .filter(candidate -> matcher.matches("/" + candidate))
                 .findFirst();
     }
 

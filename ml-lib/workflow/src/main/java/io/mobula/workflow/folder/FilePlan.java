@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
@@ -21,14 +22,13 @@ public record FilePlan(String output, String ledger, List<Part> parts, List<Stri
 
     /** Plans all partitions. */
     public static FilePlan all(Index input, FileGlob glob) throws IOException {
-        return of(Index.EMPTY_ID, new FileState("", Index.EMPTY_ID, Index.EMPTY_ID, ""), input, glob);
+        return of(Index.EMPTY_ID, new FileState("", Index.EMPTY_ID, Index.EMPTY_ID, "", ""), input, glob);
     }
 
     /** Plans the partitions that have changed since an output was made, and those that have failed then. */
     public static FilePlan of(String output, FileState before, Index input, FileGlob glob) throws IOException {
-        var keys = new TreeSet<>(new FileLedger(Index.read(input.store, before.ledger())).failed());
-        for (FolderDifference file : Index.read(input.store, before.input()).diff(input))
-            glob.key(file.path()).ifPresent(keys::add);
+        SortedSet<String> keys = changed(Index.read(input.store, before.input()), input, glob);
+        keys.addAll(before.failed(input.store));
         var parts = new ArrayList<Part>();
         var removed = new ArrayList<String>();
         for (String key : keys) {
@@ -40,6 +40,13 @@ public record FilePlan(String output, String ledger, List<Part> parts, List<Stri
             else parts.add(new Part(key, files));
         }
         return new FilePlan(output, before.ledger(), parts, removed);
+    }
+
+    /** The keys of the partitions with an added, changed or removed file. */
+    public static SortedSet<String> changed(Index before, Index now, FileGlob glob) throws IOException {
+        var keys = new TreeSet<String>();
+        for (FolderDifference file : before.diff(now)) glob.key(file.path()).ifPresent(keys::add);
+        return keys;
     }
 
     /** The file with this key, or all files in that folder. */

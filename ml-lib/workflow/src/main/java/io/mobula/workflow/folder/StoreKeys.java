@@ -3,6 +3,7 @@ package io.mobula.workflow.folder;
 import io.mobula.workflow.ArtifactStore;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -14,6 +15,15 @@ public interface StoreKeys {
     Path newPartialFile() throws IOException;
 
     void put(String key, Path file) throws IOException;
+
+    default void put(String key, byte[] contents) throws IOException {
+        Path partial = newPartialFile();
+        try {
+            put(key, Files.write(partial, contents));
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
 
     Optional<InputStream> get(String key) throws IOException;
 

@@ -12,7 +12,7 @@ public interface TableProvider {
             "Tables need the data module. Start with `mobula --with data`, or add the dependency io.mobula:mobula-data";
 
     /**
-     * How CSV files are read.
+     * The options and types that a scan has found for CSV files.
      *
      * @param options by the keys of a catalog file
      * @param notes the things that were skipped or assumed

@@ -4,7 +4,7 @@ import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 
 /**
- * How far the events of one run are sent. A generation lasts from the run's start, or from a retry, to its next end.
+ * The position up to which the events of one run are sent. A generation lasts from the run's start, or from a retry, to its next end.
  *
  * @param records the number of records of the run's log
  * @param lastHash the hash of the last of them. A loop replaces the log by a shorter one, and then that record differs
