@@ -41,6 +41,21 @@ class ActorPoolTest extends TableFixture {
     }
 
     @Test
+    void smallFilesAreCutForTheActorsAndKeepTheirOrder() {
+        parquet("in/a.parquet", "FROM range(5001) t(id)");
+        parquet("in/b.parquet", "FROM range(5001, 5004) t(id)");
+        parquet("in/c.parquet", "FROM range(5004, 8003) t(id)");
+        DataTable ids = DataTable.parquet(path("in")).withColumn("id", "2 * id");
+        for (DataTable input : new DataTable[] {ids, ids.where("id >= 0")}) {
+            DataTable table = input.mapBatches(Id.class, Id.class, TWO, (_, batch) -> {
+                assertTrue(batch.size() <= 1001);
+                return batch;
+            });
+            assertEquals(query("SELECT 2 * range FROM range(8003)"), writtenRows(table));
+        }
+    }
+
+    @Test
     void rowsThatEndEveryActorStopTheAction() {
         DataTable table = ids(1).mapBatches(Id.class, Id.class, TWO.count(1), (_, batch) -> {
             die();

@@ -237,6 +237,17 @@ class CsvTest extends FormatFixture {
     }
 
     @Test
+    void copiesOnlyTheCellsThatNeedNoConversion() {
+        save("in/a.csv", "n;x;day;note\n1;1.5;2024-01-02;5\" disk\n\"-2\";.25;2024-01-03;\"ü;\"\"\"\n");
+        save("in/b.csv", "n;x;day;note\n\" 3\";1,25;31.01.2024;NA\nNA;2.000,5;2024-02-01;\"\"\n");
+
+        assertEquals(
+                "[[1, 1.5, 2024-01-02, 5\" disk], [-2, 0.25, 2024-01-03, ü;\"],"
+                        + " [3, 1.25, 2024-01-31, NA], [null, 2000.5, 2024-02-01, ]]",
+                text(DataTable.csv(path("in"))));
+    }
+
+    @Test
     void readsWhatItWrites() {
         assertEquals(4, DataTable.parquet(parquet("in.parquet", AWKWARD)).writeCsv(mobula, path("out")));
 

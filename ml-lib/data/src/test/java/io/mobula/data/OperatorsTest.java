@@ -43,6 +43,18 @@ class OperatorsTest extends TableFixture {
     }
 
     @Test
+    void fewGroupsOfManySmallShardsNeedFewShards() {
+        DataTable sums = DataTable.parquet(parquet("few.parquet", "SELECT range % 50 AS key FROM range(1500)"))
+                .shardSize(new Bytes(4096))
+                .groupBy("key")
+                .aggregate("count(*) AS n");
+        String rows = written(sums);
+
+        assertEquals(query("SELECT range, 30::BIGINT FROM range(50)"), query(rows + " ORDER BY key"));
+        assertEquals(query("SELECT 1::BIGINT"), query("SELECT count(DISTINCT filename) " + rows));
+    }
+
+    @Test
     void theInputHasSeveralShards() {
         int shards = table.run(mobula, (_, stage) -> stage.chains().size());
         assertTrue(shards > 1, shards + " shards");

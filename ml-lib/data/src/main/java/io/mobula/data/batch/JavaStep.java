@@ -13,6 +13,7 @@ import io.mobula.data.plan.Step;
 import io.mobula.data.sql.Relation;
 import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
+import io.mobula.data.value.RecordMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -74,14 +75,14 @@ public record JavaStep<A>(Effect effect, Class<A> in, RowWriter out, int batchRo
         List<ArrowType> made = JavaRows.arrowTypes(session, out.declared(), Types.LOSSLESS);
         Schema output = output(input.schema(), out.declared());
         if (effect == Effect.MAP) {
-            var batches = new Batches(reader, reader.openNeeded(session, input, batchRows), made, run.actor());
+            var batches = batches(reader, reader.openNeeded(session, input, batchRows), made, run);
             return JavaRows.select(JavaRows.register(session, made, batches), output, i -> i);
         }
         // The other columns go back to DuckDB as the Arrow arrays that they came in.
         var slices = new Slices(session, input.query(), batchRows, Types.LOSSLESS);
         List<ArrowType> all =
                 Stream.concat(made.stream(), slices.type().children().stream()).toList();
-        String view = JavaRows.register(session, all, new Batches(reader, slices, made, run.actor()));
+        String view = JavaRows.register(session, all, batches(reader, slices, made, run));
         if (effect == Effect.FILTER) return JavaRows.select(view, output, i -> 1 + i) + " WHERE c0";
         List<Column> added = out.declared().columns();
         return JavaRows.select(view, output, i -> {
@@ -98,6 +99,43 @@ public record JavaStep<A>(Effect effect, Class<A> in, RowWriter out, int batchRo
                 "columns " + String.join(", ", out.declared().names()) + " from " + in.getSimpleName() + " in Java";
             case FILTER -> "filter " + in.getSimpleName() + " in Java";
         };
+    }
+
+    private JavaStream.Producer batches(RowReader<A> reader, Slices slices, List<ArrowType> made, ShardRun run) {
+        return function instanceof BatchFunction.EachRow<A> each && in.isRecord() && out.kind() == RowWriter.Kind.RECORD
+                ? new RecordBatches(reader, slices, made, new RecordMap(in, each.function(), out.type()))
+                : new Batches(reader, slices, made, run.actor());
+    }
+
+    /** The results of a function from one record to another, which need not be kept as objects. */
+    private final class RecordBatches implements JavaStream.Producer {
+        private final RowReader<A> reader;
+        private final Slices slices;
+        private final List<ArrowType> made;
+        private final RecordMap map;
+        private Object[] input = {};
+        private int written;
+
+        RecordBatches(RowReader<A> reader, Slices slices, List<ArrowType> made, RecordMap map) {
+            this.reader = reader;
+            this.slices = slices;
+            this.made = made;
+            this.map = map;
+        }
+
+        @Override
+        public @Nullable ArrowArray next(Buffers buffers) throws Exception {
+            if (written == slices.count()) {
+                if (!slices.next()) return null;
+                input = reader.converted(reader.copy(slices));
+                written = 0;
+            }
+            RecordMap.Results results = map.apply(input, written, slices.count(), Slices.BATCH_BYTES);
+            List<ArrowArray> columns = new ArrayList<>(out.writeColumns(made, results.columns(), buffers));
+            if (effect != Effect.MAP) columns.addAll(slices.share(buffers, written, results.rows()));
+            written += results.rows();
+            return ArrowArray.of(buffers, results.rows(), new BitSet(), columns);
+        }
     }
 
     private final class Batches implements JavaStream.Producer {

@@ -96,6 +96,14 @@ public final class RowReader<T> {
             return (List<T>) Arrays.asList(Arrays.stream(Fields.rows(names(), arrays, columns.rows()))
                     .map(Row::of)
                     .toArray());
+        Object[] converted = converted(columns);
+        return (List<T>) Arrays.asList(
+                type.isRecord() ? RecordShape.of(type).build(converted, columns.rows()) : (Object[]) converted[0]);
+    }
+
+    /** The columns as arrays of the types that the record's components have. */
+    Object[] converted(Columns columns) {
+        Object[] arrays = columns.arrays();
         Object[] converted = new Object[arrays.length];
         for (int i = 0; i < arrays.length; i++) {
             try {
@@ -107,8 +115,7 @@ public final class RowReader<T> {
                 throw explained(e, i);
             }
         }
-        return (List<T>) Arrays.asList(
-                type.isRecord() ? RecordShape.of(type).build(converted, columns.rows()) : (Object[]) converted[0]);
+        return converted;
     }
 
     private List<String> names() {

@@ -8,6 +8,7 @@ import io.mobula.data.arrow.ArrowType;
 import io.mobula.data.arrow.Buffers;
 import io.mobula.data.value.ColumnWriter;
 import io.mobula.data.value.Mismatch;
+import io.mobula.data.value.RecordMap;
 import io.mobula.data.value.RecordShape;
 import io.mobula.data.value.Sizes;
 import java.io.Serializable;
@@ -55,7 +56,7 @@ public record RowWriter(Kind kind, Class<?> type, Schema declared) implements Se
         while (count < batch.length && bytes < Slices.BATCH_BYTES && rows.hasNext()) {
             Object row = rows.next();
             if (kind == Kind.MAP && row instanceof Row dynamic) row = dynamic.asMap();
-            if (kind != Kind.VALUE && !type.isInstance(row)) throw notARow(row);
+            if (kind != Kind.VALUE) row = RecordMap.checked(type, row);
             bytes += shape == null ? Sizes.of(row) : shape.bytes(Objects.requireNonNull(row));
             batch[count++] = row;
         }
@@ -63,7 +64,10 @@ public record RowWriter(Kind kind, Class<?> type, Schema declared) implements Se
     }
 
     List<ArrowArray> write(List<ArrowType> types, @Nullable Object[] rows, Buffers buffers) {
-        Object[] columns = columns(rows);
+        return writeColumns(types, columns(rows), buffers);
+    }
+
+    List<ArrowArray> writeColumns(List<ArrowType> types, Object[] columns, Buffers buffers) {
         List<ArrowArray> arrays = new ArrayList<>();
         for (int i = 0; i < columns.length; i++) {
             try {
@@ -88,12 +92,5 @@ public record RowWriter(Kind kind, Class<?> type, Schema declared) implements Se
             throw new TableException(
                     TableException.Code.TABLE_BAD_VALUE, "Cannot write a row: " + e.getMessage() + ".");
         }
-    }
-
-    private TableException notARow(@Nullable Object row) {
-        return new TableException(
-                TableException.Code.TABLE_BAD_VALUE,
-                "A row is " + (row == null ? "null" : "a " + row.getClass().getSimpleName()) + ", not a "
-                        + type.getSimpleName() + ". To leave rows out, use filter or flatMap.");
     }
 }

@@ -116,10 +116,14 @@ final class CellConverter {
     private @Nullable String floating(String text, Function<String, Number> parser) {
         String plain = NumberSpelling.plain(text, decimal);
         if (plain == null) return NumberSpelling.isSpecial(text) ? text : null;
-        if (plain.length() <= Digits.MAX_DECIMAL_DIGITS && plain.indexOf('e') < 0 && plain.indexOf('E') < 0)
-            return plain;
+        if (surelyFits(plain)) return plain;
         double number = parser.apply(plain).doubleValue();
         return Double.isInfinite(number) || (number == 0 && new BigDecimal(plain).signum() != 0) ? null : plain;
+    }
+
+    /** Whether a number is too short to leave the range of a {@code FLOAT}. */
+    static boolean surelyFits(String plain) {
+        return plain.length() <= Digits.MAX_DECIMAL_DIGITS && plain.indexOf('e') < 0 && plain.indexOf('E') < 0;
     }
 
     private static @Nullable String time(String text) {

@@ -47,6 +47,13 @@ final class ColumnEvidence implements Serializable {
     private final EnumMap<Trait, Example> first = new EnumMap<>(Trait.class);
     private long texts;
     private long values;
+    private long cells;
+    /** The cells that are spelled as in SQL, by their kind. */
+    private long plainWholes;
+
+    private long plainFractions;
+    private long plainDates;
+    private boolean hasSpaces;
     private final Digits digits = new Digits();
     private double sumWithPoint;
     private double sumWithComma;
@@ -68,6 +75,18 @@ final class ColumnEvidence implements Serializable {
         return values > texts;
     }
 
+    /** Whether each cell is a value of this type as SQL spells it, so that {@link CellConverter} would not change it. */
+    boolean isPlain(String type, @Nullable Character decimal) {
+        long plain = switch (type) {
+            case "BIGINT" -> plainWholes;
+            case "DOUBLE" -> plainWholes + (decimal == null || decimal == '.' ? plainFractions : 0);
+            case "DATE" -> has(Trait.TIME) ? 0 : plainDates;
+            case "TIMESTAMP" -> plainDates;
+            default -> 0;
+        };
+        return plain == cells && !hasSpaces;
+    }
+
     Digits digits() {
         return digits;
     }
@@ -82,6 +101,11 @@ final class ColumnEvidence implements Serializable {
                 (trait, example) -> first.putIfAbsent(trait, new Example(example.line + lines, example.value)));
         texts += later.texts;
         values += later.values;
+        cells += later.cells;
+        plainWholes += later.plainWholes;
+        plainFractions += later.plainFractions;
+        plainDates += later.plainDates;
+        hasSpaces |= later.hasSpaces;
         digits.addAll(later.digits);
         sumWithPoint += later.sumWithPoint;
         sumWithComma += later.sumWithComma;
@@ -89,9 +113,11 @@ final class ColumnEvidence implements Serializable {
 
     /** @param dates null unless the options say how dates are spelled */
     void add(String cell, long line, CsvOptions options, @Nullable DateSpelling dates) {
+        cells++;
         if (texts > SURELY_TEXT && texts > values) return;
         if (options.nulls() != null && options.nulls().contains(cell)) return;
         String text = cell.strip();
+        hasSpaces |= text.length() < cell.length();
         if (text.isEmpty()) return;
         if (options.nulls() == null && CellConverter.isNullWord(text)) note(Trait.NULL_WORD, line, text);
         else if (addNumber(text, line, options.decimal()) || addDate(text, line, dates) || addWord(text, line))
@@ -120,6 +146,7 @@ final class ColumnEvidence implements Serializable {
         if (NumberSpelling.isPlainLong(text)) {
             long whole = Long.parseLong(text);
             note(Trait.NUMBER, line, text);
+            plainWholes++;
             sumWithPoint += whole;
             sumWithComma += whole;
             digits.add(text);
@@ -130,6 +157,7 @@ final class ColumnEvidence implements Serializable {
         String comma = !hasMark ? point : mark == null || mark == ',' ? NumberSpelling.plain(text, ',') : null;
         String plain = point != null ? point : comma;
         if (plain == null) return false;
+        if (text.equals(point) && CellConverter.surelyFits(text)) plainFractions++;
         double number = Double.parseDouble(plain);
         note(Trait.NUMBER, line, text);
         if (hasMark && point != null && comma != null) {
@@ -163,6 +191,7 @@ final class ColumnEvidence implements Serializable {
             if (moment == null) moment = other;
         }
         if (moment == null) return false;
+        if ((dates == null ? DateSpelling.DAY_FIRST : dates).isAsInSql(text)) plainDates++;
         note(Trait.DATE, line, text);
         note(moment.offset() == null ? Trait.LOCAL : Trait.OFFSET, line, text);
         if (moment.time() != null) {

@@ -1,6 +1,7 @@
 package io.mobula.data.csv;
 
 import io.mobula.data.Column;
+import io.mobula.data.TableException;
 import io.mobula.data.plan.Sink;
 import io.mobula.data.text.PlainCsv;
 import io.mobula.data.text.Spans.Span;
@@ -20,12 +21,14 @@ record CsvPiece(Layout layout, Span span, List<Field> fields, CsvOptions options
      * A column of the table in this file.
      *
      * @param decimal null if the values do not show it, as {@code dates} is
+     * @param isPlain whether the survey has found that no cell needs a conversion
      */
     record Field(
             Column column,
             int index,
             @Nullable Character decimal,
-            @Nullable String dates) implements Serializable {}
+            @Nullable String dates,
+            boolean isPlain) implements Serializable {}
 
     @Override
     public long bytes() {
@@ -58,7 +61,15 @@ record CsvPiece(Layout layout, Span span, List<Field> fields, CsvOptions options
         var values = new ArrayList<@Nullable String>();
         long rows = 0;
         try (CsvReader reader = open()) {
-            for (CsvRow row = next(reader); row != null; row = next(reader)) {
+            while (advance(reader)) {
+                if (out != null
+                        && !options.skipBadRows()
+                        && reader.isRegular(layout.names().size())) {
+                    copy(reader, converters, out);
+                    rows++;
+                    continue;
+                }
+                CsvRow row = reader.row();
                 if (row.isEmpty()
                         ? !options.keepEmptyRows()
                         : layout.misfit(row).isPresent()) continue;
@@ -68,12 +79,7 @@ record CsvPiece(Layout layout, Span span, List<Field> fields, CsvOptions options
                 if (problem == null) {
                     if (out != null) out.add(values);
                 } else if (options.skipBadRows()) bad.add(row.line(), problem);
-                else
-                    throw layout.file()
-                            .error(
-                                    row.line(),
-                                    problem
-                                            + ". Correct it, or set the option types, nulls, decimal, dates or skipBadRows");
+                else throw badValue(row.line(), problem);
             }
         }
         if (rows != span.rows()) throw layout.file().error(span.line(), "its rows have changed while it was read");
@@ -88,12 +94,40 @@ record CsvPiece(Layout layout, Span span, List<Field> fields, CsvOptions options
         }
     }
 
-    private @Nullable CsvRow next(CsvReader reader) {
+    private boolean advance(CsvReader reader) {
         try {
-            return reader.offset() < span.end() ? reader.next() : null;
+            return reader.offset() < span.end() && reader.advance();
         } catch (IOException e) {
             throw layout.file().error(e);
         }
+    }
+
+    /** Writes a row that cannot be skipped. It makes no text of the cells that need no conversion. */
+    private void copy(CsvReader reader, List<CellConverter> converters, PlainCsv out) throws IOException {
+        boolean quoted = reader.isAllQuoted();
+        for (int i = 0; i < fields.size(); i++) {
+            Field field = fields.get(i);
+            if (field.isPlain() && reader.tryToCopy(field.index(), out)) continue;
+            String cell = reader.cell(field.index(), quoted);
+            String value = null;
+            if (cell != null && !converters.get(i).isNull(cell)) {
+                value = converters.get(i).convert(cell);
+                if (value == null) throw badValue(reader.rowLine(), problem(i, cell));
+            }
+            out.addValue(value);
+        }
+        out.endRow();
+    }
+
+    private String problem(int field, String cell) {
+        Column column = fields.get(field).column();
+        return "column " + TextFiles.quote(column.name()) + " has " + TextFiles.quote(cell) + ", which is no "
+                + column.type();
+    }
+
+    private TableException badValue(long line, String problem) {
+        return layout.file()
+                .error(line, problem + ". Correct it, or set the option types, nulls, decimal, dates or skipBadRows");
     }
 
     /** Returns what is wrong with a value, or null. */
@@ -105,10 +139,7 @@ record CsvPiece(Layout layout, Span span, List<Field> fields, CsvOptions options
                 continue;
             }
             String value = converters.get(i).convert(cell);
-            Column column = fields.get(i).column();
-            if (value == null)
-                return "column " + TextFiles.quote(column.name()) + " has " + TextFiles.quote(cell) + ", which is no "
-                        + column.type();
+            if (value == null) return problem(i, cell);
             values.add(value);
         }
         return null;

@@ -1,5 +1,6 @@
 package io.mobula.data.csv;
 
+import io.mobula.data.text.PlainCsv;
 import io.mobula.data.text.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
@@ -33,6 +34,12 @@ final class CsvReader implements Closeable {
     private long line;
     /** The start, the end and the kind of each cell of the current row. */
     private int[] cells = new int[48];
+
+    private int width;
+    private long rowOffset;
+    private long rowLine;
+    private boolean rowEnded;
+    private @Nullable String rowFlaw;
 
     CsvReader(TextFile file, Dialect dialect, long offset, long line) throws IOException {
         this.file = file;
@@ -75,12 +82,16 @@ final class CsvReader implements Closeable {
     /** Returns null at the end of the file. */
     @Nullable
     CsvRow next() throws IOException {
+        return advance() ? row() : null;
+    }
+
+    /** Moves to the next row, and leaves its cells as bytes. Returns false at the end of the file. */
+    boolean advance() throws IOException {
         while (position < limit || !atEnd) {
-            CsvRow row = parse();
-            if (row != null) return row;
+            if (parse()) return true;
             fill();
         }
-        return null;
+        return false;
     }
 
     private void fill() throws IOException {
@@ -97,8 +108,8 @@ final class CsvReader implements Closeable {
         atEnd = limit < buffer.length;
     }
 
-    /** Returns null if the buffer ends before the row does. */
-    private @Nullable CsvRow parse() {
+    /** Returns false if the buffer ends before the row does. */
+    private boolean parse() {
         byte[] bytes = buffer;
         int end = limit;
         int delimiter = dialect.delimiter();
@@ -116,7 +127,7 @@ final class CsvReader implements Closeable {
                 kind = QUOTED;
                 for (from = ++at; ; at++) {
                     if (at == end) {
-                        if (!atEnd) return null;
+                        if (!atEnd) return false;
                         throw file.error(
                                 line,
                                 "cell " + (count / 3 + 1) + " begins with a quote that is never closed. The file may be"
@@ -144,29 +155,57 @@ final class CsvReader implements Closeable {
             cells[count++] = kind;
             if (at == end || bytes[at] != delimiter) break;
         }
-        if (at + 1 >= end && !atEnd) return null;
+        if (at + 1 >= end && !atEnd) return false;
         boolean ended = at < end;
         if (ended) at += bytes[at] == '\r' && at + 1 < end && bytes[at + 1] == '\n' ? 2 : 1;
-        CsvRow row = decode(count, base + at, ended, flaw);
+        width = count / 3;
+        rowOffset = offset();
+        rowLine = line;
+        rowEnded = ended;
+        rowFlaw = flaw;
         position = at;
         line += breaks + 1;
-        return row;
+        return true;
     }
 
-    private CsvRow decode(int count, long end, boolean ended, @Nullable String flaw) {
-        boolean quoted = true;
-        for (int i = 0; i < count && quoted; i += 3) quoted = cells[i + 2] != PLAIN;
-        var texts = new ArrayList<@Nullable String>(count / 3);
-        for (int i = 0; i < count; i += 3) {
-            if (cells[i] == cells[i + 1]) {
-                texts.add(cells[i + 2] == PLAIN || (quoted && dialect.quotesAll()) ? null : "");
-                continue;
-            }
-            String text = decoder.decode(buffer, cells[i], cells[i + 1], line);
-            String quote = cells[i + 2] == ESCAPED ? Character.toString(dialect.quote()) : null;
-            texts.add(quote == null ? text : text.replace(quote + quote, quote));
-        }
-        return new CsvRow(offset(), end, line, texts, quoted, ended, flaw);
+    /** The current row. */
+    CsvRow row() {
+        var texts = new ArrayList<@Nullable String>(width);
+        boolean quoted = isAllQuoted();
+        for (int i = 0; i < width; i++) texts.add(cell(i, quoted));
+        return new CsvRow(rowOffset, offset(), rowLine, texts, quoted, rowEnded, rowFlaw);
+    }
+
+    long rowLine() {
+        return rowLine;
+    }
+
+    /** Whether the current row has this many cells, no flaw, and a value. */
+    boolean isRegular(int columns) {
+        if (width != columns || rowFlaw != null) return false;
+        for (int i = 0; i < 3 * width; i += 3) if (cells[i] < cells[i + 1]) return true;
+        return false;
+    }
+
+    boolean isAllQuoted() {
+        for (int i = 0; i < 3 * width; i += 3) if (cells[i + 2] == PLAIN) return false;
+        return true;
+    }
+
+    /** @param quoted whether all cells of the row are in quotes */
+    @Nullable
+    String cell(int index, boolean quoted) {
+        int i = 3 * index;
+        if (cells[i] == cells[i + 1]) return cells[i + 2] == PLAIN || (quoted && dialect.quotesAll()) ? null : "";
+        String text = decoder.decode(buffer, cells[i], cells[i + 1], rowLine);
+        String quote = cells[i + 2] == ESCAPED ? Character.toString(dialect.quote()) : null;
+        return quote == null ? text : text.replace(quote + quote, quote);
+    }
+
+    /** Copies the bytes of a cell, unless it is empty or must be decoded. */
+    boolean tryToCopy(int index, PlainCsv out) throws IOException {
+        int i = 3 * index;
+        return cells[i] < cells[i + 1] && cells[i + 2] != ESCAPED && out.tryToAdd(buffer, cells[i], cells[i + 1]);
     }
 
     @Override

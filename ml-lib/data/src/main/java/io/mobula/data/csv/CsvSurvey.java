@@ -144,11 +144,12 @@ public final class CsvSurvey {
             int index = places.get(fields.size());
             boolean isDate = column.type().matches("DATE|TIMESTAMP.*");
             boolean isNumber = column.type().matches(".*INT(EGER)?|FLOAT|DOUBLE|DECIMAL.*");
+            Character decimal = isNumber ? spellings.decimal(index).orElse(null) : null;
+            boolean isPlain = column.type().equals(CellConverter.TEXT)
+                    ? options.nulls() == null
+                    : file.columns.get(index).isPlain(column.type(), decimal);
             fields.add(new Field(
-                    column,
-                    index,
-                    isNumber ? spellings.decimal(index).orElse(null) : null,
-                    isDate ? spellings.dates(index).orElse(null) : null));
+                    column, index, decimal, isDate ? spellings.dates(index).orElse(null) : null, isPlain));
         }
         file.spans.of(file.layout.file()).forEach(span -> pieces.add(new CsvPiece(file.layout, span, fields, options)));
         rows += file.spans.rows();

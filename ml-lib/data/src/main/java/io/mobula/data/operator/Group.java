@@ -41,7 +41,7 @@ public record Group(Plan input, List<String> keys, List<String> aggregates) impl
 
     private static List<Blocks> buckets(Job job, Stage rows, List<String> keys) {
         Blocks stored = Blocks.store(job, "group", rows);
-        return Shuffle.byKeys(job, stored, keys, keys.isEmpty() ? 1 : Shuffle.buckets(job, stored.bytes()));
+        return Shuffle.byKeys(job, stored, keys, keys.isEmpty() ? 1 : Shuffle.buckets(job, stored.rowBytes()));
     }
 
     /** The queries need only the SQL of their input, so the schemas between them are not looked up. */

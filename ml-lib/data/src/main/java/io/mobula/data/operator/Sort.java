@@ -71,7 +71,7 @@ public record Sort(Plan input, List<String> terms, long limit) implements Plan {
     }
 
     private static List<Blocks> buckets(Job job, Blocks rows, String key) {
-        int buckets = Shuffle.buckets(job, rows.bytes());
+        int buckets = Shuffle.buckets(job, rows.rowBytes());
         if (buckets == 1) return List.of(rows);
         List<String> samples = new ArrayList<>();
         job.run("sample keys", rows.stage(job), new Samples(key)).forEach(output -> samples.addAll(output.value()));

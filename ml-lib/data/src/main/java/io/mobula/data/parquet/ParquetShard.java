@@ -42,6 +42,25 @@ record ParquetShard(Schema schema, List<Range> ranges) implements Shard {
     }
 
     @Override
+    public List<ParquetShard> divide(int parts) {
+        if (schema.find(ROW_NUMBER).isPresent()) return List.of(this);
+        long partRows = Math.ceilDiv(rows().orElseThrow(), parts);
+        var divided = new ArrayList<List<Range>>();
+        long done = 0;
+        for (Range range : ranges) {
+            for (long start = range.start(), end; start < range.end(); start = end) {
+                if (done % partRows == 0) divided.add(new ArrayList<>());
+                end = Math.min(range.end(), start + partRows - done % partRows);
+                divided.getLast().add(new Range(range.file(), range.schema(), start, end, range.fileRows()));
+                done += end - start;
+            }
+        }
+        return divided.stream()
+                .map(part -> new ParquetShard(schema, List.copyOf(part)))
+                .toList();
+    }
+
+    @Override
     public boolean isRepeatable() {
         return true;
     }

@@ -27,6 +27,9 @@ public sealed interface Block extends Serializable {
     /** Runs in a task. The file on this machine. */
     Path fetch(Session session) throws IOException;
 
+    /** Runs in a task. Begins to load a small block, so that the task does not wait for one after the other. */
+    default void prefetch() {}
+
     /** Runs on the driver when no task needs this block, or the others of its task. */
     default void free() {}
 
@@ -75,6 +78,14 @@ public sealed interface Block extends Serializable {
      */
     record InResult(ObjectRef<Sink.Output<List<Block>>> result, int index, int count, long rows, long bytes)
             implements Block {
+        private static final long MAX_PREFETCH_BYTES = 256 << 10;
+
+        @Override
+        public void prefetch() {
+            if (count > 1 || bytes > MAX_PREFETCH_BYTES) return;
+            var _ = result.toCompletableFuture();
+        }
+
         @Override
         public Path fetch(Session session) throws IOException {
             if (count == 1)

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
  */
 public record Blocks(Schema schema, List<Block> blocks, Optional<String> filter) implements Shard {
     private static final int MAX_OPEN_FILES = 32;
+    private static final long SMALL_FILE_BYTES = 64 << 10;
 
     public Blocks(Schema schema, List<Block> blocks) {
         this(schema, blocks.stream().filter(block -> block.rows() > 0).toList(), Optional.empty());
@@ -65,6 +66,15 @@ public record Blocks(Schema schema, List<Block> blocks, Optional<String> filter)
         return blocks.stream().mapToLong(Block::bytes).sum();
     }
 
+    /** An estimate of the bytes of the rows alone, without those that the file of the smallest block has too. */
+    public long rowBytes() {
+        long minRowBytes = (long) Long.BYTES * schema.columns().size();
+        return blocks.stream()
+                .mapToLong(block ->
+                        Math.min(block.bytes(), Math.max(block.bytes() - SMALL_FILE_BYTES, block.rows() * minRowBytes)))
+                .sum();
+    }
+
     /** Divides the blocks into at least one run of neighbours. Only a run of one block is larger than a shard. */
     public List<Blocks> runs(Job job) {
         var runs = new ArrayList<Blocks>();
@@ -102,6 +112,7 @@ public record Blocks(Schema schema, List<Block> blocks, Optional<String> filter)
     @Override
     public String open(Session session) throws IOException {
         if (blocks.isEmpty()) return Sql.empty(schema);
+        blocks.stream().limit(MAX_OPEN_FILES).forEach(Block::prefetch);
         if (blocks.size() <= MAX_OPEN_FILES) {
             var selects = new ArrayList<String>();
             for (Block block : blocks) selects.add(select(session, block.fetch(session)));
@@ -109,6 +120,8 @@ public record Blocks(Schema schema, List<Block> blocks, Optional<String> filter)
         }
         String table = session.newName();
         for (int i = 0; i < blocks.size(); i++) {
+            if (i + MAX_OPEN_FILES < blocks.size())
+                blocks.get(i + MAX_OPEN_FILES).prefetch();
             Path file = blocks.get(i).fetch(session);
             session.execute((i == 0 ? "CREATE TEMP TABLE " + table + " AS " : "INSERT INTO " + table + " ")
                     + select(session, file));

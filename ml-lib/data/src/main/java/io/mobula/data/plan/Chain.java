@@ -39,6 +39,14 @@ public record Chain(Shard shard, Schema shardSchema, List<Link> links) implement
         return links.stream().allMatch(link -> link.step().keepsRows()) ? shard.rows() : OptionalLong.empty();
     }
 
+    /** The same rows as up to this many even chains. */
+    public List<Chain> divide(int parts) {
+        if (rows().isEmpty()) return List.of(this);
+        return shard.divide(parts).stream()
+                .map(part -> new Chain(part, shardSchema, links))
+                .toList();
+    }
+
     Optional<Pool> pool() {
         return links.stream().flatMap(link -> link.step().pool().stream()).findFirst();
     }

@@ -4,6 +4,7 @@ import io.mobula.data.TableException;
 import io.mobula.data.sql.Session;
 import java.io.IOException;
 import java.io.Serializable;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** The part of a source that one task reads. It travels to the task, and gives the same rows in every attempt. */
@@ -22,6 +23,11 @@ public interface Shard extends Serializable {
      */
     default boolean isRepeatable() {
         return false;
+    }
+
+    /** The same rows in order, as up to this many even shards. A shard that cannot read a part of its rows stays whole. */
+    default List<? extends Shard> divide(int parts) {
+        return List.of(this);
     }
 
     /** Runs in the task after the rows were read, also if that failed. Throws if the input has changed meanwhile. */

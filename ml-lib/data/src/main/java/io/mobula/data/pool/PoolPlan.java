@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Runs a step on a pool. An input with fewer shards than actors is stored and cut, so that every actor has work. */
+/** Runs a step on a pool. An input with fewer shards than actors is cut, so that every actor has work. */
 public record PoolPlan(Plan input, Step step, ActorSet actors) implements Plan {
     private static final int PIECES_PER_ACTOR = 4;
 
@@ -32,6 +32,25 @@ public record PoolPlan(Plan input, Step step, ActorSet actors) implements Plan {
     private List<Chain> spread(Job job, Stage stage) {
         int count = actors.count(job.mobula());
         if (stage.chains().size() >= count) return stage.chains();
+        return divided(stage.chains(), PIECES_PER_ACTOR * count).orElseGet(() -> storedAndCut(job, stage, count));
+    }
+
+    /** Lets the source cut the shards, if it can cut all of them. Larger shards get more pieces. */
+    private static Optional<List<Chain>> divided(List<Chain> chains, int pieces) {
+        long rows = chains.stream().mapToLong(chain -> chain.rows().orElse(0)).sum();
+        long pieceRows = Math.max(1, Math.ceilDiv(rows, pieces));
+        List<Chain> all = new ArrayList<>();
+        for (Chain chain : chains) {
+            if (chain.rows().isEmpty()) return Optional.empty();
+            int wanted = (int) Math.max(1, Math.ceilDiv(chain.rows().getAsLong(), pieceRows));
+            List<Chain> parts = chain.divide(wanted);
+            if (wanted > 1 && parts.size() == 1) return Optional.empty();
+            all.addAll(parts);
+        }
+        return Optional.of(all);
+    }
+
+    private static List<Chain> storedAndCut(Job job, Stage stage, int count) {
         Blocks stored = Blocks.store(job, "divide", stage);
         long pieceRows = Math.ceilDiv(stored.rows().orElseThrow(), (long) PIECES_PER_ACTOR * count);
         List<Chain> pieces = new ArrayList<>();

@@ -14,18 +14,28 @@ import org.duckdb.DuckDBDriver;
 /** Starts DuckDB instances and keeps the idle ones, because a start costs as much as the work on a small shard. */
 final class Databases {
     private static final int MAX_IDLE = Runtime.getRuntime().availableProcessors() + 1;
-    private static final Deque<DuckDBConnection> IDLE = new ConcurrentLinkedDeque<>();
+    private static final Deque<Idle> IDLE = new ConcurrentLinkedDeque<>();
+
+    private record Idle(DuckDBConnection database, long memoryBytes) {}
 
     private Databases() {}
 
     /** An instance that nobody else uses, as the connection that keeps it alive. */
-    static DuckDBConnection take() throws SQLException, IOException {
-        DuckDBConnection idle = IDLE.pollFirst();
-        return idle != null ? idle : start();
+    static DuckDBConnection take(long memoryBytes) throws SQLException, IOException {
+        Idle idle = IDLE.pollFirst();
+        if (idle != null && idle.memoryBytes() == memoryBytes) return idle.database();
+        DuckDBConnection database = idle != null ? idle.database() : start();
+        try (Statement statement = database.createStatement()) {
+            statement.execute("SET memory_limit = '" + memoryBytes + "B'");
+            return database;
+        } catch (SQLException e) {
+            database.close();
+            throw e;
+        }
     }
 
-    static void giveBack(DuckDBConnection database) throws SQLException {
-        if (IDLE.size() < MAX_IDLE) IDLE.addFirst(database);
+    static void giveBack(DuckDBConnection database, long memoryBytes) throws SQLException {
+        if (IDLE.size() < MAX_IDLE) IDLE.addFirst(new Idle(database, memoryBytes));
         else database.close();
     }
 
@@ -41,6 +51,8 @@ final class Databases {
                 Scratch.root().resolve(UUID.randomUUID().toString()).toString());
         // The blocks of a shuffle are read once, and compressing them takes longer than writing them.
         settings.setProperty("force_compression", "uncompressed");
+        // Most blocks are temporary. The code that keeps a file forces it to the disk itself.
+        settings.setProperty("fsync_mode", "none");
         try {
             var database = (DuckDBConnection) new DuckDBDriver().connect("jdbc:duckdb:", settings);
             try (Statement statement = database.createStatement()) {

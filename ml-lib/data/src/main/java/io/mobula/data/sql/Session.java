@@ -61,9 +61,8 @@ public final class Session implements AutoCloseable {
 
     public static Session open(long memoryBytes) {
         try {
-            var session = new Session(Databases.take(), memoryBytes, Scratch.create());
+            var session = new Session(Databases.take(memoryBytes), memoryBytes, Scratch.create());
             session.connections.add(session.database.duplicate());
-            session.execute("SET memory_limit = '" + memoryBytes + "B'");
             return session;
         } catch (SQLException e) {
             throw SqlErrors.translate(e, memoryBytes);
@@ -126,7 +125,10 @@ public final class Session implements AutoCloseable {
         try {
             Statement statement = connection().createStatement();
             statements.add(statement);
-            if (streams) statement.execute("SET SESSION jdbc_stream_results = true");
+            // A buffer that fits the CPU's cache is faster than the default of 10 MiB.
+            if (streams)
+                statement.execute(
+                        "SET SESSION streaming_buffer_size = '256KiB'; SET SESSION jdbc_stream_results = true");
             connections.add(database.duplicate());
             return statement;
         } catch (SQLException e) {
@@ -139,7 +141,7 @@ public final class Session implements AutoCloseable {
         streams = false;
     }
 
-    /** Whether the driver has lost the text of this error, as it does in the first megabyte of a streamed result. */
+    /** Whether the driver has lost the text of this error, as it does at the start of a streamed result. */
     public static boolean hidesCause(TableException failure) {
         return failure.detail().contains("Invalid result set");
     }
@@ -226,7 +228,7 @@ public final class Session implements AutoCloseable {
         try (Statement statement = database.createStatement()) {
             for (String name : attached.values()) statement.execute("DETACH " + name);
         }
-        Databases.giveBack(database);
+        Databases.giveBack(database, memoryBytes);
     }
 
     @Override

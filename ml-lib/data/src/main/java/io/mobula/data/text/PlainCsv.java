@@ -6,7 +6,9 @@ import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.Writer;
+import java.io.OutputStream;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,37 +21,91 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlainCsv implements Closeable {
     private static final long MIN_BUFFER_BYTES = 4 << 20;
-    private static final int MAX_BYTES_PER_CHAR = 3;
+    private static final int WRITE_BYTES = 1 << 16;
 
     private final Schema schema;
     private final Path file;
-    private final Writer out;
-    private final StringBuilder line = new StringBuilder();
-    private long longestLineChars;
+    private final OutputStream out;
+    private final byte[] buffer = new byte[WRITE_BYTES];
+    private int filled;
+    private long written;
+    private long lineStart;
+    private long longestLineBytes;
 
     public PlainCsv(Session session, Schema schema) throws IOException {
         this.schema = schema;
         this.file = session.newFile(".csv");
-        this.out = Files.newBufferedWriter(file);
+        this.out = Files.newOutputStream(file);
+    }
+
+    public void add(List<@Nullable String> values) throws IOException {
+        for (String value : values) addValue(value);
+        endRow();
     }
 
     /** A comma follows each value, so that a row with one null is not an empty line. */
-    public void add(List<@Nullable String> values) throws IOException {
-        line.setLength(0);
-        for (String value : values) {
-            if (value != null)
-                line.append('"').append(value.replace("\"", "\"\"")).append('"');
-            line.append(',');
+    public void addValue(@Nullable String value) throws IOException {
+        if (value != null) {
+            put('"');
+            for (byte next : utf8(value)) {
+                if (next == '"') put('"');
+                put(next);
+            }
+            put('"');
         }
-        longestLineChars = Math.max(longestLineChars, line.length());
-        out.append(line.append('\n'));
+        put(',');
+    }
+
+    /** Adds a short value of ASCII characters without quotes. Returns false for any other, and adds nothing then. */
+    public boolean tryToAdd(byte[] bytes, int from, int to) throws IOException {
+        int length = to - from + 3;
+        if (length > buffer.length) return false;
+        if (filled + length > buffer.length) flush();
+        int at = filled;
+        buffer[at++] = '"';
+        for (int i = from; i < to; i++) {
+            if (bytes[i] < 0 || bytes[i] == '"') return false;
+            buffer[at++] = bytes[i];
+        }
+        buffer[at++] = '"';
+        buffer[at++] = ',';
+        filled = at;
+        return true;
+    }
+
+    public void endRow() throws IOException {
+        put('\n');
+        longestLineBytes = Math.max(longestLineBytes, written + filled - lineStart);
+        lineStart = written + filled;
+    }
+
+    /** Unlike {@code getBytes}, it fails for half of a surrogate pair. */
+    private static byte[] utf8(String text) throws IOException {
+        for (int i = 0; i < text.length(); i++) {
+            if (!Character.isSurrogate(text.charAt(i))) continue;
+            var _ = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
+            break;
+        }
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void put(int next) throws IOException {
+        if (filled == buffer.length) flush();
+        buffer[filled++] = (byte) next;
+    }
+
+    private void flush() throws IOException {
+        int count = filled;
+        filled = 0;
+        if (count > 0) out.write(buffer, 0, count);
+        written += count;
     }
 
     /** Ends the file, and returns the query that reads it. */
     public String query() throws IOException {
         close();
-        if (longestLineChars == 0) return Sql.empty(schema);
-        long bufferBytes = Math.min(MAX_BYTES_PER_CHAR * longestLineChars, Files.size(file)) + MIN_BUFFER_BYTES;
+        if (longestLineBytes == 0) return Sql.empty(schema);
+        long bufferBytes = longestLineBytes + MIN_BUFFER_BYTES;
         var values = new StringJoiner(", ");
         var types = new StringJoiner(", ");
         for (int i = 0; i < schema.columns().size(); i++) {
@@ -66,6 +122,8 @@ public final class PlainCsv implements Closeable {
 
     @Override
     public void close() throws IOException {
-        out.close();
+        try (out) {
+            flush();
+        }
     }
 }

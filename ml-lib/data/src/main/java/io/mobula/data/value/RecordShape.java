@@ -38,10 +38,10 @@ public final class RecordShape {
     private final List<Conversion> conversions;
 
     /** {@code (Object[] columns, int row) -> Object} */
-    private final MethodHandle build;
+    final MethodHandle build;
 
     /** {@code (Object[] columns, int row, Object record) -> void} */
-    private final MethodHandle scatter;
+    final MethodHandle scatter;
 
     /** {@code (Object record) -> Object}, for each component that is not primitive. */
     private final List<MethodHandle> references = new ArrayList<>();
@@ -106,15 +106,19 @@ public final class RecordShape {
     /** One array for each component. */
     public Object[] columns(@Nullable Object[] records) {
         int count = records.length;
-        Object[] columns = components.stream()
-                .map(component -> Array.newInstance(component.getType(), count))
-                .toArray();
+        Object[] columns = newColumns(count);
         try {
             for (int row = 0; row < count; row++) scatter.invokeExact(columns, row, records[row]);
         } catch (Throwable e) {
             throw unchecked(e);
         }
         return columns;
+    }
+
+    Object[] newColumns(int count) {
+        return components.stream()
+                .map(component -> Array.newInstance(component.getType(), count))
+                .toArray();
     }
 
     Object from(Fields fields) {
