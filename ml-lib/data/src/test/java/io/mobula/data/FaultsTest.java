@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.resource.Bytes;
 import io.mobula.data.TableException.Code;
 import io.mobula.data.parquet.ParquetFormat;
+import io.mobula.data.plan.Block;
+import io.mobula.data.plan.Sink;
 import io.mobula.data.sql.Relation;
 import io.mobula.data.sql.Session;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -108,6 +111,18 @@ class FaultsTest extends TableFixture {
         try (Session session = Session.open(MEMORY)) {
             var rows = new Relation("FROM range(9)", session.describe("FROM range(9)"));
             assertFails(Code.TABLE_WRITE_FAILED, () -> new ParquetFormat().write(session, rows, full), "Make room");
+        }
+    }
+
+    @Test
+    void aShuffleLeavesItsInputInTheObjectStoreForAShardThatIsLostLater() throws IOException {
+        String file = path("block");
+        var result = mobula.submit(() -> new Sink.Output<List<Block>>(List.of(new Block.InFile(file, 3, 9, false)), 3));
+        var input = new Block.InResult(result, 0, 1, 3, 9);
+        try (Session session = Session.open(MEMORY)) {
+            assertEquals(Path.of(file), input.fetch(session));
+            input.free();
+            assertEquals(Path.of(file), input.fetch(session));
         }
     }
 }
