@@ -19,11 +19,14 @@ import ml.dmlc.xgboost4j.java.XGBoostError;
  */
 final class LoadedModel {
     private static final Cleaner CLEANER = Cleaner.create();
+    private static final int ALL_ROUNDS = 0;
 
     private final NativeBooster booster;
     private final ModelKind kind;
     /** Empty if the model does not have them. */
     private final List<String> types;
+    /** The number of rounds whose trees predict, or {@link #ALL_ROUNDS}. */
+    private final int rounds;
 
     LoadedModel(Model model) {
         NativeLibrary.load();
@@ -34,11 +37,23 @@ final class LoadedModel {
             booster.set(Map.of("nthread", List.of("1")));
             kind = ModelKind.of(booster);
             types = booster.featureTypes(kind.features());
+            rounds = roundsToUse(booster);
         } catch (XGBoostError e) {
             throw Model.unreadable(e);
         } finally {
             Reference.reachabilityFence(this);
         }
+    }
+
+    /**
+     * Early stopping leaves the rounds after the best one in the file. Python's {@code XGBClassifier} and
+     * {@code XGBRegressor} predict without them, and its {@code Booster} with them.
+     */
+    private static int roundsToUse(NativeBooster booster) throws XGBoostError {
+        if (booster.attribute("scikit_learn").isEmpty()) return ALL_ROUNDS;
+        return booster.attribute("best_iteration")
+                .map(best -> Integer.parseInt(best) + 1)
+                .orElse(ALL_ROUNDS);
     }
 
     /** With another encoder, the same category would have another index, and predictions would be wrong without an error. */
@@ -77,7 +92,7 @@ final class LoadedModel {
         try {
             return kind.booster().equals("gblinear")
                     ? predictLinear(values, rows)
-                    : booster.predictInPlace(values, rows, kind.features());
+                    : booster.predictInPlace(values, rows, kind.features(), rounds);
         } catch (XGBoostError e) {
             throw NativeLibrary.failure(Code.XGBOOST_FAILED, "XGBoost could not predict", e);
         } finally {

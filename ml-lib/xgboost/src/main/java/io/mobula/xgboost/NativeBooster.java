@@ -157,10 +157,14 @@ final class NativeBooster implements AutoCloseable {
         return cutIntoRows(all[0], Math.toIntExact(matrix.rowNum()));
     }
 
-    /** Predicts dense rows without a matrix. Several threads may call this method at once. Only trees support it. */
-    float[][] predictInPlace(float[] values, int rows, int features) throws XGBoostError {
+    /**
+     * Predicts dense rows without a matrix. Several threads may call this method at once. Only trees support it.
+     *
+     * @param rounds the number of rounds to use; XGBoost takes 0 for all
+     */
+    float[][] predictInPlace(float[] values, int rows, int features, int rounds) throws XGBoostError {
         var all = new float[1][];
-        check(XGBoostJNI.XGBoosterPredictFromDense(handle, values, rows, features, Float.NaN, 0, 0, 0, null, all));
+        check(XGBoostJNI.XGBoosterPredictFromDense(handle, values, rows, features, Float.NaN, 0, rounds, 0, null, all));
         return cutIntoRows(all[0], rows);
     }
 

@@ -132,4 +132,21 @@ class PredictorTest {
         }
         rows.dispose();
     }
+
+    @Test
+    void aModelOfScikitLearnEndsAtItsBestRoundAsItDoesInPython() throws Exception {
+        DMatrix rows = Table.of(new float[] {1, 2, 3}, 1, new float[] {0, 1, 9}).toMatrix();
+        Booster best = XGBoost.train(rows, Map.of("nthread", 1), 2, Map.of(), null, null);
+        Booster all = XGBoost.train(rows, Map.of("nthread", 1), 9, Map.of(), null, null);
+        all.setAttr("best_iteration", "1");
+        assertArrayEquals(
+                all.predict(rows)[2], Predictor.of(Model.of(all.toByteArray())).predict(Map.of("f0", 3)));
+
+        all.setAttr("scikit_learn", "{\"_estimator_type\": \"regressor\"}");
+        Predictor saved =
+                Predictor.load(Predictor.of(Model.of(all.toByteArray())).save(folder));
+        assertArrayEquals(best.predict(rows)[2], saved.predict(Map.of("f0", 3)));
+        List.of(best, all).forEach(Booster::dispose);
+        rows.dispose();
+    }
 }

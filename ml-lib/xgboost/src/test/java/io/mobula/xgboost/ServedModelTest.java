@@ -14,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import ml.dmlc.xgboost4j.java.Booster;
 import ml.dmlc.xgboost4j.java.DMatrix;
@@ -75,9 +76,12 @@ class ServedModelTest {
             assertAnswers(first, post(serve, "/delays", ROW), "/prediction");
             assertEquals("[delays]", models.get("delays@1").deployments().toString());
 
-            HttpResponse<String> refusal = post(serve, "/delays", "{\"f0\": 3}");
-            assertEquals(400, refusal.statusCode(), refusal.body());
-            assertTrue(refusal.body().contains("f1"), refusal.body());
+            assertAnswers(first, post(serve, "/delays", "{\"f1\": 1, \"id\": 7, \"f0\": 3}"), "/prediction");
+            for (String wrong : List.of("", ", \"F1\": 1", ", \"f1\": \"1\"", ", \"f1\": 1" + "0".repeat(40))) {
+                HttpResponse<String> refusal = post(serve, "/delays", "{\"f0\": 3" + wrong + "}");
+                assertEquals(400, refusal.statusCode(), refusal.body());
+                assertTrue(refusal.body().contains("f1"), refusal.body());
+            }
 
             serve.model("delays@champion").deploy();
             assertAnswers(second, post(serve, "/delays", ROW), "/prediction");
