@@ -76,15 +76,18 @@ final class OnnxModel implements OpenModel<List<Tensor>> {
     public List<Tensor> read(Map<String, ?> row) {
         if (encoder.isPresent()) return List.of(encode(encoder.get(), List.of(row)));
         var tensors = new ArrayList<Tensor>();
+        List<String> names =
+                session.inputs.stream().map(port -> port.spec().name()).toList();
         for (Port input : session.inputs) {
             String name = input.spec().name();
             if (!row.containsKey(name))
-                throw new BadRequest("Input \"" + name + "\" is missing. The model takes "
-                        + session.inputs.stream()
-                                .map(port -> port.spec().name())
-                                .toList());
+                throw new BadRequest("Input \"" + name + "\" is missing. The model takes " + names);
             tensors.add(JsonTensors.read(input.spec(), hasRows ? 1 : 0, row.get(name)));
         }
+        // It may be an input with a default, which the model would use instead.
+        for (String name : row.keySet())
+            if (!names.contains(name))
+                throw new BadRequest("Input \"" + name + "\" is unknown. The model takes " + names);
         return tensors;
     }
 

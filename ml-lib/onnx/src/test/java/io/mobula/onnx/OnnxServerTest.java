@@ -95,6 +95,7 @@ class OnnxServerTest {
 
             assertAnswers(serve, "/minus", "{\"x\": [1, 9007199254740993]}", 200, "{\"y\":[-1,-9007199254740993]}");
             assertAnswers(serve, "/minus", "{\"z\": [1, 2]}", 400, "is missing");
+            assertAnswers(serve, "/minus", "{\"x\": [1, 2], \"scale\": 2}", 400, "is unknown");
             assertAnswers(serve, "/minus", "{\"x\": [1, 2, 3]}", 400, "a list of 3");
             assertAnswers(serve, "/minus", "{\"x\": [1, 2.5]}", 400, "2.5 in place of a value of type INT64");
             assertAnswers(serve, "/minus", "{\"x\": [1, null]}", 400, "null in place");
