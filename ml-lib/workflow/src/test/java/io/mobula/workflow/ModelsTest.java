@@ -101,13 +101,15 @@ class ModelsTest {
     }
 
     @Test
-    void aVersionWithAnAliasOutlivesTheOthers() throws IOException {
+    void aVersionWithAnAliasOutlivesTheOthersWithItsChecks() throws IOException {
         models.setAlias("old", "champion", add("old", "a"));
+        Assets.on(mobula).check("old", new AssetCheck("fair", CheckLevel.BLOCK, false, ""));
         int dropped = add("old", "b");
         FolderSnapshot newest = FolderSnapshot.save(store, trained("c"));
         for (int i = 0; i < 200; i++) models.add("old", newest, Map.of());
         assertEquals(Optional.empty(), models.find("old@" + dropped));
         assertEquals(1, models.get("old@champion").number());
+        assertEquals(Optional.of("fair"), models.get("old@champion").blockedBy().map(AssetCheck::name));
         assertEquals(3, models.get("old").number());
     }
 

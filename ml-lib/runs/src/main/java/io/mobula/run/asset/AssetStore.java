@@ -68,7 +68,7 @@ public record AssetStore(Journal journal) {
     public Optional<StoredVersion> current(String asset) {
         return journal.find(AssetAddress.stream(asset))
                 .map(stream -> StoredVersion.read(stream.header()))
-                .map(made -> withChecks(made, checks(checkPrefix(asset, made.version()))));
+                .map(this::withChecks);
     }
 
     /** The newest version of each asset, with all its checks, sorted by name. */
@@ -96,6 +96,11 @@ public record AssetStore(Journal journal) {
                 .toList();
     }
 
+    /** Adds the checks that were recorded after this record of a version. */
+    StoredVersion withChecks(StoredVersion made) {
+        return withChecks(made, checks(checkPrefix(made.address(), made.version())));
+    }
+
     /** The code of the producing steps in each registered workflow. */
     public Map<String, Map<String, String>> registeredCode() {
         return journal.listAll(Streams.WORKFLOW.of()).stream()
@@ -107,7 +112,7 @@ public record AssetStore(Journal journal) {
         return overfull(asset).isPresent();
     }
 
-    /** Drops the oldest versions and their checks, if the asset has too many. */
+    /** Drops the oldest versions, if the asset has too many. Their checks go too, unless a pin has the version. */
     public void trim(String asset) {
         for (var stream = overfull(asset); stream.isPresent(); stream = overfull(asset)) {
             String name = stream.get().name();
@@ -120,6 +125,8 @@ public record AssetStore(Journal journal) {
                 change.append(name, record);
                 prefixes.add(checkPrefix(asset, StoredVersion.read(record).version()));
             }
+            for (Pin pin : new AssetPins(journal).list(asset, ""))
+                prefixes.add(checkPrefix(asset, pin.version().version()));
             journal.listAll(checkPrefix(asset)).stream()
                     .filter(check -> !prefixes.contains(prefixOf(check)))
                     .limit(DELETES_PER_COMMIT)

@@ -64,11 +64,12 @@ public record ModelStore(Journal journal) {
     /** The kept and the pinned versions, each once and with its newest record. The one that was added last comes first. */
     public List<Numbered> versions(String model) {
         List<Pin> pins = new AssetPins(journal).list(model, "");
+        var assets = new AssetStore(journal);
         var found = new LinkedHashMap<String, StoredVersion>();
         Stream.concat(
-                        new AssetStore(journal).versions(model).stream(),
+                        assets.versions(model).stream(),
                         pins.stream()
-                                .map(Pin::version)
+                                .map(pin -> assets.withChecks(pin.version()))
                                 .sorted(Comparator.comparingLong(StoredVersion::recordedMillis)
                                         .reversed()))
                 .filter(made -> made.report().metadata().containsKey(MARK))
