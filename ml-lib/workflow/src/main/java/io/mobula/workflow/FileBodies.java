@@ -47,10 +47,15 @@ final class FileBodies {
      */
     record Planned(Folders folders, FilePlan plan, FileState state, String code) {}
 
-    record Input(Folders folders, FilePlan.Part part) {}
+    /** @param recipe is here for the key of the cache, so that a hit has the same version of the code and the same inputs */
+    record Input(Folders folders, FilePlan.Part part, String recipe) {}
 
-    /** @param code the digest of the user's code and of the values that it captures */
-    record Plan(String asset, Partitions.ByFile partitions, List<String> reads, String code) implements StepBody {
+    /**
+     * @param code the digest of the user's code, of the values that it captures and of the files that it declares
+     * @param cacheKey empty if the user's step has none
+     */
+    record Plan(String asset, Partitions.ByFile partitions, List<String> reads, String code, String cacheKey)
+            implements StepBody {
         @Override
         public Planned run(Values values, AttemptId attempt) throws IOException {
             var assets = new AssetStore(values.storage().journal());
@@ -66,6 +71,7 @@ final class FileBodies {
                 folder(assets, other, versions.get(other)).ifPresent(files -> others.put(other, files));
             String recipe = new RecordWriter()
                     .text(code)
+                    .text(cacheKey)
                     .text(partitions.toString())
                     .text(input.store().toAddress())
                     .map(versions, RecordWriter::text)
@@ -138,7 +144,11 @@ final class FileBodies {
                 else merge.fail(key, String.valueOf(result));
             }
             FolderSnapshot files = FolderSnapshot.open(store, merge.saveOutput());
-            // A retry with other code has mixed the outputs of both, so the next run must keep none.
+            if (files.fileCount() == 0 && !all.isEmpty() && merge.failures().isEmpty())
+                System.err.println(
+                        "Warning: asset '" + asset + "' is empty, because the step has left no file in out/");
+            // Other code in a retry, or a declared file that has changed meanwhile, has mixed the outputs. So the next
+            // run keeps none.
             String recipe = code.equals(work.code()) ? work.state().recipe() : "";
             var state = new FileState(
                     work.state().source(),

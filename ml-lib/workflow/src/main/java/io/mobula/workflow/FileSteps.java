@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import io.mobula.api.spi.SetUse;
 import io.mobula.run.exec.Blocks;
 import io.mobula.run.exec.FanOut;
+import io.mobula.run.exec.KeyDigests;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.StepFailure;
@@ -19,6 +20,7 @@ import io.mobula.workflow.folder.FilePlan;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -43,12 +45,17 @@ record FileSteps(String path, Policy policy, TaskStep.Call call, Partitions.ByFi
                 scope,
                 planPath(),
                 new TaskAssets(List.of(), declared.reads(), declared.sources(), Optional.empty(), declared.mappings()),
-                new FileBodies.Plan(output.name(), partitions, declared.reads(), code));
+                key -> new FileBodies.Plan(
+                        output.name(), partitions, declared.reads(), code + key.declared(), key.whole()));
         // A dry run may have a stand-in.
         List<Value> results =
                 scope.load(plan) instanceof FileBodies.Planned planned ? process(scope, planned) : List.of();
-        var merge = new FileBodies.Merge(output.name(), code, plan, scope.gather(results));
-        return own(scope, path, withInputsOfPlan(declared.produces()), merge);
+        Value outputs = scope.gather(results);
+        return own(
+                scope,
+                path,
+                withInputsOfPlan(declared.produces()),
+                key -> new FileBodies.Merge(output.name(), code + key.declared(), plan, outputs));
     }
 
     private String planPath() {
@@ -71,12 +78,14 @@ record FileSteps(String path, Policy policy, TaskStep.Call call, Partitions.ByFi
                 StepPaths.child(path, "files"),
                 Policy.NONE,
                 all -> FanOut.DEFAULT.run(
-                        all, parts.size(), (item, index) -> process(item, planned.folders(), parts.get(index))));
+                        all, parts.size(), (item, index) -> process(item, planned, parts.get(index))));
     }
 
-    private Value process(Scope item, FileBodies.Folders folders, FilePlan.Part part) {
+    private Value process(Scope item, FileBodies.Planned planned, FilePlan.Part part) {
         UnaryOperator<TaskCode.Saved> withFiles = user -> {
-            Value files = item.save(new FileBodies.Input(folders, part), "the files of " + item.path());
+            var input = new FileBodies.Input(
+                    planned.folders(), part, planned.state().recipe());
+            Value files = item.save(input, "the files of " + item.path());
             return new TaskCode.Saved(
                     new FileBodies.OnePart(user.body(), files),
                     user.method(),
@@ -94,12 +103,12 @@ record FileSteps(String path, Policy policy, TaskStep.Call call, Partitions.ByFi
     }
 
     /** These steps depend on the earlier version of the asset, which no key of a cache has. */
-    private Value own(Scope scope, String step, TaskAssets assets, StepBody body) {
+    private Value own(Scope scope, String step, TaskAssets assets, Function<KeyDigests, StepBody> body) {
         return task(
                 scope,
                 step,
                 Policy.NONE.withAssets(assets),
-                user -> new TaskCode.Saved(body, user.method(), List.of()),
+                user -> new TaskCode.Saved(body.apply(KeyDigests.of(scope, policy, user)), user.method(), List.of()),
                 false);
     }
 

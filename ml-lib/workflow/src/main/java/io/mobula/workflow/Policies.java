@@ -97,7 +97,8 @@ public abstract sealed class Policies<S extends Policies<S>> permits GraphPolici
 
     /**
      * Declares a file or a folder that the step reads, so that its contents belong to the key of the {@link #cache}. On
-     * a cluster all nodes must see the same file at this path. If it is missing, the step runs without its cache.
+     * a cluster all nodes must see the same file at this path. If it is missing, the step runs without its cache. When it
+     * changes, a {@linkplain Partitions#files step for each file} processes all files again.
      */
     public S readsFile(Path path) {
         return change(policy -> policy.with(TaskOptions.ofFiles(path)));

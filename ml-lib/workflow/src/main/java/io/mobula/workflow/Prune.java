@@ -21,7 +21,7 @@ public final class Prune {
     /**
      * The amounts that a prune has deleted, or that a dry run would delete.
      *
-     * @param files includes the lists of files that belong to snapshots
+     * @param files includes the lists of files that belong to snapshots, and expired entries of the shared cache
      */
     public record Result(long snapshots, long files, long sizeBytes, long keptSnapshots) {}
 

@@ -11,6 +11,7 @@ import io.mobula.api.Retry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -245,5 +246,32 @@ class FileStepsTest {
         commit("plain.words", "word=two");
         assertEquals(List.of("a"), run(workflow, ""));
         assertEquals(Map.of("A", "two"), contents("plain.out"));
+    }
+
+    private static Workflow<String, Void> cached(String name, String codeVersion, String key, Path settings) {
+        String file = settings.toString();
+        return Workflow.define(
+                name,
+                String.class,
+                (w, _) -> w.task("each")
+                        .cache(Cache.forTime(Duration.ofDays(1)).key(key))
+                        .readsFile(settings)
+                        .produces(output(name, "/*").codeVersion(codeVersion))
+                        .run(() -> write(Files.readString(Path.of(file)))));
+    }
+
+    @Test
+    void aDeclaredFileAKeyAndAVersionOfTheCodeEachRepeatAllFiles(@TempDir Path folder) throws IOException {
+        Path settings = Files.writeString(folder.resolve("settings"), "one");
+        commit("declared", "a=A");
+        assertEquals(List.of("a"), run(cached("declared", "1", "x", settings), ""));
+        assertEquals(List.of(), run(cached("declared", "1", "x", settings), ""));
+        assertEquals(List.of("a"), run(cached("declared", "2", "x", settings), ""), "the version");
+        assertEquals(List.of("a"), run(cached("declared", "2", "y", settings), ""), "the key");
+
+        Files.writeString(settings, "two");
+        commit("declared", "b=B");
+        assertEquals(List.of("a", "b"), run(cached("declared", "2", "y", settings), ""));
+        assertEquals(Map.of("A", "two", "B", "two"), contents("declared.out"));
     }
 }

@@ -8,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.run.cache.SharedCache;
+import io.mobula.run.log.StepCache;
+import io.mobula.run.log.Value;
+import io.mobula.workflow.catalog.CacheFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +19,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -110,6 +115,33 @@ class PruneTest {
         run.delete();
         assets.prune(Prune.of(store));
         assertTrue(isStored(result));
+    }
+
+    /** Stores an entry that was made three days ago, and whose key names a snapshot. */
+    private FolderSnapshot share(String text, Duration age) throws IOException {
+        FolderSnapshot files = save(store, text);
+        long madeMillis = Instant.now().minus(Duration.ofDays(3)).toEpochMilli();
+        var result = new StepCache.Entry(Value.NOTHING, List.of());
+        var entry = new SharedCache.Entry(files.id(), madeMillis, age.toMillis(), result, List.of());
+        new CacheFiles(store.keys()).put(entry.key(), entry.toBytes());
+        return files;
+    }
+
+    @Test
+    void freesTheExpiredEntriesOfTheSharedCacheWithTheirSnapshots() throws IOException {
+        commit(assets.folder(Asset.named("sharing"), store), "own");
+        FolderSnapshot expired = share("expired", Duration.ofDays(1));
+        FolderSnapshot withinGrace = share("within the grace period", Duration.ofHours(60));
+        FolderSnapshot valid = share("valid", Duration.ofDays(7));
+        age();
+
+        Prune.Result planned = assets.prune(Prune.of(store).dryRun());
+        assertEquals(planned, assets.prune(Prune.of(store)));
+        var cache = new CacheFiles(store.keys());
+        assertEquals(Optional.empty(), cache.get(expired.id()));
+        assertFalse(isStored(expired));
+        for (FolderSnapshot kept : List.of(withinGrace, valid))
+            assertTrue(cache.get(kept.id()).isPresent() && isStored(kept));
     }
 
     @Test

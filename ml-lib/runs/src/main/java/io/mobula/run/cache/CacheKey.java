@@ -111,6 +111,11 @@ public final class CacheKey {
         return needsOrder ? hashes.getLast() : hashes.getFirst();
     }
 
+    /** The part of the key that covers declared files, resources and libraries. */
+    public String filesHash() {
+        return files;
+    }
+
     /** Whether the files in the key are still as they were. If not, it is unknown which version the body has read. */
     public boolean hasSameFiles() {
         try {

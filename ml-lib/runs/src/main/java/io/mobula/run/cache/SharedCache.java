@@ -20,9 +20,17 @@ public interface SharedCache {
 
     void put(String key, byte[] entry) throws IOException;
 
-    /** A result with the versions that its step has made. The stored form ends with its own SHA-256 hash. */
-    record Entry(String key, long madeMillis, StepCache.Entry result, List<StoredVersion> versions) {
+    /**
+     * A result with the versions that its step has made. The stored form ends with its own SHA-256 hash.
+     *
+     * @param ageMillis that of its step's cache. No step gets it later, so a prune may then delete it
+     */
+    record Entry(String key, long madeMillis, long ageMillis, StepCache.Entry result, List<StoredVersion> versions) {
         private static final int HASH_BYTES = 32;
+
+        public boolean hasExpired(long nowMillis) {
+            return nowMillis - madeMillis > ageMillis;
+        }
 
         /** The entry for another journal, in which the ids of the first one's runs mean nothing. */
         public Entry from(ArtifactUse.Origin step) {
@@ -35,13 +43,14 @@ public interface SharedCache {
                             use.isRead() ? ArtifactUse.Origin.UNKNOWN : step,
                             use.store()))
                     .toList();
-            return new Entry(key, madeMillis, new StepCache.Entry(result.value(), uses), versions);
+            return new Entry(key, madeMillis, ageMillis, new StepCache.Entry(result.value(), uses), versions);
         }
 
         public byte[] toBytes() {
             byte[] record = new RecordWriter()
                     .text(key)
                     .number(madeMillis)
+                    .number(ageMillis)
                     .value(result.value())
                     .list(result.artifacts(), ArtifactUse::write)
                     .list(versions, (out, made) -> out.bytes(made.toBytes()))
@@ -61,6 +70,7 @@ public interface SharedCache {
                 var in = new RecordReader(record);
                 return Optional.of(new Entry(
                         in.text(),
+                        in.number(),
                         in.number(),
                         new StepCache.Entry(in.value(), in.list(ArtifactUse::read)),
                         in.list(made -> StoredVersion.read(made.bytes()))));

@@ -27,6 +27,7 @@ record SharedResults(Scope scope, TaskPlaces places) {
                     .get(key)
                     .flatMap(SharedCache.Entry::read)
                     .filter(entry -> entry.key().equals(key) && scope.run.now() - entry.madeMillis() <= age.toMillis())
+                    .filter(entry -> !entry.hasExpired(scope.run.now()))
                     .filter(entry -> entry.versions().stream().allMatch(made -> isThere(made, entry.result())));
         } catch (IOException | RuntimeException failure) {
             LOG.warn(
@@ -39,7 +40,7 @@ record SharedResults(Scope scope, TaskPlaces places) {
     }
 
     /** Call it when the step's versions are recorded. Returns the reason if the result stays in this journal. */
-    Optional<String> put(String key, StepCache.Entry result) {
+    Optional<String> put(String key, StepCache.Entry result, Duration age) {
         try {
             Optional<SharedCache> cache = cache();
             if (cache.isEmpty()) return Optional.empty();
@@ -68,7 +69,7 @@ record SharedResults(Scope scope, TaskPlaces places) {
                             + "' is neither in the catalog nor a snapshot, so others cannot verify its data");
             }
             long now = scope.run.now();
-            byte[] entry = new SharedCache.Entry(key, now, result, versions).toBytes();
+            byte[] entry = new SharedCache.Entry(key, now, age.toMillis(), result, versions).toBytes();
             if (entry.length > SharedCache.MAX_BYTES) return Optional.of("it has too many artifacts");
             cache.get().put(key, entry);
             return Optional.empty();

@@ -26,7 +26,7 @@ final class TaskCache {
 
     /** The state that the cached tasks of one run share. */
     static final class OfRun {
-        private final ArgumentDigests digests = new ArgumentDigests();
+        final ArgumentDigests digests = new ArgumentDigests();
         /** The names of the steps that have been warned. A map warns once for all its items. */
         private final Set<String> warned = ConcurrentHashMap.newKeySet();
     }
@@ -140,7 +140,7 @@ final class TaskCache {
     void put(String key, StepCache.Entry entry) {
         Duration age = scope.options.cache().orElseThrow().age();
         store.put(key, entry, age, scope.run.now());
-        new SharedResults(scope, places).put(key, entry).ifPresent(why -> {
+        new SharedResults(scope, places).put(key, entry, age).ifPresent(why -> {
             warnings.add("does not share its result, because " + why);
             takeWarnings().forEach(scope.run.writer::append);
         });

@@ -10,11 +10,13 @@ import io.mobula.workflow.Asset;
 import io.mobula.workflow.Assets;
 import io.mobula.workflow.Refresh;
 import io.mobula.workflow.RefreshStatus;
+import io.mobula.workflow.Workflows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -156,5 +158,46 @@ class FilePartitionsTest extends FileTests {
                 steps: {all: {for-each: [{start: 7}], as: partition, steps: {one: {value: "${{ partition.start }}"}}}}
                 """));
         assertContains("7", printed.out());
+    }
+
+    /** Runs a step for each file, and returns its output for the file "a". */
+    private String tag(String word) throws IOException {
+        var workflow = load("""
+                name: tag
+                inputs: {word: text, list: text}
+                steps:
+                  tag:
+                    command: [sh, tag.sh, "${{ partition }}", "${{ input.list }}"]
+                    files: [tag.sh]
+                    env: {WORD: "${{ input.word }}"}
+                    cache: {for: 1d, files: ["${{ input.list }}"]}
+                    produces: {asset: tagged, partitions: {files: untagged}}
+                """);
+        Map<String, Object> input =
+                Map.of("word", word, "list", folder.resolve("list").toString());
+        Workflows.on(mobula).start(workflow, input).result();
+        return new String(
+                        Assets.on(mobula)
+                                .folder("tagged")
+                                .orElseThrow()
+                                .snapshot()
+                                .bytes("a"),
+                        UTF_8)
+                .strip();
+    }
+
+    @Test
+    void aStepForEachFileFollowsItsScriptItsInputAndItsDeclaredFiles() throws IOException {
+        Assets.on(mobula)
+                .folder(Asset.named("untagged"), ArtifactStore.folder(folder.resolve("store")))
+                .commit("", change -> change.put("a", new byte[0]));
+        write("list", "x");
+        write("tag.sh", "echo $WORD $(cat $2) > out/$1");
+        assertEquals("one x", tag("one"));
+        assertEquals("two x", tag("two"));
+        write("tag.sh", "echo $(cat $2) $WORD > out/$1");
+        assertEquals("x two", tag("two"));
+        write("list", "y");
+        assertEquals("y two", tag("two"));
     }
 }

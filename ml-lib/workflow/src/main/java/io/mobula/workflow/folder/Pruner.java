@@ -1,11 +1,13 @@
 package io.mobula.workflow.folder;
 
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.cache.SharedCache;
 import io.mobula.workflow.ArtifactStore.StoredKey;
 import io.mobula.workflow.Prune;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,10 +45,7 @@ public final class Pruner {
         List<StoredKey> contents = list(Blobs.contents(store));
         List<StoredKey> indexes = list(Blobs.indexes(store));
         needed.addAll(storage.journal());
-        for (StoredKey cached : store.list(SHARED_CACHE))
-            try (InputStream in = store.get(cached.key()).orElseGet(InputStream::nullInputStream)) {
-                needed.addAll(in.readAllBytes());
-            }
+        List<StoredKey> expired = readSharedCache();
         for (StoredKey index : indexes) if (stays(index)) keep(index);
 
         // Meanwhile an old snapshot may have got a name, or its name may have moved to a stream that was read already.
@@ -54,15 +53,33 @@ public final class Pruner {
         for (StoredKey index : indexes) if (stays(index)) keep(index);
         users.checkAlone(retired);
 
-        List<StoredKey> snapshots = delete(indexes);
+        List<StoredKey> results = delete(expired);
+        List<StoredKey> snapshots = delete(unneeded(indexes));
         // A writer may have stored a snapshot again.
         if (!isDryRun) for (StoredKey index : list(Blobs.indexes(store))) keep(index);
-        List<StoredKey> files = delete(contents);
+        List<StoredKey> files = delete(unneeded(contents));
         if (!isDryRun) users.remove(retired);
-        long sizeBytes = Stream.concat(snapshots.stream(), files.stream())
+        long sizeBytes = Stream.of(results, snapshots, files)
+                .flatMap(List::stream)
                 .mapToLong(StoredKey::sizeBytes)
                 .sum();
-        return new Prune.Result(snapshots.size(), files.size(), sizeBytes, keptIndexes.size());
+        return new Prune.Result(snapshots.size(), files.size() + results.size(), sizeBytes, keptIndexes.size());
+    }
+
+    /** Returns the entries that have expired before the grace period. The others keep the snapshots that they name. */
+    private List<StoredKey> readSharedCache() throws IOException {
+        var expired = new ArrayList<StoredKey>();
+        for (StoredKey cached : store.list(SHARED_CACHE))
+            try (InputStream in = store.get(cached.key()).orElseGet(InputStream::nullInputStream)) {
+                byte[] bytes = in.readAllBytes();
+                boolean hasExpired = cached.written().isBefore(limit)
+                        && SharedCache.Entry.read(bytes)
+                                .filter(entry -> entry.hasExpired(limit.toEpochMilli()))
+                                .isPresent();
+                if (hasExpired) expired.add(cached);
+                else needed.addAll(bytes);
+            }
+        return expired;
     }
 
     /** Leaves out keys that Mobula has not written. */
@@ -86,8 +103,11 @@ public final class Pruner {
             }
     }
 
-    private List<StoredKey> delete(List<StoredKey> all) throws IOException {
-        List<StoredKey> unneeded = all.stream().filter(entry -> !stays(entry)).toList();
+    private List<StoredKey> unneeded(List<StoredKey> all) {
+        return all.stream().filter(entry -> !stays(entry)).toList();
+    }
+
+    private List<StoredKey> delete(List<StoredKey> unneeded) throws IOException {
         if (isDryRun) return unneeded;
         var deleted = new ConcurrentLinkedQueue<StoredKey>();
         Parallel.forEach(unneeded, "Deleted", entry -> {
