@@ -84,6 +84,11 @@ public final class Csv implements Serializable {
         return with("titleRows", count);
     }
 
+    /** The number of rows of the header. The first has the names, and the others, such as units, are skipped. */
+    public Csv headerRows(int count) {
+        return with("headerRows", count);
+    }
+
     /** The number of rows to skip at the end of each file, without the empty ones. By default only totals are skipped. */
     public Csv footerRows(int count) {
         return with("footerRows", count);

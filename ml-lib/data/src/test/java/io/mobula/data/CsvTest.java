@@ -51,6 +51,16 @@ class CsvTest extends FormatFixture {
     }
 
     @Test
+    void rowOfUnitsNeedsTheOption() {
+        String text = "a,b\nkm,kg\n1,2\n";
+        assertFails(TABLE_BAD_FILE, () -> read(text), "line 2", "'km | kg'", "headerRows to 2");
+        assertEquals("[[1, 2]]", read(text, Csv.detect().headerRows(2)));
+        assertEquals("[[km, kg], [1, 2]]", read(text, Csv.detect().headerRows(1)));
+        assertFails(TABLE_BAD_FILE, () -> read("a,b\n,kg\n,mean\nx,1\ny,2\n"), "headerRows to 3");
+        assertEquals("[[x, null], [y, 2]]", read("a,b\nx,NA\ny,2\n"));
+    }
+
+    @Test
     void lateFractionIsNotRounded() {
         String text = "a,b\n" + "x,1\n".repeat(30_000) + "y,2.6\n";
         assertEquals("[[y, 2.6]]", text(DataTable.csv(save("in.csv", text)).where("a = 'y'")));

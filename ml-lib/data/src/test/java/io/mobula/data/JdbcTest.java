@@ -31,6 +31,16 @@ class JdbcTest extends FormatFixture {
     }
 
     @Test
+    void aSplitDoesNotDependOnTheOrderOfTheDatabase() throws SQLException {
+        Jdbc shop = database("CREATE TABLE t AS FROM range(100) t(id)");
+        var parts = DataTable.jdbc(shop, "FROM t").split(0.5, 0.5);
+        long first = parts.get(0).writeParquet(mobula, path("parts/0"));
+        var _ = database("CREATE OR REPLACE TABLE t AS FROM t ORDER BY id DESC");
+        assertEquals(100 - first, parts.get(1).writeParquet(mobula, path("parts/1")));
+        assertEquals(100, DataTable.parquet(path("parts")).distinct().count(mobula));
+    }
+
+    @Test
     void valuesSurviveWritingAndReading() throws SQLException {
         String values = "SELECT 12.50::DECIMAL(9,2) AS price, DATE '2024-02-29' AS d,"
                 + " TIMESTAMP '2024-03-31 02:30:00.000001' AS t, TIMESTAMPTZ '2024-03-31 02:30:00+02' AS z,"

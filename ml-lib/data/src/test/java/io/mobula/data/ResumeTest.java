@@ -13,6 +13,7 @@ import io.mobula.workflow.Workflow;
 import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
 import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,9 +49,10 @@ class ResumeTest extends TableFixture {
 
     private static DataTable scaled(Paths paths) {
         long captured = factor;
+        String rates = Path.of("").toAbsolutePath().relativize(Path.of(paths.in() + ".txt")).toString();
         DataTable table = DataTable.parquet(paths.in())
                 .shardSize(Bytes.kibi(100))
-                .map(Long.class, Scaled.class, id -> scale(id, captured));
+                .map(Long.class, Scaled.class, id -> scale(id, captured + new File(rates).length()));
         return paths.grouped() ? table.groupBy("id").aggregate("max(scaled) AS scaled") : table;
     }
 
@@ -165,6 +167,12 @@ class ResumeTest extends TableFixture {
     void computesAllShardsForAnotherFunction() {
         assertEquals(Set.of(0L, 1L, LAST), resume(new Paths(path("in"), path("out"), false), () -> factor = 3));
         assertEquals("[[0, 0, 10000], [1, 3, 10000], [2, 6, 10000]]", output());
+    }
+
+    @Test
+    void computesAllShardsIfTheFileOfARelativePathHasChanged() {
+        var paths = new Paths(path("in"), path("out"), false);
+        assertEquals(Set.of(0L, 1L, LAST), resume(paths, () -> parquet("in.txt", "SELECT 1")));
     }
 
     @Test

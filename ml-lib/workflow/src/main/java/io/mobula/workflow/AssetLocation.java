@@ -24,6 +24,7 @@ public record AssetLocation(String path, Format format, Map<String, Object> csv)
             "quote",
             "encoding",
             "titleRows",
+            "headerRows",
             "footerRows",
             "header",
             "names",

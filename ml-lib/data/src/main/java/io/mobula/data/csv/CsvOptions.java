@@ -17,6 +17,7 @@ public record CsvOptions(
         @Nullable String quote,
         @Nullable String encoding,
         @Nullable Integer titleRows,
+        @Nullable Integer headerRows,
         @Nullable Integer footerRows,
         @Nullable Boolean header,
         @Nullable List<String> names,
@@ -49,6 +50,7 @@ public record CsvOptions(
                 get(map, "quote", "one ASCII sign, or none", value -> text(value, "\\p{Punct}|none")),
                 get(map, "encoding", "the name of a character set, such as windows-1250", CsvOptions::charset),
                 get(map, "titleRows", "a number from 0 to " + MAX_OUTER_ROWS, CsvOptions::rows),
+                get(map, "headerRows", "a number from 1 to 9", value -> Integer.valueOf(text(value, "[1-9]"))),
                 get(map, "footerRows", "a number from 0 to " + MAX_OUTER_ROWS, CsvOptions::rows),
                 flag(map, "header"),
                 get(map, "names", "a list of names", CsvOptions::list),
@@ -60,6 +62,8 @@ public record CsvOptions(
                 Boolean.TRUE.equals(flag(map, "skipBadRows")));
         if (options.delimiter != null && options.delimiter == options.quoteByte())
             throw new IllegalArgumentException("The CSV options delimiter and quote must differ");
+        if (options.headerRows != null && Boolean.FALSE.equals(options.header))
+            throw new IllegalArgumentException("The CSV option headerRows needs a header, but header is false");
         return options;
     }
 

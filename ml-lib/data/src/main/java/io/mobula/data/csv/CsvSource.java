@@ -9,7 +9,7 @@ import io.mobula.data.text.Surveyor;
 import java.util.List;
 
 /** The CSV files of a pattern. */
-public record CsvSource(String pattern, CsvOptions options) implements Source {
+public record CsvSource(String pattern, CsvOptions options) implements Source.OfFiles {
     public CsvSource {
         pattern = InputFile.absolute(pattern);
     }

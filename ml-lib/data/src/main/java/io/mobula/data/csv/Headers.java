@@ -35,17 +35,26 @@ final class Headers {
         CsvRow first = rows.get(at);
         if (first.flaw() != null)
             throw file.error(first.line(), first.flaw() + ". Set the option delimiter, quote or titleRows");
-        if (hasHeader && options.header() == null) checkIsHeader(file, rows.subList(at, rows.size()), options);
+        if (hasHeader && options.header() == null && options.headerRows() == null) checkIsHeader(file, rows.subList(at, rows.size()), options);
         List<String> names = names(file, first, hasHeader, options);
+        CsvRow last = hasHeader ? lastOfHeader(file, rows.subList(at, rows.size()), names, options) : first;
         return hasHeader
                 ? new Layout(
                         file,
                         new Dialect(delimiter, dialect.quote(), quotesAll(first)),
                         names,
                         at,
-                        first.end(),
-                        lineAfter(first))
+                        last.end(),
+                        lineAfter(last))
                 : new Layout(file, dialect, names, at, first.offset(), first.line());
+    }
+
+    private static CsvRow lastOfHeader(TextFile file, List<CsvRow> rows, List<String> names, CsvOptions options) {
+        Integer count = options.headerRows();
+        if (count == null) UnitRows.refuse(file, rows, names, options);
+        else if (count > rows.size())
+            throw file.error(rows.getLast().line(), "the header has fewer rows than the option headerRows says");
+        return rows.get(count == null ? 0 : count - 1);
     }
 
     /** The sample ended before a header. This reads on, to report why. */
@@ -128,7 +137,11 @@ final class Headers {
                             + " could be the header. Set the option titleRows to the number of rows above it");
     }
 
-    private static boolean isAllText(CsvRow row) {
+    static boolean isText(String cell) {
+        return shape(cell) == Shape.TEXT;
+    }
+
+    static boolean isAllText(CsvRow row) {
         return row.filled().stream().allMatch(cell -> shape(cell) == Shape.TEXT);
     }
 

@@ -20,6 +20,11 @@ public interface Destination extends Serializable {
                 : FolderDestination.of(location, ifExists);
     }
 
+    /** The whole path or address of the output. */
+    String folder();
+
+    IfExists ifExists();
+
     /** The folder of the drafts, if it lasts longer than this process. Runs on the driver after {@link #begin}. */
     default Optional<WorkFolder> workFolder() throws IOException {
         return Optional.empty();

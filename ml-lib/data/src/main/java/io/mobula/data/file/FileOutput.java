@@ -25,6 +25,7 @@ public final class FileOutput {
     public static long write(Job job, Stage stage, FileFormat format, Destination destination) {
         format.check(stage.schema());
         boolean isStep = StepContext.find().isPresent();
+        OwnOutput.check(job, format, destination, isStep);
         boolean mustAbort = true;
         try {
             destination.begin();

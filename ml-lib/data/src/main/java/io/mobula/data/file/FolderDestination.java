@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 
 /** A folder that all nodes share. The drafts lie in a hidden folder beside it, and one rename commits them. */
 record FolderDestination(String folder, String work, IfExists ifExists) implements Destination {
+    /** Ends the name of the old output between the two renames of a replacement. */
+    static final String BEING_REPLACED = ".being-replaced";
+
     static FolderDestination of(String location, IfExists ifExists) {
         Path folder = Path.of(LocalFiles.absolute(location)).normalize();
         Path work = folder.resolveSibling("." + folder.getFileName() + ".writing-" + Destination.writeId());
@@ -24,6 +27,8 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
 
     @Override
     public void begin() throws IOException {
+        Path output = Path.of(folder);
+        if (!Files.exists(output) && Files.exists(setAside(output))) AtomicFile.rename(setAside(output), output);
         checkOutput();
         Files.createDirectories(Path.of(work));
     }
@@ -57,6 +62,8 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
 
     private void checkOutput() throws IOException {
         Path output = Path.of(folder);
+        if (Files.isSymbolicLink(output))
+            throw exists("is a link to " + Files.readSymbolicLink(output) + ". Write to that path, or delete the link");
         if (!Files.exists(output)) return;
         if (!Files.isDirectory(output))
             throw exists("is a file, but a table is written as a folder. Choose another path");
@@ -106,7 +113,8 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
             AtomicFile.moveDurably(complete, output);
             return;
         }
-        Path old = output.resolveSibling(output.getFileName() + ".replaced-" + UUID.randomUUID());
+        Path old = setAside(output);
+        if (Files.exists(old)) AtomicFile.rename(old, complete.resolveSibling("old-" + UUID.randomUUID()));
         AtomicFile.rename(output, old);
         try {
             AtomicFile.moveDurably(complete, output);
@@ -114,7 +122,11 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
             if (!Files.exists(output)) AtomicFile.rename(old, output);
             throw e;
         }
-        AtomicFile.rename(old, complete.resolveSibling(old.getFileName()));
+        AtomicFile.rename(old, complete.resolveSibling("old-" + UUID.randomUUID()));
+    }
+
+    static Path setAside(Path output) {
+        return output.resolveSibling(output.getFileName() + BEING_REPLACED);
     }
 
     @Override

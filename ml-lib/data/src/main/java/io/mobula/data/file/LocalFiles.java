@@ -33,6 +33,8 @@ final class LocalFiles {
             Path folder = Path.of(glob.folder());
             List<InputFile> files = Files.isDirectory(folder) ? walk(folder, glob) : List.of();
             if (!files.isEmpty()) return files;
+            for (Path missing = folder; missing != null && !Files.exists(missing); missing = missing.getParent())
+                if (Files.exists(FolderDestination.setAside(missing))) throw halfReplaced(missing.toString());
             throw new TableException(
                     TableException.Code.TABLE_NO_FILES,
                     "No file matches " + pattern + ". "
@@ -49,6 +51,16 @@ final class LocalFiles {
         }
     }
 
+    private static TableException halfReplaced(String output) {
+        Path old = FolderDestination.setAside(Path.of(output));
+        return new TableException(
+                TableException.Code.TABLE_BAD_FILE,
+                "A write has not finished replacing " + output + ". If it no longer runs, "
+                        + (Files.exists(Path.of(output))
+                                ? "delete " + old + ", which holds the old rows."
+                                : "write again, or rename " + old + " to " + output + " to get the old rows back."));
+    }
+
     private static List<InputFile> walk(Path folder, Glob glob) throws IOException {
         var files = new ArrayList<InputFile>();
         Files.walkFileTree(folder, Set.of(FileVisitOption.FOLLOW_LINKS), glob.depth(), new SimpleFileVisitor<>() {
@@ -59,6 +71,9 @@ final class LocalFiles {
                     return FileVisitResult.CONTINUE;
                 }
                 if (!attributes.isRegularFile()) throw new IOException(file + " is a broken link, a pipe or a device");
+                String parent = String.valueOf(file.getParent());
+                if (parent.endsWith(FolderDestination.BEING_REPLACED) && !folder.equals(file.getParent()))
+                    throw halfReplaced(parent.substring(0, parent.lastIndexOf('.')));
                 files.add(LocalFile.of(file, attributes));
                 return FileVisitResult.CONTINUE;
             }

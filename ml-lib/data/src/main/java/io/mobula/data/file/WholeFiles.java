@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import java.util.StringJoiner;
 
 /** One row for each file of a pattern, with its contents. */
-public record WholeFiles(String pattern) implements Source {
+public record WholeFiles(String pattern) implements Source.OfFiles {
     private static final Schema SCHEMA = new Schema(
             List.of(new Column("path", "VARCHAR"), new Column("size", "BIGINT"), new Column("bytes", "BLOB")));
 

@@ -46,7 +46,7 @@ public record JdbcSource(
                 return new Schema(JdbcColumn.all(none.getMetaData()));
             }
         });
-        if (splitColumn == null) return new Scan(schema, () -> List.of(new Part(database, query, schema)));
+        if (splitColumn == null) return new Scan(schema, () -> List.of(part(job, query, schema)));
         Column column = schema.column(splitColumn);
         if (!column.type().matches(".*INT(EGER)?|DECIMAL\\(\\d+,0\\)"))
             throw new TableException(
@@ -55,8 +55,14 @@ public record JdbcSource(
         return new Scan(
                 schema,
                 () -> ask(job, connection -> conditions(connection, column)).stream()
-                        .map(condition -> new Part(database, "SELECT *" + from() + " WHERE " + condition, schema))
+                        .map(condition -> part(job, "SELECT *" + from() + " WHERE " + condition, schema))
                         .toList());
+    }
+
+    /** Without {@code ORDER BY}, a database may return the rows in another order each time. */
+    private Part part(Job job, String rows, Schema schema) {
+        boolean isOrdered = query.matches("(?is).*\\bORDER\\s+BY\\b.*");
+        return new Part(database, rows, schema, job.drawsByPosition() && !isOrdered);
     }
 
     /** The line break ends a comment at the end of the query. */
@@ -100,7 +106,7 @@ public record JdbcSource(
                 + (splitColumn == null ? "" : " in " + shards + " ranges of " + splitColumn);
     }
 
-    private record Part(Database database, String query, Schema schema) implements Shard {
+    private record Part(Database database, String query, Schema schema, boolean sorts) implements Shard {
         @Override
         public String open(Session session) throws IOException {
             return database.with(Mobula.current(), ACTION, connection -> {
@@ -110,7 +116,7 @@ public record JdbcSource(
                     try (ResultSet rows = statement.executeQuery(query)) {
                         copy(rows, plain);
                     }
-                    return plain.query();
+                    return sorts ? "SELECT * FROM (" + plain.query() + ") ORDER BY ALL" : plain.query();
                 }
             });
         }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** The JSON Lines files of a pattern. The table has a column for each key that any row has. */
-public record JsonSource(String pattern, List<String> textColumns) implements Source {
+public record JsonSource(String pattern, List<String> textColumns) implements Source.OfFiles {
     public JsonSource {
         pattern = InputFile.absolute(pattern);
         textColumns = List.copyOf(textColumns);

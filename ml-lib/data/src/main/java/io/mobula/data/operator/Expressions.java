@@ -1,6 +1,8 @@
 package io.mobula.data.operator;
 
 import io.mobula.data.Schema;
+import io.mobula.data.plan.Job;
+import io.mobula.data.plan.Step;
 import io.mobula.data.sql.Relation;
 import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
@@ -19,6 +21,16 @@ public final class Expressions {
         @Override
         public String query(Relation input) {
             return "SELECT *" + input.from() + "WHERE (" + condition + "\n)";
+        }
+
+        @Override
+        public boolean hasChance() {
+            return Sql.hasChance(condition);
+        }
+
+        @Override
+        public Step in(Job job, Schema input) {
+            return new Where(Clock.stopped(job, input, condition));
         }
 
         @Override
@@ -48,6 +60,16 @@ public final class Expressions {
         public boolean keepsRows() {
             return !expression.matches(
                     "(?is).*(unnest|unlist|generate_subscripts|regexp_split_to_table|_pg_expandarray).*");
+        }
+
+        @Override
+        public boolean hasChance() {
+            return Sql.hasChance(expression);
+        }
+
+        @Override
+        public Step in(Job job, Schema input) {
+            return new WithColumn(name, Clock.stopped(job, input, expression));
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.mobula.data.plan.Chain;
 import io.mobula.data.plan.Job;
 import io.mobula.data.plan.Plan;
 import io.mobula.data.plan.Stage;
+import io.mobula.data.sql.Sql;
 import java.util.List;
 
 /** {@code GROUP BY}. Without keys and aggregates it is {@code DISTINCT}, which groups by all columns. */
@@ -21,7 +22,8 @@ public record Group(Plan input, List<String> keys, List<String> aggregates) impl
         List<String> names = aggregates.isEmpty()
                 ? schema.names()
                 : keys.stream().map(key -> schema.column(key).name()).toList();
-        Aggregation aggregation = Aggregation.of(job.session(), schema, names, aggregates);
+        List<String> texts = aggregates.stream().map(text -> Clock.stoppedAndNamed(job, schema, text)).toList();
+        Aggregation aggregation = Aggregation.of(job.session(), schema, names, texts);
         return new Stage(aggregation.output(), () -> {
             if (rows.chains().size() == 1) {
                 return rows.thenEach(aggregation.output(), _ -> aggregation.whole())
@@ -57,6 +59,11 @@ public record Group(Plan input, List<String> keys, List<String> aggregates) impl
     @Override
     public boolean isOrdered() {
         return false;
+    }
+
+    @Override
+    public boolean hasChance() {
+        return aggregates.stream().anyMatch(Sql::hasChance) || input.hasChance();
     }
 
     @Override

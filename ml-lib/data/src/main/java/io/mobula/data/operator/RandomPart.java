@@ -7,6 +7,7 @@ import io.mobula.data.plan.Job;
 import io.mobula.data.plan.Limits;
 import io.mobula.data.plan.Plan;
 import io.mobula.data.plan.Stage;
+import io.mobula.data.plan.Step;
 import io.mobula.data.sql.Sql;
 import java.io.Serializable;
 import java.math.BigDecimal;
@@ -40,6 +41,12 @@ public record RandomPart(Plan input, Method method, List<String> columns, long s
         Stage rows = job.open(input);
         Schema schema = rows.schema();
         columns.forEach(schema::column);
+        if (dependsOnChance(input)) {
+            throw new TableException(
+                    TableException.Code.TABLE_BAD_SQL,
+                    "The rows before a split or a sample depend on random() or uuid(). Each action draws them anew, so"
+                            + " the parts would overlap. Split first, which is random already, or write the table first.");
+        }
         String hash = columns.isEmpty() ? "CAST(0 AS UBIGINT)" : "hash(" + Sql.names(columns) + ")";
         if (method == Method.GROUPS) return rows.then(job, new Query("*", "WHERE " + inRange(draw(hash))));
         if (!input.isOrdered() && !job.limits().equals(limits)) {
@@ -48,6 +55,7 @@ public record RandomPart(Plan input, Method method, List<String> columns, long s
                     "The order of grouped or joined rows depends on shardSize and taskMemory, so the parts of a split"
                             + " could overlap. Set both before the split or the sample, and not after it.");
         }
+        job.drawByPosition();
         String number = Sql.unusedName(schema, "draw");
         return new Stage(schema, () -> {
             Stage drawn = drawn(job, rows, number);
@@ -56,6 +64,13 @@ public record RandomPart(Plan input, Method method, List<String> columns, long s
             return drawn.then(job, new Query("* EXCLUDE (" + number + ")", "WHERE " + condition))
                     .chains();
         });
+    }
+
+    /** A random column does no harm if nothing but the output can depend on it. */
+    private boolean dependsOnChance(Plan plan) {
+        if (method == Method.ROWS && plan instanceof Plan.Then(Plan before, Step step) && step.keepsRows())
+            return dependsOnChance(before);
+        return plan.hasChance();
     }
 
     private Stage drawn(Job job, Stage rows, String number) {

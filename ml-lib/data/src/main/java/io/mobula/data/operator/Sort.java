@@ -36,7 +36,7 @@ public record Sort(Plan input, List<String> terms, long limit) implements Plan {
     public Stage open(Job job) {
         Stage rows = job.open(input);
         String values = terms.stream()
-                .map(term -> arguments(job.session(), rows.schema(), term))
+                .map(term -> arguments(job, rows.schema(), term))
                 .collect(Collectors.joining());
         String key = Sql.unusedName(rows.schema(), "key");
         Schema keyed = keyed(values, key, 0).schema(job.session(), rows.schema());
@@ -50,10 +50,11 @@ public record Sort(Plan input, List<String> terms, long limit) implements Plan {
         });
     }
 
-    private static String arguments(Session session, Schema input, String term) {
+    private static String arguments(Job job, Schema input, String term) {
+        Session session = job.session();
         Expression.Order order = Expression.parseOrder(session, term);
         order.expression().requireColumn();
-        String sql = Expression.sql(session, order.expression().tree());
+        String sql = Clock.stopped(job, input, Expression.sql(session, order.expression().tree()));
         Expression.errorOnOneRow(session, sql, input).ifPresent(error -> {
             throw Expression.refuse(term, "cannot be computed from one row: " + error);
         });
@@ -97,6 +98,11 @@ public record Sort(Plan input, List<String> terms, long limit) implements Plan {
                     .toList();
             return new Output<>(keys, keys.size());
         }
+    }
+
+    @Override
+    public boolean hasChance() {
+        return terms.stream().anyMatch(Sql::hasChance) || input.hasChance();
     }
 
     @Override

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Gatherers;
 
 /** The Parquet files of a pattern. It compares all footers, because DuckDB casts later files to the first one's types. */
-public record ParquetSource(String pattern, IfColumnsDiffer rule) implements Source {
+public record ParquetSource(String pattern, IfColumnsDiffer rule) implements Source.OfFiles {
     private static final int MAX_FILES_PER_TASK = 64;
 
     public ParquetSource {

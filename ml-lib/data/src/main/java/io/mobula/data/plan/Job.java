@@ -5,14 +5,18 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.data.sql.Session;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +30,13 @@ public final class Job implements AutoCloseable {
     private final Mobula mobula;
     private final Limits limits;
     private final IdentityHashMap<Plan, Stage> stages = new IdentityHashMap<>();
+    private final Set<Plan> usedTwice = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Instant started = Instant.now().truncatedTo(ChronoUnit.MICROS);
     private final Deque<Runnable> cleanups = new ArrayDeque<>();
     private @Nullable Session session;
     private Optional<WorkFolder> workFolder = Optional.empty();
     private @Nullable ShardKeys keys;
+    private boolean drawsByPosition;
 
     public Job(Mobula mobula, Limits limits) {
         this.mobula = mobula;
@@ -42,6 +49,31 @@ public final class Job implements AutoCloseable {
 
     public Limits limits() {
         return limits;
+    }
+
+    public Instant started() {
+        return started;
+    }
+
+    /** Tells the sources that a split or a sample needs their rows in the same order in each action. */
+    public void drawByPosition() {
+        drawsByPosition = true;
+    }
+
+    /** It is known when all plans are open. */
+    public boolean drawsByPosition() {
+        return drawsByPosition;
+    }
+
+    /** The patterns of the files that the opened plans read. */
+    public List<String> patterns() {
+        return stages.keySet().stream()
+                .filter(Plan.Read.class::isInstance)
+                .map(plan -> ((Plan.Read) plan).source())
+                .filter(Source.OfFiles.class::isInstance)
+                .map(source -> ((Source.OfFiles) source).pattern())
+                .sorted()
+                .toList();
     }
 
     /** The driver's own database, for planning. */
@@ -71,10 +103,19 @@ public final class Job implements AutoCloseable {
     public Stage open(Plan plan) {
         Stage stage = stages.get(plan);
         if (stage == null) {
-            stage = plan.open(this);
+            stage = drawnOnce(plan, plan.open(this));
             stages.put(plan, stage);
-        }
+        } else usedTwice.add(plan);
         return stage;
+    }
+
+    /** A table with random values is stored if it is used twice, so that both uses see the same values. */
+    private Stage drawnOnce(Plan plan, Stage rows) {
+        return new Stage(
+                rows.schema(),
+                () -> usedTwice.contains(plan) && plan.hasChance()
+                        ? Blocks.store(this, "draw", rows).stage(this).chains()
+                        : rows.chains());
     }
 
     /**

@@ -18,6 +18,11 @@ public interface Plan extends Serializable {
         return inputs().stream().allMatch(Plan::isOrdered);
     }
 
+    /** Whether the SQL of this operator or of an earlier one draws random values. */
+    default boolean hasChance() {
+        return inputs().stream().anyMatch(Plan::hasChance);
+    }
+
     /** The operators in the order in which they run, one on each line. A second input is indented. */
     default String explain() {
         var text = new StringBuilder();
@@ -47,7 +52,12 @@ public interface Plan extends Serializable {
         @Override
         public Stage open(Job job) {
             Stage stage = job.open(input);
-            return stage.then(job, step);
+            return stage.then(job, step.in(job, stage.schema()));
+        }
+
+        @Override
+        public boolean hasChance() {
+            return step.hasChance() || input.hasChance();
         }
 
         @Override

@@ -67,7 +67,7 @@ final class ShardKeys {
                 return withVersion(file);
             }
             case String text
-            when text.startsWith("/") && text.length() <= MAX_PATH_CHARS -> {
+            when mayBePath(text) && new File(text).isFile() -> {
                 return withVersion(new File(text));
             }
             default -> {
@@ -76,6 +76,10 @@ final class ShardKeys {
         }
         isComparable = false;
         return "unknown";
+    }
+
+    private static boolean mayBePath(String text) {
+        return text.length() <= MAX_PATH_CHARS && (text.contains("/") || text.contains("."));
     }
 
     /** A function may read a file that it has captured, such as a model. */

@@ -13,6 +13,11 @@ public interface Source extends Serializable {
     /** One line for {@code explain()}, such as {@code read Parquet /data/flights}. */
     String describe();
 
+    /** A source that reads the files of a pattern. */
+    interface OfFiles extends Source {
+        String pattern();
+    }
+
     /**
      * An opened source.
      *

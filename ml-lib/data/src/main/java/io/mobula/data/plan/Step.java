@@ -3,6 +3,7 @@ package io.mobula.data.plan;
 import io.mobula.data.Schema;
 import io.mobula.data.sql.Relation;
 import io.mobula.data.sql.Session;
+import io.mobula.data.sql.Sql;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.Optional;
@@ -21,6 +22,16 @@ public interface Step extends Serializable {
     /** Whether the output has exactly one row for each row of the input. */
     default boolean keepsRows() {
         return false;
+    }
+
+    /** Whether its SQL {@linkplain Sql#hasChance draws random values}. */
+    default boolean hasChance() {
+        return false;
+    }
+
+    /** The step as this action runs it. */
+    default Step in(Job job, Schema input) {
+        return this;
     }
 
     /** The actors that must run this step. They then run the shard's whole chain, instead of a task. */

@@ -64,4 +64,9 @@ public final class Sql {
         }
         return text;
     }
+
+    /** Whether an expression calls {@code random()} or makes a UUID, and so differs each time that it is computed. */
+    public static boolean hasChance(String expression) {
+        return expression.matches("(?is).*\\b(random|uuid|uuidv4|uuidv7|gen_random_uuid)\\s*\\(.*");
+    }
 }

@@ -1,0 +1,67 @@
+package io.mobula.data.operator;
+
+import io.mobula.data.Schema;
+import io.mobula.data.plan.Job;
+import io.mobula.data.sql.Sql;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Puts the start of the action in the place of {@code now()} and its relatives, or each shard would read its own clock. */
+final class Clock {
+    private static final Pattern MAY_READ = Pattern.compile("(?i)now|today|current_|localtime|transaction_timestamp");
+
+    private Clock() {}
+
+    /** The expression with constants for the clock. It keeps its alias. */
+    static String stopped(Job job, Schema input, String text) {
+        if (!MAY_READ.matcher(text).find()) return text;
+        ObjectNode tree = Expression.parse(job.session(), text).tree();
+        String alias = tree.path("alias").asString("");
+        boolean reads = false;
+        for (ObjectNode call : Expression.nodes(tree, "FUNCTION"))
+            reads |= replace(job, call, call.path("function_name").asString(""));
+        for (ObjectNode word : Expression.nodes(tree, "COLUMN_REF")) {
+            String name = word.at("/column_names/0").asString("");
+            if (word.path("column_names").size() == 1
+                    && !name.matches("(?i)now|today")
+                    && input.find(name).isEmpty()) reads |= replace(job, word, name);
+        }
+        if (!reads) return text;
+        return Expression.sql(job.session(), tree) + (alias.isEmpty() ? "" : " AS " + Sql.name(alias));
+    }
+
+    /** The same for an expression that also gives a column its name, even without an alias. */
+    static String stoppedAndNamed(Job job, Schema input, String text) {
+        String stopped = stopped(job, input, text);
+        if (stopped.equals(text)) return text;
+        ObjectNode tree = Expression.parse(job.session(), text).tree();
+        boolean hasAlias = !tree.path("alias").asString("").isEmpty();
+        return hasAlias ? stopped : stopped + " AS " + Sql.name(Expression.sql(job.session(), tree));
+    }
+
+    private static boolean replace(Job job, ObjectNode node, String name) {
+        String value = value(name, LocalDateTime.ofInstant(job.started(), ZoneOffset.UTC));
+        if (value != null)
+            node.removeAll().setAll(Expression.parse(job.session(), value).tree());
+        return value != null;
+    }
+
+    private static @Nullable String value(String name, LocalDateTime utc) {
+        String time = DateTimeFormatter.ISO_LOCAL_TIME.format(utc);
+        String both = utc.toLocalDate() + " " + time;
+        return switch (name.toLowerCase(Locale.ROOT)) {
+            case "now", "current_timestamp", "get_current_timestamp", "transaction_timestamp" ->
+                "TIMESTAMPTZ '" + both + "+00'";
+            case "localtimestamp", "current_localtimestamp" -> "TIMESTAMP '" + both + "'";
+            case "today", "current_date" -> "DATE '" + utc.toLocalDate() + "'";
+            case "current_time", "get_current_time" -> "TIMETZ '" + time + "+00'";
+            case "localtime", "current_localtime" -> "TIME '" + time + "'";
+            default -> null;
+        };
+    }
+}
