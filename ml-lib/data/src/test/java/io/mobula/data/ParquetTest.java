@@ -105,4 +105,12 @@ class ParquetTest extends TableFixture {
                         .map(line -> line.split("`", -1)[1])
                         .toList());
     }
+
+    @Test
+    void anIntervalInAListIsNotCut() {
+        DataTable micros = DataTable.parquet(parquet("micros.parquet", "FROM (VALUES (1000), (1500)) t(n)"))
+                .withColumn("waits", "[to_microseconds(n)]");
+        assertEquals(1, writtenRows(micros.where("n = 1000").select("waits")).size());
+        assertFails(TableException.Code.TABLE_QUERY_FAILED, () -> written(micros), "milliseconds");
+    }
 }

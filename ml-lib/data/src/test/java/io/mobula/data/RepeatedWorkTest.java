@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.resource.Bytes;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.WorkflowException;
@@ -28,9 +27,12 @@ class RepeatedWorkTest extends FormatFixture {
                     "write",
                     () -> DataTable.parquet(path.get()).writeParquet(Mobula.current(), path.get(), IfExists.REPLACE)));
 
+    /** Three shards. */
     private DataTable ids() {
-        return DataTable.parquet(parquet("ids.parquet", "FROM range(6000) t(id)"))
-                .shardSize(Bytes.kibi(20));
+        DataTable all = DataTable.parquet(parquet("ids.parquet", "FROM range(6000) t(id)"));
+        return all.where("id < 2000")
+                .union(all.where("id BETWEEN 2000 AND 3999"))
+                .union(all.where("id >= 4000"));
     }
 
     @Test
@@ -42,8 +44,21 @@ class RepeatedWorkTest extends FormatFixture {
                 .sort("b - now()")
                 .groupBy("a", "b")
                 .aggregate("count(*) AS n", "bool_and(a = now()) AS same", "max(now())");
-        assertEquals("[[6000, true, true]]", text(timed.withColumn("ok", "a = b").select("n", "same", "ok")));
+        assertEquals(
+                "[[6000, true, true]]", text(timed.withColumn("ok", "a = b").select("n", "same", "ok")));
         assertEquals("max(now())", timed.schema(mobula).names().getLast());
+    }
+
+    @Test
+    void firstAndLastFollowTheOrderOfTheRows() {
+        String[] aggregates = {
+            "first(id)", "last(id) AS z", "list(id) = list(id ORDER BY id) AS up", "string_agg(id, '')[:3] AS start"
+        };
+        DataTable keyed = ids().withColumn("k", "id % 2");
+        DataTable ends = keyed.groupBy("k").aggregate(aggregates).sort("k");
+        assertEquals("[[0, 0, 5998, true, 024], [1, 1, 5999, true, 135]]", text(ends));
+        assertEquals(
+                "[[5999, 0, false, 599]]", text(keyed.sort("id DESC").groupBy().aggregate(aggregates)));
     }
 
     @Test
@@ -71,10 +86,12 @@ class RepeatedWorkTest extends FormatFixture {
         assertEquals(6000, all.writeParquet(mobula, data, IfExists.REPLACE));
 
         Run<Long> run = Workflows.on(mobula).start(IN_PLACE, data);
-        String message = String.valueOf(assertThrows(WorkflowException.class, run::result).getMessage());
+        String message = String.valueOf(
+                assertThrows(WorkflowException.class, run::result).getMessage());
         assertTrue(message.contains("twice"), message);
 
-        assertEquals(6000, DataTable.parquet(data + "/*.parquet").writeParquet(mobula, data + "/out", IfExists.REPLACE));
+        assertEquals(
+                6000, DataTable.parquet(data + "/*.parquet").writeParquet(mobula, data + "/out", IfExists.REPLACE));
     }
 
     @Test

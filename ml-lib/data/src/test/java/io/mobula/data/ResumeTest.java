@@ -49,7 +49,10 @@ class ResumeTest extends TableFixture {
 
     private static DataTable scaled(Paths paths) {
         long captured = factor;
-        String rates = Path.of("").toAbsolutePath().relativize(Path.of(paths.in() + ".txt")).toString();
+        String rates = Path.of("")
+                .toAbsolutePath()
+                .relativize(Path.of(paths.in() + ".txt"))
+                .toString();
         DataTable table = DataTable.parquet(paths.in())
                 .shardSize(Bytes.kibi(100))
                 .map(Long.class, Scaled.class, id -> scale(id, captured + new File(rates).length()));

@@ -35,7 +35,8 @@ final class Headers {
         CsvRow first = rows.get(at);
         if (first.flaw() != null)
             throw file.error(first.line(), first.flaw() + ". Set the option delimiter, quote or titleRows");
-        if (hasHeader && options.header() == null && options.headerRows() == null) checkIsHeader(file, rows.subList(at, rows.size()), options);
+        if (hasHeader && options.header() == null && options.headerRows() == null)
+            checkIsHeader(file, rows.subList(at, rows.size()), options);
         List<String> names = names(file, first, hasHeader, options);
         CsvRow last = hasHeader ? lastOfHeader(file, rows.subList(at, rows.size()), names, options) : first;
         return hasHeader

@@ -2,7 +2,6 @@ package io.mobula.data.operator;
 
 import io.mobula.data.Schema;
 import io.mobula.data.plan.Job;
-import io.mobula.data.sql.Sql;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -21,7 +20,6 @@ final class Clock {
     static String stopped(Job job, Schema input, String text) {
         if (!MAY_READ.matcher(text).find()) return text;
         ObjectNode tree = Expression.parse(job.session(), text).tree();
-        String alias = tree.path("alias").asString("");
         boolean reads = false;
         for (ObjectNode call : Expression.nodes(tree, "FUNCTION"))
             reads |= replace(job, call, call.path("function_name").asString(""));
@@ -31,24 +29,15 @@ final class Clock {
                     && !name.matches("(?i)now|today")
                     && input.find(name).isEmpty()) reads |= replace(job, word, name);
         }
-        if (!reads) return text;
-        return Expression.sql(job.session(), tree) + (alias.isEmpty() ? "" : " AS " + Sql.name(alias));
-    }
-
-    /** The same for an expression that also gives a column its name, even without an alias. */
-    static String stoppedAndNamed(Job job, Schema input, String text) {
-        String stopped = stopped(job, input, text);
-        if (stopped.equals(text)) return text;
-        ObjectNode tree = Expression.parse(job.session(), text).tree();
-        boolean hasAlias = !tree.path("alias").asString("").isEmpty();
-        return hasAlias ? stopped : stopped + " AS " + Sql.name(Expression.sql(job.session(), tree));
+        return reads ? new Expression(text, tree).sqlWithAlias(job.session()) : text;
     }
 
     private static boolean replace(Job job, ObjectNode node, String name) {
         String value = value(name, LocalDateTime.ofInstant(job.started(), ZoneOffset.UTC));
-        if (value != null)
-            node.removeAll().setAll(Expression.parse(job.session(), value).tree());
-        return value != null;
+        if (value == null) return false;
+        String alias = node.path("alias").asString("");
+        node.removeAll().setAll(Expression.parse(job.session(), value).tree().put("alias", alias));
+        return true;
     }
 
     private static @Nullable String value(String name, LocalDateTime utc) {

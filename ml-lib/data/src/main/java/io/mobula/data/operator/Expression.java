@@ -108,6 +108,18 @@ record Expression(String text, ObjectNode tree) {
         return call(session, "json_deserialize_sql", statement.toString()).substring("SELECT ".length());
     }
 
+    String sqlWithAlias(Session session) {
+        String alias = tree.path("alias").asString("");
+        return sql(session, tree) + (alias.isEmpty() ? "" : " AS " + Sql.name(alias));
+    }
+
+    /** The changed text of an expression, with an alias if its column would get another name. */
+    static String namedAsBefore(Session session, String before, String changed) {
+        if (changed.equals(before)) return before;
+        ObjectNode tree = parse(session, before).tree();
+        return tree.path("alias").asString("").isEmpty() ? changed + " AS " + Sql.name(sql(session, tree)) : changed;
+    }
+
     boolean has(String nodeClass) {
         return !nodes(tree, nodeClass).isEmpty();
     }

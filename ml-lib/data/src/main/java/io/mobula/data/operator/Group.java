@@ -7,6 +7,7 @@ import io.mobula.data.plan.Job;
 import io.mobula.data.plan.Plan;
 import io.mobula.data.plan.Stage;
 import io.mobula.data.sql.Sql;
+import java.util.ArrayList;
 import java.util.List;
 
 /** {@code GROUP BY}. Without keys and aggregates it is {@code DISTINCT}, which groups by all columns. */
@@ -17,12 +18,21 @@ public record Group(Plan input, List<String> keys, List<String> aggregates) impl
 
     @Override
     public Stage open(Job job) {
-        Stage rows = job.open(input);
+        Stage plain = job.open(input);
+        String place = Sql.unusedName(plain.schema(), "place");
+        var texts = new ArrayList<String>();
+        boolean needsOrder = false;
+        for (String text : aggregates) {
+            String stopped = Clock.stopped(job, plain.schema(), text);
+            String ordered = RowOrder.ordered(job.session(), stopped, place);
+            needsOrder |= !ordered.equals(stopped);
+            texts.add(Expression.namedAsBefore(job.session(), text, ordered));
+        }
+        Stage rows = needsOrder ? RowOrder.numbered(job, plain, place) : plain;
         Schema schema = rows.schema();
         List<String> names = aggregates.isEmpty()
                 ? schema.names()
                 : keys.stream().map(key -> schema.column(key).name()).toList();
-        List<String> texts = aggregates.stream().map(text -> Clock.stoppedAndNamed(job, schema, text)).toList();
         Aggregation aggregation = Aggregation.of(job.session(), schema, names, texts);
         return new Stage(aggregation.output(), () -> {
             if (rows.chains().size() == 1) {

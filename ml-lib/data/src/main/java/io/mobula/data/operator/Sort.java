@@ -35,9 +35,8 @@ public record Sort(Plan input, List<String> terms, long limit) implements Plan {
     @Override
     public Stage open(Job job) {
         Stage rows = job.open(input);
-        String values = terms.stream()
-                .map(term -> arguments(job, rows.schema(), term))
-                .collect(Collectors.joining());
+        String values =
+                terms.stream().map(term -> arguments(job, rows.schema(), term)).collect(Collectors.joining());
         String key = Sql.unusedName(rows.schema(), "key");
         Schema keyed = keyed(values, key, 0).schema(job.session(), rows.schema());
         return new Stage(rows.schema(), () -> {
@@ -54,7 +53,8 @@ public record Sort(Plan input, List<String> terms, long limit) implements Plan {
         Session session = job.session();
         Expression.Order order = Expression.parseOrder(session, term);
         order.expression().requireColumn();
-        String sql = Clock.stopped(job, input, Expression.sql(session, order.expression().tree()));
+        String sql = Clock.stopped(
+                job, input, Expression.sql(session, order.expression().tree()));
         Expression.errorOnOneRow(session, sql, input).ifPresent(error -> {
             throw Expression.refuse(term, "cannot be computed from one row: " + error);
         });

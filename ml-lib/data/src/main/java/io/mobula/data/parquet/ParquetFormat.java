@@ -16,6 +16,9 @@ public record ParquetFormat() implements FileFormat {
     /** A quoted name or value within a type, or a type of 128 bits. The name of a field is followed by its type. */
     private static final Pattern HUGE = Pattern.compile("\"[^\"]*\"|'[^']*'|(\\bU?HUGEINT\\b(?! ))");
 
+    /** An interval with microseconds, in the JSON of a list, a map or a struct. */
+    private static final String FINE_INTERVAL = "\"(-?\\d+ [a-z]+ )*-?\\d+:\\d\\d:\\d\\d\\.\\d{4,}\"";
+
     @Override
     public String extension() {
         return ".parquet";
@@ -35,15 +38,17 @@ public record ParquetFormat() implements FileFormat {
     /** DuckDB would write a {@code HUGEINT}, which every sum of integers is, as a double, and cut intervals. */
     private static String exact(Column column) {
         String name = Sql.name(column.name());
-        if (column.type().equals("INTERVAL")) {
-            return "CASE WHEN microsecond(" + name + ") % 1000 <> 0 THEN error("
-                    + Sql.text("Parquet keeps only milliseconds of the interval '" + column.name()
-                            + "'. Store it as a number, with epoch_us().")
-                    + ") ELSE " + name + " END";
-        }
         String type = HUGE.matcher(column.type())
                 .replaceAll(
                         match -> match.group(1) == null ? Matcher.quoteReplacement(match.group()) : "DECIMAL(38,0)");
-        return type.equals(column.type()) ? name : "CAST(" + name + " AS " + type + ")";
+        String value = type.equals(column.type()) ? name : "CAST(" + name + " AS " + type + ")";
+        if (!type.contains("INTERVAL")) return value;
+        String isCut = type.equals("INTERVAL")
+                ? "microsecond(" + name + ") % 1000 <> 0"
+                : "regexp_matches(CAST(to_json(" + name + ") AS VARCHAR), " + Sql.text(FINE_INTERVAL) + ")";
+        return "CASE WHEN " + isCut + " THEN error("
+                + Sql.text("Parquet keeps only milliseconds of the interval '" + column.name()
+                        + "'. Store it as a number, with epoch_us().")
+                + ") ELSE " + value + " END";
     }
 }
