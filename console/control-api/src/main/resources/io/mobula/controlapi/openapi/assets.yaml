@@ -117,7 +117,7 @@ paths:
         - $ref: "#/components/parameters/AssetName"
         - name: partition
           in: query
-          description: The key of a partition. An asset with partitions has versions only for each of them.
+          description: The key of a partition. An asset with partitions by time or name has versions only for each of them.
           schema: { type: string, minLength: 1, maxLength: 1024 }
         - $ref: "common.yaml#/components/parameters/Limit"
         - $ref: "common.yaml#/components/parameters/Cursor"
