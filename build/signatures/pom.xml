@@ -47,6 +47,11 @@
     </dependency>
     <dependency>
       <groupId>io.mobula</groupId>
+      <artifactId>mobula-data</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
       <artifactId>mobula-kryo</artifactId>
       <scope>test</scope>
     </dependency>

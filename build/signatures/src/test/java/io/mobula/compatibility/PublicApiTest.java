@@ -42,6 +42,7 @@ class PublicApiTest {
             "io.mobula.api.resource",
             "io.mobula.api.spi", // the libraries of a job may be older than its nodes
             "io.mobula.api.util",
+            "io.mobula.data",
             "io.mobula.djl",
             "io.mobula.kryo",
             "io.mobula.notification",
@@ -54,6 +55,7 @@ class PublicApiTest {
             "io.mobula.train.checkpoint",
             "io.mobula.train.collective",
             "io.mobula.train.data",
+            "io.mobula.train.feature",
             "io.mobula.tune",
             "io.mobula.trigger",
             "io.mobula.workflow",
@@ -66,6 +68,7 @@ class PublicApiTest {
     private static final Set<String> IMPLEMENTED = Set.of(
             "io.mobula.api.Restorable",
             "io.mobula.serve.HealthCheck",
+            "io.mobula.train.feature.RowModel",
             "io.mobula.tune.Scheduler",
             "io.mobula.tune.Search",
             "io.mobula.tune.Searcher",
@@ -77,15 +80,18 @@ class PublicApiTest {
     void everyEarlierSignatureIsStillThere(@TempDir Path folder) throws IOException {
         List<String> now = SignatureList.of(modules(), PUBLIC);
         List<String> before = Files.readAllLines(LIST);
+        boolean mustWrite = Boolean.getBoolean("tests.api.write");
         for (String name : PUBLIC)
             assertTrue(
-                    classes(before).anyMatch(line -> nameOf(line).startsWith(name)), LIST + " has no class of " + name);
+                    classes(mustWrite ? now : before)
+                            .anyMatch(line -> nameOf(line).startsWith(name)),
+                    LIST + " has no class of " + name);
         assertEquals(
                 "",
                 String.join("\n", incompatible(before, now, folder)),
                 "These changes break programs that were written for an earlier release. Keep the old form beside the"
                         + " new one");
-        if (Boolean.getBoolean("tests.api.write")) Files.write(LIST, now);
+        if (mustWrite) Files.write(LIST, now);
     }
 
     @Test

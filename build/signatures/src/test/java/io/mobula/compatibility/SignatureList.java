@@ -41,6 +41,9 @@ final class SignatureList {
             AccessFlag.ENUM,
             AccessFlag.VARARGS);
 
+    /** Internal classes of public packages, which are public only so that {@code ServiceLoader} can make them. */
+    private static final Set<String> SERVICES = Set.of("io/mobula/s3/S3Storage");
+
     /** Ends the line of a class that programs cannot extend or implement. */
     static final String SEALED = " sealed true";
 
@@ -64,6 +67,7 @@ final class SignatureList {
                     read(jar.getPath("/"), names, byName);
                 }
         }
+        byName.keySet().removeAll(SERVICES);
         var lines = new ArrayList<String>();
         for (ClassModel type : byName.values()) if (isVisible(type, byName)) lines.addAll(of(type));
         return lines;
