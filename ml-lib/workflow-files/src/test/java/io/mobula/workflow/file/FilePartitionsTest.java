@@ -161,7 +161,7 @@ class FilePartitionsTest extends FileTests {
     }
 
     /** Runs a step for each file, and returns its output for the file "a". */
-    private String tag(String word) throws IOException {
+    private String tag(String word, String cache) throws IOException {
         var workflow = load("""
                 name: tag
                 inputs: {word: text, list: text}
@@ -170,9 +170,9 @@ class FilePartitionsTest extends FileTests {
                     command: [sh, tag.sh, "${{ partition }}", "${{ input.list }}"]
                     files: [tag.sh]
                     env: {WORD: "${{ input.word }}"}
-                    cache: {for: 1d, files: ["${{ input.list }}"]}
+                    %s
                     produces: {asset: tagged, partitions: {files: untagged}}
-                """);
+                """.formatted(cache));
         Map<String, Object> input =
                 Map.of("word", word, "list", folder.resolve("list").toString());
         Workflows.on(mobula).start(workflow, input).result();
@@ -193,11 +193,23 @@ class FilePartitionsTest extends FileTests {
                 .commit("", change -> change.put("a", new byte[0]));
         write("list", "x");
         write("tag.sh", "echo $WORD $(cat $2) > out/$1");
-        assertEquals("one x", tag("one"));
-        assertEquals("two x", tag("two"));
+        assertEquals("one x", tag("one", ""));
+        assertEquals("two x", tag("two", ""));
         write("tag.sh", "echo $(cat $2) $WORD > out/$1");
-        assertEquals("x two", tag("two"));
+        assertEquals("x two", tag("two", ""));
+
+        String cache = "cache: {for: 1d, files: ['${{ input.list }}']}";
+        assertEquals("x two", tag("two", cache));
         write("list", "y");
-        assertEquals("y two", tag("two"));
+        assertEquals("y two", tag("two", cache));
+
+        write("tag.sh", "echo z > $2; cat $2 > out/$1");
+        assertEquals("z", tag("two", cache));
+        write("list", "y");
+        tag("two", cache);
+        assertEquals(
+                "1",
+                Assets.on(mobula).versions("tagged").getFirst().metadata().get("files.processed"),
+                "the declared file has changed during the run before");
     }
 }
