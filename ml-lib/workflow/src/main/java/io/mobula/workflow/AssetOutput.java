@@ -87,6 +87,7 @@ public final class AssetOutput {
     public AssetOutput preview(TablePreview table) {
         String text = table.toText();
         report.accept(before -> before.withHidden(TablePreview.KEY, text));
+        table.schema().ifPresent(lines -> report.accept(before -> before.withHidden(AssetReport.COLUMNS, lines)));
         return this;
     }
 

@@ -56,6 +56,14 @@ public record TablePreview(List<Column> columns, int columnCount, long rowCount,
         return lines.stream().map(line -> String.join("\t", line) + "\n").collect(Collectors.joining());
     }
 
+    /** A line for each column, with a tab before its type. Empty if a column was dropped or cut. */
+    Optional<String> schema() {
+        String lines = columns.stream()
+                .map(column -> column.name() + "\t" + column.type())
+                .collect(Collectors.joining("\n"));
+        return Optional.of(lines).filter(_ -> columns.size() == columnCount && !lines.contains("…"));
+    }
+
     static Optional<TablePreview> of(StoredVersion made) {
         return made.report().hidden(KEY).map(TablePreview::parse);
     }

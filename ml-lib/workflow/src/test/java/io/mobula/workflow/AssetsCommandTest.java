@@ -71,6 +71,18 @@ class AssetsCommandTest {
     }
 
     @Test
+    void showsTheFirstRowsOfATable() {
+        var table =
+                new TablePreview(List.of(new TablePreview.Column("city", "VARCHAR")), 1, 52, List.of(List.of("Bern")));
+        Assets.on(mobula).record(Asset.named("cities"), output -> output.preview(table));
+
+        String shown = assets("show cities");
+
+        assertContains("1 of 52 rows", shown);
+        assertContains("Bern", shown);
+    }
+
+    @Test
     void commitsAndReadsAVersionedFolder(@TempDir Path work) throws IOException {
         Path source = Files.createDirectory(work.resolve("source"));
         Path note = Files.writeString(source.resolve("a.txt"), "one\n");

@@ -79,15 +79,10 @@ final class Progress {
 
     private void print(long nowNanos, String end) {
         double seconds = (nowNanos - startNanos) / 1e9;
-        String line = String.format(
-                Locale.ROOT,
-                "%s: %,d of %,d shards, %,d rows, %,.0f rows/s, %.0f s",
-                label,
-                finished,
-                shards,
-                rows,
-                rows / seconds,
-                seconds);
+        // Only finished shards have counted their rows, and "0 rows/s" would read as a hang.
+        String rate = rows == 0 ? "" : String.format(Locale.ROOT, "%,d rows, %,.0f rows/s, ", rows, rows / seconds);
+        String line =
+                String.format(Locale.ROOT, "%s: %,d of %,d shards, %s%.0f s", label, finished, shards, rate, seconds);
         out.print((style == Style.REDRAW ? "\r" + line + "\033[K" : line) + end);
         out.flush();
     }

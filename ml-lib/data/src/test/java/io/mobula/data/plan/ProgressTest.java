@@ -32,6 +32,15 @@ class ProgressTest {
     }
 
     @Test
+    void noRateIsShownBeforeAShardHasFinished() {
+        var text = new ByteArrayOutputStream();
+
+        new Progress(new PrintStream(text, true, UTF_8), Progress.Style.LINES, "write", 2, 0).show(SECONDS.toNanos(3));
+
+        assertEquals("write: 0 of 2 shards, 3 s\n", text.toString(UTF_8));
+    }
+
+    @Test
     void shortOrSilencedWorkReportsNothing() {
         assertEquals(List.of(), report(Progress.Style.LINES, 0, 1));
         assertEquals(List.of(), report(Progress.Style.OFF, 4, 20));

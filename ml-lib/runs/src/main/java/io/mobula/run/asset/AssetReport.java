@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 public record AssetReport(String version, Map<String, String> metadata, List<CheckResult> checks) {
     public static final AssetReport EMPTY = new AssetReport("", Map.of(), List.of());
 
+    /** The key of a table's schema, shown or hidden: a line for each column, with a tab before its type. */
+    public static final String COLUMNS = "columns";
+
     private static final int MOST_ENTRIES = 50;
 
     /** Begins the keys of Mobula's own metadata. The key of a user cannot contain it. */

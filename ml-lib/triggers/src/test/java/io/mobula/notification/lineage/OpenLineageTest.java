@@ -17,6 +17,7 @@ import io.mobula.workflow.Assets;
 import io.mobula.workflow.Cache;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Signal;
+import io.mobula.workflow.TablePreview;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
@@ -133,6 +134,29 @@ class OpenLineageTest {
         var terminal = new TextTerminal(new PrintWriter(text), new PrintWriter(text), mobula);
         assertEquals(exitCode, new OpenLineageCommand().run(List.of(arguments), terminal), text::toString);
         return text.toString();
+    }
+
+    @Test
+    void aTableHasItsSchemaUnlessItsPreviewLacksColumns() throws IOException {
+        Path file = folder.resolve("tables.jsonl");
+        OpenLineage.on(mobula).sendTo(LineageTarget.file(file));
+        Workflow<Void, Integer> tables = Workflow.define(
+                "tables",
+                Void.class,
+                (w, _) -> w.task("save").produces("whole").produces("wide").run(() -> {
+                    var columns = List.of(new TablePreview.Column("id", "BIGINT"));
+                    AssetOutput.of("whole").preview(new TablePreview(columns, 1, 0, List.of()));
+                    AssetOutput.of("wide").preview(new TablePreview(columns, 2, 0, List.of()));
+                    return 0;
+                }));
+
+        assertEquals(0, Workflows.on(mobula).start(tables, null).result());
+        command(0, "flush");
+
+        JsonNode saved = JsonMapper.shared().readTree(Files.readAllLines(file).get(2));
+        assertEquals("BIGINT", text(saved, "/outputs/0/facets/schema/fields/0/type"));
+        assertEquals("wide", text(saved, "/outputs/1/name"));
+        assertTrue(saved.at("/outputs/1/facets/schema").isMissingNode());
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.mobula.workflow.AssetCheck;
 import io.mobula.workflow.AssetStatus;
 import io.mobula.workflow.AssetVersion;
 import io.mobula.workflow.CheckLevel;
+import io.mobula.workflow.TablePreview;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,6 +76,14 @@ record AssetTables(Console console, Instant now) {
                 versions.stream().limit(mostVersions).map(this::row));
         if (versions.size() > mostVersions)
             console.print("and " + (versions.size() - mostVersions) + " more; --all shows them");
+    }
+
+    void firstRows(TablePreview table) {
+        console.print("");
+        console.print("%d of %d rows, %d of %d columns:"
+                .formatted(
+                        table.rows().size(), table.rowCount(), table.columns().size(), table.columnCount()));
+        console.table(table.columns().stream().map(TablePreview.Column::name).toList(), table.rows());
     }
 
     static String headline(AssetStatus asset) {

@@ -65,7 +65,7 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
         return onlyStale && !shown.isEmpty() ? 1 : 0;
     }
 
-    @Command(name = "show", description = "Show the versions, producers, inputs and checks of an asset.")
+    @Command(name = "show", description = "Show the versions, producers, inputs, checks and first rows of an asset.")
     void show(
             @Parameters(paramLabel = "NAME", description = NAME) String name,
             @Option(names = "--all", description = "Show all versions.") boolean all,
@@ -73,9 +73,11 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
         Assets assets = assets();
         AssetStatus asset = assets.find(name).orElseThrow(() -> unknown.apply(name));
         if (json) console.printJson(new Details(asset, assets.versions(name)));
-        else
-            new AssetTables(console, Instant.now())
-                    .show(asset, assets.versions(name), all ? Integer.MAX_VALUE : AssetTables.MOST_VERSIONS);
+        else {
+            var tables = new AssetTables(console, Instant.now());
+            tables.show(asset, assets.versions(name), all ? Integer.MAX_VALUE : AssetTables.MOST_VERSIONS);
+            assets.preview(name).ifPresent(tables::firstRows);
+        }
     }
 
     @Command(name = "record", description = "Record a version of data from outside.")

@@ -1,5 +1,6 @@
 package io.mobula.notification.lineage.exec;
 
+import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.StoredVersion;
 import java.net.URL;
@@ -19,7 +20,7 @@ final class DatasetJson {
 
     private final String namespace;
     private final AssetStore assets;
-    private final Map<List<String>, Map<String, String>> known = new HashMap<>();
+    private final Map<List<String>, AssetReport> known = new HashMap<>();
 
     DatasetJson(String namespace, AssetStore assets) {
         this.namespace = namespace;
@@ -32,7 +33,7 @@ final class DatasetJson {
 
     void addOutput(ArrayNode outputs, String asset, String version, Optional<String> partition) {
         ObjectNode dataset = add(outputs, asset, version);
-        String rows = metadata(asset, version).getOrDefault("rows", "");
+        String rows = report(asset, version).metadata().getOrDefault("rows", "");
         if (rows.matches("\\d{1,18}"))
             Facets.STATISTICS.addTo(dataset, "outputFacets").put("rowCount", Long.parseLong(rows));
     }
@@ -41,9 +42,12 @@ final class DatasetJson {
         ObjectNode dataset = datasets.addObject().put("namespace", namespace).put("name", asset);
         if (version.isEmpty()) return dataset;
         Facets.VERSION.addTo(dataset).put("datasetVersion", version);
-        Map<String, String> facts = metadata(asset, version);
+        AssetReport report = report(asset, version);
+        Map<String, String> facts = report.metadata();
         Optional.ofNullable(facts.get("location")).ifPresent(location -> addLocation(dataset, location, facts));
-        Optional.ofNullable(facts.get("columns")).ifPresent(columns -> addSchema(dataset, columns));
+        Optional.ofNullable(facts.get(AssetReport.COLUMNS))
+                .or(() -> report.hidden(AssetReport.COLUMNS))
+                .ifPresent(columns -> addSchema(dataset, columns));
         return dataset;
     }
 
@@ -67,7 +71,7 @@ final class DatasetJson {
     }
 
     /** Empty if the version is no longer kept. */
-    private Map<String, String> metadata(String asset, String version) {
+    private AssetReport report(String asset, String version) {
         Predicate<StoredVersion> isWanted = made -> made.version().equals(version);
         return known.computeIfAbsent(
                 List.of(asset, version),
@@ -75,7 +79,7 @@ final class DatasetJson {
                         .filter(isWanted)
                         .or(() ->
                                 assets.versions(asset).stream().filter(isWanted).findFirst())
-                        .map(made -> made.report().metadata())
-                        .orElse(Map.of()));
+                        .map(StoredVersion::report)
+                        .orElse(AssetReport.EMPTY));
     }
 }
