@@ -27,7 +27,7 @@ export function describeReason({ kind, subject = '' }: Schemas['AssetReason'], m
     case 'inputStale':
       return `input ${subject} is stale`;
     case 'codeChanged':
-      return `its step has other code in the workflow ${subject}`;
+      return `its step has other code or locations in the workflow ${subject}`;
     case 'tooOld':
       return subject || `it is older than ${maxAgeMillis === undefined ? 'its limit' : formatDuration(maxAgeMillis)}`;
   }

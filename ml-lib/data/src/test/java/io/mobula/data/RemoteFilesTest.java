@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +34,11 @@ public class RemoteFilesTest extends FormatFixture {
         @Override
         public ArtifactStore store(String address) {
             return ArtifactStore.folder(file(address));
+        }
+
+        @Override
+        public Map<String, Instant> writeTimes(String prefix) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

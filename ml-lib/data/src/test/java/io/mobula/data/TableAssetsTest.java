@@ -159,6 +159,42 @@ public class TableAssetsTest extends FormatFixture {
         assertTrue(refusal.contains("no longer has the files"), refusal);
     }
 
+    /** The numbers of the rows that the day gets on which New York's clocks go forward. */
+    private String rowsOfDay(String condition) throws InterruptedException {
+        save("times.csv", """
+                n,day,local,instant
+                1,2025-03-08,2025-03-08 23:59:00,2025-03-09T04:59:00Z
+                2,2025-03-09,2025-03-09 00:00:00,2025-03-09T05:00:00Z
+                3,2025-03-09,2025-03-09 23:59:00,2025-03-10T03:59:00Z
+                4,2025-03-10,2025-03-10 00:00:00,2025-03-10T04:00:00Z
+                """);
+        Workflows.on(mobula).register(WorkflowFile.load(Path.of(save("day.yaml", """
+                name: days
+                zone: America/New_York
+                catalog: {assets: {times: times.csv, day: {path: "days/{partition}", format: parquet}}}
+                steps:
+                  day:
+                    table: {read: times, where: "%s", select: n}
+                    retry: 0
+                    produces: {asset: day, partitions: {days: 2025-03-09, until: 2025-03-09}}
+                """.formatted(condition)))));
+        var status = Assets.on(mobula).refresh("day");
+        return status.jobs().made() == 1 ? text(TableAssets.read("day")) : status.toString();
+    }
+
+    @Test
+    void aTableStepChoosesTheRowsOfItsPartition() throws InterruptedException {
+        String within = "%s >= $partition_start AND %1$s < $partition_end";
+        assertEquals("[[2], [3]]", rowsOfDay("day = $partition AND length('$partition_end') = 14"));
+        for (String column : List.of("day", "local", "instant"))
+            assertEquals("[[2], [3]]", rowsOfDay(within.formatted(column)), column);
+
+        String asText = rowsOfDay(within.formatted("day::VARCHAR"));
+        assertTrue(asText.contains("Cannot compare"), asText);
+        String all = rowsOfDay("n > 0");
+        assertTrue(all.contains("would get all rows"), all);
+    }
+
     @Test
     void aScanSaysHowAJsonFileBecomesATable() throws IOException {
         save("logs/events.json", "{\"n\": 1}\n");

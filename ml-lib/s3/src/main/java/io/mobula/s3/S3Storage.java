@@ -6,10 +6,14 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
@@ -17,6 +21,7 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
  * Serves {@code s3://} locations to tables and stores, which find it as a service. The region and the endpoint come
@@ -62,6 +67,16 @@ public final class S3Storage implements RemoteStorage {
 
     @Override
     public List<Entry> list(String prefix) throws IOException {
+        return list(prefix, (url, object) -> new Entry(url, object.size(), object.eTag()));
+    }
+
+    @Override
+    public Map<String, Instant> writeTimes(String prefix) throws IOException {
+        return list(prefix, (url, object) -> Map.entry(url, object.lastModified())).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private <T> List<T> list(String prefix, BiFunction<String, S3Object, T> each) throws IOException {
         Address at = Address.of(prefix);
         Server server = server();
         try {
@@ -72,7 +87,7 @@ public final class S3Storage implements RemoteStorage {
                     .contents()
                     .stream()
                     .filter(object -> !object.key().endsWith("/")) // consoles mark folders in this way
-                    .map(object -> new Entry("s3://" + at.bucket() + "/" + object.key(), object.size(), object.eTag()))
+                    .map(object -> each.apply("s3://" + at.bucket() + "/" + object.key(), object))
                     .toList();
         } catch (RuntimeException failure) {
             throw S3Errors.of("list " + prefix, server, failure);

@@ -33,7 +33,7 @@ public record AssetStatus(
             CHECK_FAILED,
             /** An input has another version than the one that was read. */
             INPUT_CHANGED,
-            /** The producing step has other code in the registered workflow. */
+            /** The producing step has other code in the registered workflow, or its assets have other locations there. */
             CODE_CHANGED,
             /** The asset is older than its {@link Asset#maxAge}, lacks partitions, or has one from before its period ended. */
             TOO_OLD,

@@ -2,8 +2,12 @@ package io.mobula.workflow;
 
 import io.mobula.api.CheckReturnValue;
 import io.mobula.run.asset.AssetTexts;
+import io.mobula.run.asset.Place;
+import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.log.RecordWriter;
 import io.mobula.workflow.catalog.CatalogFile;
 import io.mobula.workflow.catalog.CatalogPaths;
+import io.mobula.workflow.catalog.LocatedData;
 import io.mobula.workflow.catalog.NamePattern;
 import io.mobula.workflow.catalog.StepLocations;
 import java.nio.file.Path;
@@ -115,6 +119,23 @@ public final class Catalog {
     String environment() {
         return root
                 + storeAddress().map(address -> " with the store " + address).orElse("");
+    }
+
+    Place place(String asset) {
+        return NamePattern.best(asset, entries)
+                .map(match -> new Place(
+                        Place.Kind.ENTRY,
+                        CatalogPaths.resolve(root, match.pathOfAll()),
+                        StoredVersion.digest(new RecordWriter().text(LocatedData.reading(match.entry())))))
+                .orElseGet(this::placeOfOthers);
+    }
+
+    /** The place of the assets without an entry. */
+    Place placeOfOthers() {
+        return new Place(
+                store == null ? Place.Kind.ROOT : Place.Kind.STORE,
+                storeAddress().orElse(root),
+                "");
     }
 
     Catalog withoutEntries() {

@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.Located;
+import io.mobula.run.asset.Place;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.exec.AssetPlaces;
@@ -15,8 +16,13 @@ import io.mobula.workflow.catalog.LocatedData;
 import io.mobula.workflow.catalog.NamePattern;
 import io.mobula.workflow.catalog.StepLocations;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Lets the decider of a run use its {@link Catalog}. */
 record RunCatalog(Catalog catalog, RunStorage storage) implements AssetPlaces {
@@ -25,6 +31,30 @@ record RunCatalog(Catalog catalog, RunStorage storage) implements AssetPlaces {
         return NamePattern.best(asset, catalog.entries())
                 .filter(NamePattern.Match::needsPartition)
                 .isPresent();
+    }
+
+    @Override
+    public Place place(String asset) {
+        return catalog.place(asset);
+    }
+
+    /** The code of a workflow's steps, with the places of the assets that they produce and read. */
+    static Map<String, String> assetCode(Catalog catalog, WorkflowProgram steps) {
+        Map<String, String> code = steps.assetCode();
+        var all = new TreeMap<>(code);
+        var inputs = new HashMap<String, Set<String>>();
+        steps.recipes()
+                .forEach(recipe -> inputs.put(recipe.asset(), recipe.inputs().keySet()));
+        for (String key : code.keySet()) {
+            if (Place.isCodeKey(key)) continue;
+            String[] stepAndAsset = key.split("\t", 2);
+            // An inner workflow with a catalog of its own has added its places already.
+            Stream.concat(Stream.of(stepAndAsset[1]), inputs.getOrDefault(stepAndAsset[1], Set.of()).stream())
+                    .forEach(asset -> all.computeIfAbsent(
+                            Place.codeKey(stepAndAsset[0], asset),
+                            _ -> catalog.place(asset).code()));
+        }
+        return all;
     }
 
     @Override
@@ -54,7 +84,7 @@ record RunCatalog(Catalog catalog, RunStorage storage) implements AssetPlaces {
 
     @Override
     public void addTo(RecordWriter cacheKey, List<Use> uses) {
-        cacheKey.optional(catalog.storeAddress(), RecordWriter::text);
+        cacheKey.text(catalog.placeOfOthers().address());
         for (StepLocations.Part part : parts(uses))
             cacheKey.optional(part.location(), (out, at) -> out.text(at.path()).text(LocatedData.reading(at)));
     }

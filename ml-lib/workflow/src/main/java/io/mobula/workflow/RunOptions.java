@@ -129,7 +129,7 @@ record RunOptions(
 
         @Override
         public Map<String, String> assetCode() {
-            return steps.assetCode();
+            return catalog.map(given -> RunCatalog.assetCode(given, steps)).orElseGet(steps::assetCode);
         }
 
         @Override

@@ -204,6 +204,85 @@ class CatalogTest {
         assertRefused(WorkflowException.class, () -> run(idle), "have changed since step upper made them");
     }
 
+    private static Workflow<Void, String> writing(String name, String... reads) {
+        return Workflow.define(
+                "writing",
+                Void.class,
+                (w, _) -> w.task("write")
+                        .retry(Retry.none())
+                        .reads(reads)
+                        .produces("parts")
+                        .run(() -> name.isEmpty()
+                                ? ""
+                                : Files.writeString(
+                                                Files.createDirectories(Catalog.output("parts")
+                                                                .file())
+                                                        .resolve(name),
+                                                "x")
+                                        .toString()));
+    }
+
+    @Test
+    void oldFilesAreNoOutputUnlessTheStepReadsThem() throws IOException {
+        catalog = catalog.with("parts", AssetLocation.of("parts"));
+        run(writing("a"));
+        write("parts/.keep", "");
+        run(writing("a"));
+
+        assertRefused(WorkflowException.class, () -> run(writing("")), "is from earlier, like 1 more");
+        assertRefused(WorkflowException.class, () -> run(writing("b")), "parts/a is from earlier.");
+        run(writing("", "parts"));
+    }
+
+    @Test
+    void aVersionCountsOnlyInItsEnvironment() throws Exception {
+        Catalog real = catalog;
+        Files.createDirectory(folder.resolve("test"));
+        write("test/raw.txt", "t");
+        workflows.register(PLAIN.catalog(real));
+        assets.refresh("text.again");
+        catalog = real.root(folder + "/test");
+        assertEquals("T", run(PLAIN));
+        write("raw.txt", "b");
+        RAN.clear();
+
+        catalog = real;
+        Workflow<Void, String> reader = Workflow.define(
+                "reader",
+                Void.class,
+                (w, _) -> w.task("read").reads("text.again").run(() -> ""));
+        assertRefused(
+                WorkflowException.class, () -> run(reader), "was last made for " + folder + "/test/out/again.txt");
+        assertEquals(2, assets.refresh("text.again").jobs().made());
+        assertEquals("B", Files.readString(folder.resolve("out/again.txt")));
+        assertEquals(0, assets.refresh("text.again").jobs().made());
+
+        write("other.txt", "o");
+        workflows.register(PLAIN.catalog(real.with("raw", AssetLocation.of("other.txt"))));
+        assets.refresh("text.again");
+        assertEquals("O", Files.readString(folder.resolve("out/again.txt")));
+
+        assets.forget("text.again");
+        run(reader); // finds the files, but not what they were made from
+        assertEquals(1, assets.refresh("text.again").jobs().made());
+    }
+
+    @Test
+    void anotherStoreHasNoneOfTheAssetsWithoutAnEntry() {
+        Workflow<Void, String> stored = Workflow.define(
+                "stored",
+                Void.class,
+                (w, _) -> w.task("make").produces("kept").run(() -> String.valueOf(RAN.add("kept"))));
+        for (String store : List.of("one", "one", "two")) {
+            var _ = workflows
+                    .slice(Slice.missing())
+                    .start(stored.catalog(catalog.store(store)), null)
+                    .result();
+        }
+
+        assertEquals("kept kept", taken());
+    }
+
     @Test
     void aRunStaysInItsEnvironment() throws IOException {
         Files.delete(folder.resolve("raw.txt"));
@@ -231,13 +310,34 @@ class CatalogTest {
         });
         write("north.txt", "n");
         write("south.txt", "s");
-        workflows.register(regions.catalog(catalog.with("in", AssetLocation.of("{partition}.txt"))
-                .with("sides", AssetLocation.of("sides/{partition}"))));
+        catalog = catalog.with("in", AssetLocation.of("{partition}.txt"))
+                .with("sides", AssetLocation.of("sides/{partition}"));
+        workflows.register(regions.catalog(catalog));
 
         assets.refresh("text.all");
 
         assertEquals("NS", Files.readString(folder.resolve("out/all.txt")));
         assertEquals("sides sides text.all", taken());
+
+        write("south.txt", "z");
+        assertEquals(List.of("in"), assets.observe());
+        assets.refresh("text.all");
+        assertEquals("NZ", Files.readString(folder.resolve("out/all.txt")));
+        assertEquals("sides text.all", taken());
+
+        write("sides/north", "half");
+        assertRefused(
+                WorkflowException.class,
+                () -> workflows
+                        .slice(Slice.only("text.all"))
+                        .start(regions.catalog(catalog), null)
+                        .result(),
+                "have changed since step each");
+
+        Files.delete(folder.resolve("south.txt"));
+        assertEquals(List.of("in"), assets.observe());
+        assertEquals(
+                AssetStatus.State.STALE, assets.find("text.all").orElseThrow().state());
     }
 
     @Test

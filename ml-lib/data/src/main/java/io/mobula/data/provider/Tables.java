@@ -9,11 +9,13 @@ import io.mobula.data.JoinType;
 import io.mobula.data.TableAssets;
 import io.mobula.data.TableException;
 import io.mobula.data.sql.Sql;
+import io.mobula.workflow.catalog.StepLocations;
 import io.mobula.workflow.spi.TableProvider;
 import io.mobula.workflow.spi.TableStep;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Inspects CSV files for a scan, and runs the steps {@code table}. */
 public final class Tables implements TableProvider {
@@ -31,17 +33,30 @@ public final class Tables implements TableProvider {
 
     @Override
     public long run(TableStep step) {
+        var partition = new PartitionValues();
         DataTable table = TableAssets.read(step.read());
         for (TableStep.Join join : step.joins()) table = join(table, join);
         for (Map.Entry<String, String> column : step.add().entrySet())
-            table = table.withColumn(column.getKey(), column.getValue());
-        if (step.where().isPresent()) table = table.where(step.where().get());
+            table = table.withColumn(column.getKey(), partition.bind(column.getValue()));
+        if (step.where().isPresent())
+            table = table.where(partition.bindCondition(step.where().get()));
+        if (partition.isIgnored() && !readsPartitions(step))
+            throw new IllegalArgumentException(
+                    "Each partition of asset '%s' would get all rows of '%s', which has no partitions. Choose its rows, as in \"where: day = $partition\", without quotes around $partition"
+                            .formatted(step.output(), step.read()));
         if (step.map().isPresent()) table = map(table, step.map().get());
-        if (step.group().isPresent()) table = group(table, step.group().get());
+        if (step.group().isPresent()) table = group(table, step.group().get(), partition);
         if (!step.select().isEmpty()) table = table.select(step.select().toArray(String[]::new));
         if (step.distinct()) table = table.distinct();
-        if (!step.sort().isEmpty()) table = table.sort(step.sort().toArray(String[]::new));
+        if (!step.sort().isEmpty())
+            table = table.sort(step.sort().stream().map(partition::bind).toArray(String[]::new));
         return TableAssets.save(step.output(), table);
+    }
+
+    private static boolean readsPartitions(TableStep step) {
+        return Stream.concat(Stream.of(step.read()), step.joins().stream().map(TableStep.Join::asset))
+                .flatMap(asset -> StepLocations.current().read(asset).stream())
+                .anyMatch(part -> part.use().partition().isPresent());
     }
 
     private static DataTable join(DataTable table, TableStep.Join join) {
@@ -55,10 +70,10 @@ public final class Tables implements TableProvider {
                 join.on().keySet().toArray(String[]::new));
     }
 
-    private static DataTable group(DataTable table, TableStep.Group group) {
+    private static DataTable group(DataTable table, TableStep.Group group, PartitionValues partition) {
         return table.groupBy(group.by().toArray(String[]::new))
                 .aggregate(group.compute().entrySet().stream()
-                        .map(column -> column.getValue() + "\nAS " + Sql.name(column.getKey()))
+                        .map(column -> partition.bind(column.getValue()) + "\nAS " + Sql.name(column.getKey()))
                         .toArray(String[]::new));
     }
 

@@ -34,6 +34,7 @@ public final class AssetReader implements Staleness.Records {
     private final Map<String, Integer> singleReads = new HashMap<>();
     private final Set<String> listed = new HashSet<>();
     private @Nullable Map<String, Map<String, String>> code;
+    private @Nullable Map<String, RecipeStore.Registered> recipes;
 
     public AssetReader(Journal journal, long nowMillis) {
         this.store = new AssetStore(journal);
@@ -120,7 +121,11 @@ public final class AssetReader implements Staleness.Records {
     @Override
     public List<String> mapped(String input, InputMapping mapping, Optional<StoredPartition> reader) {
         return switch (partitions(input).orElse(null)) {
-            case null -> List.of(input);
+            case null -> {
+                String own = AssetAddress.of(input, reader);
+                yield List.of(
+                        mapping.equals(InputMapping.BY_PATH) && current(own).isPresent() ? own : input);
+            }
             case Periods periods -> addresses(input, mapping.keys(periods, reader, nowMillis));
             case PartitionSet.Names _, PartitionSet.Added _ ->
                 mapping.readsOwnName(reader) ? List.of(AssetAddress.of(input, reader)) : addresses(input);
@@ -135,6 +140,12 @@ public final class AssetReader implements Staleness.Records {
     public Optional<String> registeredCode(String workflow, String codeKey) {
         if (code == null) code = store.registeredCode();
         return Optional.ofNullable(code.getOrDefault(workflow, Map.of()).get(codeKey));
+    }
+
+    @Override
+    public Optional<String> producingWorkflow(String asset) {
+        if (recipes == null) recipes = new RecipeStore(store.journal()).byAsset();
+        return Optional.ofNullable(recipes.get(asset)).map(RecipeStore.Registered::workflow);
     }
 
     /** A digest of the versions of all partitions, or the version of an asset without any. Empty if none is made. */

@@ -88,6 +88,14 @@ public record AssetStore(Journal journal) {
                 .toList();
     }
 
+    /** The newest version of each asset and of each partition, declared or not, without the checks that came later. */
+    public List<StoredVersion> newest() {
+        return Stream.of(Streams.ASSET.of(), Streams.PARTITION.of())
+                .flatMap(prefix -> journal.listAll(prefix).stream())
+                .map(stream -> StoredVersion.read(stream.header()))
+                .toList();
+    }
+
     /** The kept versions with all their checks, the newest first. */
     public List<StoredVersion> versions(String asset) {
         Map<String, List<CheckResult>> checks = checks(checkPrefix(asset));
@@ -139,7 +147,8 @@ public record AssetStore(Journal journal) {
     public boolean forget(String asset) {
         String partitions = AssetAddress.of(asset, "");
         boolean existed = journal.find(Streams.ASSET.of(asset)).isPresent()
-                || journal.find(Streams.PARTITION_SET.of(asset)).isPresent();
+                || journal.find(Streams.PARTITION_SET.of(asset)).isPresent()
+                || !journal.list(Streams.PARTITION.of(partitions), "").isEmpty();
         // The asset goes first, so that a crash cannot leave a version without its failed check.
         List<String> streams = Stream.concat(
                         Stream.of(Streams.ASSET.of(asset), Streams.MODEL.of(asset), Streams.PARTITION_SET.of(asset)),

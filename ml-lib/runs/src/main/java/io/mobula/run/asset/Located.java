@@ -30,8 +30,8 @@ public record Located(String path, String reading, String contents) {
                 .withHidden(READING, reading)
                 .withHidden(CONTENTS, contents);
         return report.version().isEmpty()
-                ? located.withVersion(
-                        StoredVersion.digest(new RecordWriter().text(contents).text(reading)))
+                ? located.withVersion(StoredVersion.digest(
+                        new RecordWriter().text(path).text(contents).text(reading)))
                 : located;
     }
 }

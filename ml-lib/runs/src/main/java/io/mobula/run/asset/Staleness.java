@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides which assets and partitions are stale, and why. Each is named by its {@link AssetAddress}. Pure.
@@ -51,6 +52,11 @@ public final class Staleness {
 
         /** The code of a step in its registered workflow, by {@link Producer#codeKey}. */
         Optional<String> registeredCode(String workflow, String codeKey);
+
+        /** A registered workflow that produces the asset. */
+        default Optional<String> producingWorkflow(String asset) {
+            return Optional.empty();
+        }
     }
 
     private Staleness() {}
@@ -106,12 +112,26 @@ public final class Staleness {
         });
         made.producer()
                 .filter(step -> records.registeredCode(step.workflow(), Producer.codeKey(step.step(), made.asset()))
-                        .filter(code -> !code.equals(step.code()))
-                        .isPresent())
+                                .filter(code -> !code.equals(step.code()))
+                                .isPresent()
+                        || hasMoved(made, step, records))
                 .ifPresent(step -> own.add(new Reason(Kind.CODE_CHANGED, step.workflow())));
+        // A reader has only found these files, so nobody knows the code and the inputs that they were made from.
+        if (made.producer().isEmpty() && Located.of(made.report()).isPresent())
+            records.producingWorkflow(made.asset())
+                    .ifPresent(workflow -> own.add(new Reason(Kind.CODE_CHANGED, workflow)));
         if (made.isTooOld(records.nowMillis()))
             own.add(new Reason(Kind.TOO_OLD, made.isIncomplete(records.nowMillis()) ? EARLY : ""));
         return own;
+    }
+
+    /** Whether the registered workflow has the asset or one of its inputs at another place. */
+    private static boolean hasMoved(StoredVersion made, Producer step, Records records) {
+        return Stream.concat(Stream.of(made.asset()), made.inputs().keySet().stream())
+                .anyMatch(asset -> Place.of(made, asset)
+                        .flatMap(then -> records.registeredCode(step.workflow(), Place.codeKey(step.step(), asset))
+                                .filter(now -> !now.equals(then.code())))
+                        .isPresent());
     }
 
     private static List<String> sources(StoredVersion made, String input, Records records) {

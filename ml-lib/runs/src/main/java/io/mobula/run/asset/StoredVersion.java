@@ -30,6 +30,8 @@ public record StoredVersion(
     /** The digits of a hash that make a version. */
     private static final int VERSION_DIGITS = 16;
 
+    private static final String BEGUN_EARLY = "begun early";
+
     /** A version of an asset without partitions. */
     public StoredVersion(
             String asset,
@@ -60,10 +62,26 @@ public record StoredVersion(
         return AssetAddress.of(asset, partition);
     }
 
-    /** Whether it was made during its period, which has ended since. */
+    /** Notes if its step began during its period. It may lack the rest then, even if the step ended after the period. */
+    public StoredVersion begunAt(long millis) {
+        if (partition.filter(own -> !own.hasEnded(millis)).isEmpty()) return this;
+        return new StoredVersion(
+                asset,
+                report.withHidden(BEGUN_EARLY, ""),
+                recordedMillis,
+                maxAge,
+                producer,
+                inputs,
+                partition,
+                mappings);
+    }
+
+    /** Whether it was begun during its period, which has ended since. */
     boolean isIncomplete(long nowMillis) {
         return partition
-                .filter(own -> own.hasEnded(nowMillis) && !own.hasEnded(recordedMillis))
+                .filter(own -> own.hasEnded(nowMillis)
+                        && (!own.hasEnded(recordedMillis)
+                                || report.hidden(BEGUN_EARLY).isPresent()))
                 .isPresent();
     }
 

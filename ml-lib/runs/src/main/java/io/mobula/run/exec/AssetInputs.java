@@ -61,6 +61,20 @@ final class AssetInputs {
         return versions;
     }
 
+    /** The mappings of the inputs that do not have the default one. */
+    Map<String, InputMapping> mappings() {
+        var all = new TreeMap<>(declared.mappings());
+        for (String asset : versions.keySet())
+            if (mapping(asset).equals(InputMapping.BY_PATH)) all.put(asset, InputMapping.BY_PATH);
+        return all;
+    }
+
+    InputMapping mapping(String asset) {
+        boolean isByPath = partition.isPresent()
+                && scope.places.filter(all -> all.needsPartition(asset)).isPresent();
+        return declared.mappings().getOrDefault(asset, isByPath ? InputMapping.BY_PATH : InputMapping.MATCHING);
+    }
+
     Optional<StoredPartition> partition() {
         return partition;
     }
@@ -134,14 +148,14 @@ final class AssetInputs {
      */
     private Optional<Failure> resolve(Map.Entry<String, String> input, boolean isReadEarlier, AssetReader reader) {
         String asset = input.getKey();
-        InputMapping mapping = declared.mappings().getOrDefault(asset, InputMapping.MATCHING);
+        InputMapping mapping = mapping(asset);
         Optional<PartitionSet> set = reader.partitions(asset);
         if (mapping.isWindow() && !(set.orElse(null) instanceof Periods))
             return Optional.of(failure("it reads a window of asset '" + asset
                     + "', which has no partitions by time. Remove the mapping, or make the asset first"));
         List<String> addresses = reader.mapped(asset, mapping, partition);
         boolean isOneToOne = Staleness.isOneToOne(addresses, partition);
-        boolean isSeen = set.isEmpty()
+        boolean isSeen = (set.isEmpty() && !mapping.equals(InputMapping.BY_PATH))
                 ? !declared.reads().contains(asset)
                 : !input.getValue().isEmpty() && (isOneToOne || isReadEarlier);
         if (!isSeen)

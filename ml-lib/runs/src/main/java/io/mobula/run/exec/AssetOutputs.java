@@ -85,7 +85,7 @@ final class AssetOutputs {
     }
 
     /** @param cacheKey empty if the result is not cached */
-    Recorded record(RunEvent end, AssetReports reports, String cacheKey) {
+    Recorded record(RunEvent.Began attempt, RunEvent end, AssetReports reports, String cacheKey) {
         if (!(end instanceof RunEvent.Succeeded success))
             return declared.check().isPresent() ? recordCheck(declared.check().get(), end) : recordOnly(end);
         for (String asset : reports.byAsset().keySet())
@@ -95,15 +95,17 @@ final class AssetOutputs {
                 return fail("its body reports on asset '" + asset
                         + "', which the step does not declare. Add it with produces(…)");
         if (declared.check().isPresent()) return recordCheck(declared.check().get(), end);
-        return declared.produces().isEmpty() ? recordOnly(end) : recordVersions(success, reports, cacheKey);
+        return declared.produces().isEmpty() ? recordOnly(end) : recordVersions(attempt, success, reports, cacheKey);
     }
 
-    private Recorded recordVersions(RunEvent.Succeeded success, AssetReports reports, String cacheKey) {
+    private Recorded recordVersions(
+            RunEvent.Began attempt, RunEvent.Succeeded success, AssetReports reports, String cacheKey) {
         var change = new Transaction();
         var versions = new TreeMap<String, String>();
         Optional<Failure> blocked = Optional.empty();
         for (TaskAssets.Output output : declared.produces()) {
-            StoredVersion made = version(output, success.value(), reports, cacheKey);
+            StoredVersion made =
+                    version(output, success.value(), reports, cacheKey).begunAt(attempt.atMillis());
             AssetStore.add(change, made);
             if (output.partitions().isPresent()) declare(change, output);
             versions.put(made.asset(), made.version());
@@ -139,6 +141,12 @@ final class AssetOutputs {
                     isNew ? StoredVersion.uniqueVersion() : StoredVersion.digest(new RecordWriter().value(result));
             report = new AssetReport(version, report.metadata(), report.checks());
         }
+        if (scope.places.isPresent()) {
+            AssetPlaces places = scope.places.get();
+            report = places.place(output.name()).addTo(report, output.name());
+            for (String input : inputs.versions().keySet())
+                report = places.place(input).addTo(report, input);
+        }
         var producer = new Producer(
                 run.identity.workflow(), run.id, scope.path(), output.code(), run.start.scheduledForMillis(), cacheKey);
         return new StoredVersion(
@@ -149,7 +157,7 @@ final class AssetOutputs {
                 Optional.of(producer),
                 inputs.versions(),
                 inputs.partition(),
-                declared.mappings());
+                inputs.mappings());
     }
 
     /** A check fails if its body returns false, or if its last attempt throws or times out. */

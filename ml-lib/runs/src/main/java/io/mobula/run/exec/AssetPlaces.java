@@ -2,6 +2,7 @@ package io.mobula.run.exec;
 
 import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetReport;
+import io.mobula.run.asset.Place;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.host.StepBody;
@@ -47,6 +48,8 @@ public interface AssetPlaces {
 
     /** Whether the asset's path has a place for a partition. */
     boolean needsPartition(String asset);
+
+    Place place(String asset);
 
     /** Hashes the data. Empty if the catalog has no entry for the asset. */
     Optional<Found> look(String asset, Optional<String> partition) throws IOException;

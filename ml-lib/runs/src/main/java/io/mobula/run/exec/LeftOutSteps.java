@@ -131,7 +131,9 @@ public final class LeftOutSteps {
         var versions = new TreeMap<String, String>();
         Optional<Producer> producer = Optional.empty();
         for (String asset : assets) {
-            Optional<StoredVersion> made = RunPartition.address(scope, asset).flatMap(scope.run.assets.store::current);
+            Optional<StoredVersion> made = RunPartition.address(scope, asset)
+                    .flatMap(scope.run.assets.store::current)
+                    .filter(known -> TaskPlaces.otherPlace(scope, known).isEmpty());
             made.ifPresent(known -> versions.put(asset, known.version()));
             producer = made.flatMap(StoredVersion::producer);
         }

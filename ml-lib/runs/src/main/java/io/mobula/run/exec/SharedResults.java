@@ -28,7 +28,8 @@ record SharedResults(Scope scope, TaskPlaces places) {
                     .flatMap(SharedCache.Entry::read)
                     .filter(entry -> entry.key().equals(key) && scope.run.now() - entry.madeMillis() <= age.toMillis())
                     .filter(entry -> !entry.hasExpired(scope.run.now()))
-                    .filter(entry -> entry.versions().stream().allMatch(made -> isThere(made, entry.result())));
+                    .filter(entry -> entry.versions().stream()
+                            .allMatch(made -> !made.isTooOld(scope.run.now()) && isThere(made, entry.result())));
         } catch (IOException | RuntimeException failure) {
             LOG.warn(
                     "Step {} of {} could not read the shared cache: {}",

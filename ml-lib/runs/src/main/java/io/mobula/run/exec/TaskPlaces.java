@@ -5,6 +5,7 @@ import io.mobula.run.asset.AssetReader;
 import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.Located;
+import io.mobula.run.asset.Place;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.exec.AssetPlaces.Use;
 import io.mobula.run.host.StepBody;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Applies the catalog of a run to one task. Does nothing if the run has none. Confined to the task's thread. */
@@ -25,9 +25,6 @@ final class TaskPlaces {
     private final Scope scope;
     private final TaskAssets declared;
     private final AssetInputs inputs;
-
-    /** The hash of each source that has a file for each partition, but no partitions in the journal and so no versions. */
-    private final Map<String, String> unrecorded = new TreeMap<>();
 
     private boolean isResolved;
 
@@ -47,7 +44,10 @@ final class TaskPlaces {
             var reader = new AssetReader(store().journal(), scope.run.now());
             for (String asset : declared.reads()) observe(asset, reader);
             Optional<Failure> refusal = inputs.resolve();
-            if (refusal.isEmpty()) addTo(new RecordWriter()); // throws if an asset can have no location
+            if (refusal.isEmpty()) {
+                addTo(new RecordWriter()); // throws if an asset can have no location
+                read().forEach(this::checkMade);
+            }
             isResolved = true;
             return refusal;
         } catch (IllegalArgumentException | IllegalStateException | IOException problem) {
@@ -61,16 +61,17 @@ final class TaskPlaces {
     private void observe(String asset, AssetReader reader) throws IOException {
         AssetPlaces places = scope.places.orElseThrow();
         if (reader.partitions(asset).isPresent()) {
-            InputMapping mapping = declared.mappings().getOrDefault(asset, InputMapping.MATCHING);
+            InputMapping mapping = inputs.mapping(asset);
             for (String address : reader.mapped(asset, mapping, inputs.partition())) {
                 Optional<StoredPartition> part = AssetAddress.key(address).flatMap(key -> reader.find(asset, key));
                 if (part.isPresent()) observe(asset, part);
             }
         } else if (!places.needsPartition(asset)) observe(asset, Optional.empty());
-        else if (!isUpdated(asset))
-            unrecorded.put(
-                    asset,
-                    report(asset, places.look(asset, ownKey()).orElseThrow()).version());
+        else if (declared.mappings().containsKey(asset) && !isUpdated(asset))
+            throw new IllegalArgumentException(
+                    "it reads asset '%s' with a mapping, but no partitions are declared for that asset, so it would get only the file of its own partition. Remove the mapping, or declare them with Assets.record"
+                            .formatted(asset));
+        else if (!isUpdated(asset)) observe(asset, ownKey().map(StoredPartition::named));
     }
 
     private void observe(String asset, Optional<StoredPartition> partition) throws IOException {
@@ -83,20 +84,55 @@ final class TaskPlaces {
         if (before.equals(Optional.of(now))) return;
         // A new version would lift the block, although the files may be the same.
         if (before.isEmpty() && current.flatMap(StoredVersion::blockingCheck).isPresent()) return;
-        if (current.flatMap(StoredVersion::producer).isPresent()
-                && before.filter(made -> made.path().equals(now.path())).isPresent()) {
+        Optional<StoredVersion> made = current.filter(one -> one.producer().isPresent());
+        if (made.isPresent() && !isUpdated(asset)) checkPlace(made.get());
+        if (made.isPresent()
+                && before.filter(then -> then.path().equals(now.path())).isPresent()) {
             if (isUpdated(asset) || before.orElseThrow().contents().equals(now.contents())) return;
-            throw new IllegalArgumentException(
-                    "it reads asset '%s', whose files at %s have changed since step %s made them, perhaps in an attempt that failed. Make the asset again, or accept the files with `mobula assets record %1$s`"
-                            .formatted(
-                                    asset,
-                                    now.path(),
-                                    current.orElseThrow()
-                                            .producer()
-                                            .orElseThrow()
-                                            .step()));
+            throw changed(made.get(), now.path());
         }
         store().addSource(asset, partition, report, scope.run.now());
+    }
+
+    /** Checks an input that a step has made, also if it has no entry or only an earlier step passes it on. */
+    private void checkMade(Use use) {
+        Optional<StoredVersion> made = current(use).filter(one -> one.producer().isPresent());
+        if (made.isEmpty()) return;
+        Optional<Located> files = Located.of(made.get().report());
+        if (files.isPresent() && isUpdated(use.asset())) return;
+        if (made.get().version().equals(use.version())) checkPlace(made.get());
+        boolean isUnseen = !declared.reads().contains(use.asset())
+                && otherPlace(scope, made.get()).isEmpty();
+        if (files.isPresent() && isUnseen && !isIntact(scope, made.get()))
+            throw changed(made.get(), files.get().path());
+    }
+
+    private void checkPlace(StoredVersion made) {
+        Optional<Place> other = otherPlace(scope, made);
+        if (other.isPresent())
+            throw new IllegalArgumentException(
+                    "it reads asset '%s', which was last made for %s, but this run has it at %s. Make it in this environment first, or give each environment its own cluster or MOBULA_DIR"
+                            .formatted(
+                                    AssetAddress.describe(made.address()),
+                                    other.get().address(),
+                                    scope.places
+                                            .orElseThrow()
+                                            .place(made.asset())
+                                            .address()));
+    }
+
+    /** Present if the version was made in another environment than that of the scope. */
+    static Optional<Place> otherPlace(Scope scope, StoredVersion made) {
+        return scope.places.flatMap(places -> places.place(made.asset()).other(made, scope.run.identity.workflow()));
+    }
+
+    private static IllegalArgumentException changed(StoredVersion made, String path) {
+        return new IllegalArgumentException(
+                "it reads asset '%s', whose files at %s have changed since step %s made them, perhaps in an attempt that failed. Make the asset again, or accept the files with `mobula assets record %1$s`"
+                        .formatted(
+                                made.asset(),
+                                path,
+                                made.producer().orElseThrow().step()));
     }
 
     private static AssetReport report(String asset, AssetPlaces.Found found) {
@@ -123,7 +159,6 @@ final class TaskPlaces {
                 .addTo(
                         cacheKey,
                         Stream.concat(read().stream(), produced().stream()).toList());
-        cacheKey.map(unrecorded, RecordWriter::text);
     }
 
     /** False if the files of an input may not be those that the attempt began with, as after a change of the decider. */
@@ -133,20 +168,9 @@ final class TaskPlaces {
     }
 
     private boolean isUnchanged(Use use) {
-        if (!unrecorded.containsKey(use.asset()))
-            return current(use)
-                    .map(made -> made.version().equals(use.version()) && isIntact(scope, made))
-                    .orElse(true);
-        try {
-            return scope.places
-                    .orElseThrow()
-                    .look(use.asset(), use.partition())
-                    .flatMap(AssetPlaces.Found::report)
-                    .filter(now -> now.version().equals(use.version()))
-                    .isPresent();
-        } catch (IOException unreadable) {
-            return false;
-        }
+        return current(use)
+                .map(made -> made.version().equals(use.version()) && isIntact(scope, made))
+                .orElse(true);
     }
 
     /** False if the files of an output are not those of its newest version. */
@@ -158,9 +182,10 @@ final class TaskPlaces {
                                 .isPresent());
     }
 
-    /** False if the version has a location in the catalog, and its files are no longer there. */
+    /** False if the version is of another environment, or if its files are no longer at its location in the catalog. */
     static boolean isIntact(Scope scope, StoredVersion made) {
-        return scope.places.flatMap(places -> places.holds(made)).orElse(true);
+        return otherPlace(scope, made).isEmpty()
+                && scope.places.flatMap(places -> places.holds(made)).orElse(true);
     }
 
     Optional<StoredVersion> current(Use use) {
@@ -173,8 +198,7 @@ final class TaskPlaces {
         inputs.versions().forEach((asset, version) -> {
             Map<String, String> keys = partitioned.get(asset);
             if (keys != null) keys.forEach((key, seen) -> uses.add(new Use(asset, Optional.of(key), seen)));
-            else if (scope.places.orElseThrow().needsPartition(asset))
-                uses.add(new Use(asset, ownKey(), unrecorded.getOrDefault(asset, version)));
+            else if (scope.places.orElseThrow().needsPartition(asset)) uses.add(new Use(asset, ownKey(), version));
             else uses.add(new Use(asset, Optional.empty(), version));
         });
         return uses;

@@ -170,7 +170,7 @@ public final class TaskStep {
         var reports = new HashMap<String, AssetReport>();
         entry.versions().forEach(made -> reports.put(made.asset(), made.report()));
         var hit = new RunEvent.Succeeded(scope.path(), entry.result().value(), true, run.now());
-        return step.after(outputs.record(hit, new AssetReports(reports, false), entry.key())
+        return step.after(outputs.record(step.began(), hit, new AssetReports(reports, false), entry.key())
                 .end());
     }
 
@@ -240,7 +240,7 @@ public final class TaskStep {
         Optional<String> key = end instanceof RunEvent.Succeeded success
                 ? cache.keyOf(new StepCache.Entry(success.value(), result.artifacts()))
                 : Optional.empty();
-        AssetOutputs.Recorded recorded = outputs.record(end, result.assets(), key.orElse(""));
+        AssetOutputs.Recorded recorded = outputs.record(step.began(), end, result.assets(), key.orElse(""));
         if (key.isPresent() && recorded.end() instanceof RunEvent.Succeeded success)
             cache.put(key.get(), new StepCache.Entry(success.value(), result.artifacts()));
         CompletableFuture<Boolean> settled = end instanceof RunEvent.Failed && scope.options.stopsAfterFailure()

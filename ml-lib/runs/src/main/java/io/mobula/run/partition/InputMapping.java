@@ -14,12 +14,16 @@ import java.util.stream.LongStream;
 public record InputMapping(Kind kind, int count) {
     public static final InputMapping MATCHING = new InputMapping(Kind.MATCHING, 0);
 
+    /** Like {@link #MATCHING}, for an input with {@code {partition}} in its path. It need not declare its partitions. */
+    public static final InputMapping BY_PATH = new InputMapping(Kind.BY_PATH, 0);
+
     /** The order is stored. */
     public enum Kind {
         MATCHING,
         ALL,
         LAST,
-        PREVIOUS
+        PREVIOUS,
+        BY_PATH
     }
 
     /** @param reader the partition of the step that reads */
@@ -41,7 +45,7 @@ public record InputMapping(Kind kind, int count) {
 
     /** Whether the step reads the partition with its own name from an input by names. Otherwise it reads all. */
     public boolean readsOwnName(Optional<StoredPartition> reader) {
-        return kind == Kind.MATCHING
+        return (kind == Kind.MATCHING || kind == Kind.BY_PATH)
                 && reader.filter(own -> own.span().isEmpty()).isPresent();
     }
 

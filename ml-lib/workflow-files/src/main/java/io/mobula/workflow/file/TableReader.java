@@ -82,8 +82,9 @@ record TableReader(FileContext file, ValueReader values) {
 
     private String condition(YamlNode node) {
         if (node.isSingle() && node.text().matches("(?s).*\\$\\{\\{\\s*partition\\b.*"))
-            throw node.mistake("a table step cannot choose rows by its partition. Read an asset that has partitions,"
-                    + " such as a source with {partition} in its path, or use a Java step");
+            throw node.mistake(
+                    "SQL gets the partition as $partition, $partition_start and $partition_end, without quotes,"
+                            + " such as \"day = $partition\"");
         return values.fixed(node);
     }
 

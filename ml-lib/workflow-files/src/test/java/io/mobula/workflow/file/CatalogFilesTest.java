@@ -76,6 +76,6 @@ class CatalogFilesTest extends FileTests {
         assertContains("Name it with \"produces\"", found);
         assertContains("\"group-by\" needs \"compute\"", found);
         assertContains("must implement", found);
-        assertContains("cannot choose rows by its partition", found);
+        assertContains("SQL gets the partition as $partition", found);
     }
 }

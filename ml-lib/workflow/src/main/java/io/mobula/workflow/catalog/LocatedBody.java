@@ -1,5 +1,6 @@
 package io.mobula.workflow.catalog;
 
+import io.mobula.api.spi.PrintableText;
 import io.mobula.run.asset.Located;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.host.ArtifactTracker;
@@ -9,6 +10,8 @@ import io.mobula.run.log.Values;
 import io.mobula.workflow.AssetLocation;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +34,14 @@ public record LocatedBody(StepBody body, StepLocations locations) implements Ste
     }
 
     private @Nullable Object around(ScopedValue.CallableOp<@Nullable Object, Throwable> work) throws Throwable {
-        for (StepLocations.Part output : locations.outputs())
-            if (output.location().isPresent())
-                prepare(output.use().asset(), output.location().get());
+        var before = new HashMap<String, OldFiles>();
+        for (StepLocations.Part output : locations.outputs()) {
+            if (output.location().isEmpty()) continue;
+            String asset = output.use().asset();
+            prepare(asset, output.location().get());
+            if (!locations.updates(output))
+                before.put(asset, OldFiles.at(output.location().get().path()));
+        }
         Object result = locations.call(work);
         ArtifactTracker step = ArtifactTracker.find().orElseThrow();
         for (StepLocations.Part output : locations.outputs()) {
@@ -45,6 +53,14 @@ public record LocatedBody(StepBody body, StepLocations locations) implements Ste
                 throw new IOException(
                         "The step has not written asset '%s': there is no file at %s. Write to Catalog.output(name), or in a command to $%s"
                                 .formatted(asset, location.path(), StepLocations.variable(asset)));
+            List<String> left = before.containsKey(asset) ? before.get(asset).left() : List.of();
+            if (!left.isEmpty())
+                throw new IOException(
+                        "The step has not written all of asset '%s': %s is from earlier%s. Let the step write or delete each file there. If it keeps files on purpose, let it also read the asset"
+                                .formatted(
+                                        asset,
+                                        PrintableText.of(left.getFirst()),
+                                        left.size() > 1 ? ", like " + (left.size() - 1) + " more" : ""));
             step.report(asset, written.get()::addTo);
         }
         return result;

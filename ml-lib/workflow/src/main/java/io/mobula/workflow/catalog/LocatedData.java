@@ -5,14 +5,16 @@ import io.mobula.json.JsonRules;
 import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.Located;
-import io.mobula.run.asset.PartitionStore;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.workflow.AssetLocation;
 import io.mobula.workflow.AssetVersion;
 import io.mobula.workflow.FolderSnapshot;
+import io.mobula.workflow.spi.Glob;
 import io.mobula.yaml.YamlParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,9 @@ import java.util.Optional;
 
 /** Translates between a location and its record in a version. */
 public final class LocatedData {
+    /** Stands for the contents of a source whose files are deleted. */
+    private static final String GONE = "gone";
+
     private LocatedData() {}
 
     /** Hashes the files at a location. Empty if there are none. */
@@ -58,13 +63,13 @@ public final class LocatedData {
     public static List<StoredVersion> observe(RunStorage storage, long nowMillis) throws IOException {
         var store = new AssetStore(storage.journal());
         var changed = new ArrayList<StoredVersion>();
-        var all = new ArrayList<>(store.all());
-        for (String asset : new PartitionStore(storage.journal()).assets()) all.addAll(store.partitions(asset));
-        for (StoredVersion made : all) {
+        for (StoredVersion made : store.newest()) {
             Optional<Located> before =
                     Located.of(made.report()).filter(_ -> made.producer().isEmpty());
             if (before.isEmpty()) continue;
-            Optional<String> now = ContentHash.of(before.get().path(), storage);
+            String path = before.get().path();
+            Optional<String> now =
+                    ContentHash.of(path, storage).or(() -> Optional.of(GONE).filter(_ -> isReachable(path)));
             if (now.isEmpty() || now.get().equals(before.get().contents())) continue;
             store.addSource(
                     made.asset(),
@@ -74,5 +79,14 @@ public final class LocatedData {
             changed.add(made);
         }
         return changed;
+    }
+
+    /** Without its folder, a source is probably on another machine, and not deleted. */
+    private static boolean isReachable(String path) {
+        if (CatalogPaths.isUrl(path)) return true;
+        return Files.isDirectory(
+                CatalogPaths.hasWildcard(path)
+                        ? Path.of(Glob.of(path).folder())
+                        : Path.of(path).resolveSibling(""));
     }
 }

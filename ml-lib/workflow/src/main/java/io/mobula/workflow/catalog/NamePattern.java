@@ -28,6 +28,11 @@ public final class NamePattern {
             return partsOf(entry.path()).contains(PARTITION);
         }
 
+        /** The path for all partitions, in which {@code {partition}} stays. */
+        public String pathOfAll() {
+            return path(Optional.of("{" + PARTITION + "}").filter(_ -> needsPartition()));
+        }
+
         /** The entry's path with these texts in it. */
         public String path(Optional<String> partition) {
             if (needsPartition() != partition.isPresent())

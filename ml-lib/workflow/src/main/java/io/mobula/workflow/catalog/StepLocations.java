@@ -56,6 +56,12 @@ public record StepLocations(Catalog catalog, Optional<StoreKeys> store, List<Par
         return parts(outputs, asset, "produce").getFirst();
     }
 
+    /** Whether the step also reads this output, and so may keep its files. */
+    boolean updates(Part output) {
+        return inputs.stream()
+                .anyMatch(input -> input.use().address().equals(output.use().address()));
+    }
+
     private static List<Part> parts(List<Part> all, String asset, String verb) {
         List<Part> parts =
                 all.stream().filter(part -> part.use().asset().equals(asset)).toList();

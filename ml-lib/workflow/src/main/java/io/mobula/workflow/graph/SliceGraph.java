@@ -1,5 +1,6 @@
 package io.mobula.workflow.graph;
 
+import io.mobula.run.asset.Place;
 import io.mobula.run.exec.TaskAssets;
 import io.mobula.workflow.Graph;
 import java.util.ArrayList;
@@ -74,6 +75,7 @@ public final class SliceGraph {
         var nodes = new LinkedHashMap<String, Node>();
         add(root, Optional.empty(), List.of(), nodes);
         for (String key : produced) {
+            if (Place.isCodeKey(key)) continue;
             String[] parts = key.split("\t", 2);
             around(parts[0], nodes)
                     .ifPresent(step -> step.entries()

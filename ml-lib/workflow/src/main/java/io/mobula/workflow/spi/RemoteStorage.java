@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.regex.Pattern;
@@ -53,6 +55,9 @@ public interface RemoteStorage extends Serializable {
 
     /** All files whose URL begins with this text, at any depth. */
     List<Entry> list(String prefix) throws IOException;
+
+    /** For each URL that {@link #list} finds, the time of its last write, also if that kept the contents. */
+    Map<String, Instant> writeTimes(String prefix) throws IOException;
 
     /** Opens a file at a byte. Empty if the file is gone or has another version now. */
     Optional<InputStream> open(Entry file, long offset) throws IOException;

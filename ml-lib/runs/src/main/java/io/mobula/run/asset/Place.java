@@ -1,0 +1,60 @@
+package io.mobula.run.asset;
+
+import io.mobula.run.log.RecordWriter;
+import java.util.Optional;
+
+/**
+ * Where a catalog has an asset. A version records the places of its asset and its inputs, so that a run in another
+ * environment does not take it for its own.
+ *
+ * @param address the path of the entry, with its {@code {partition}}; without an entry, the store or else the root
+ * @param reading a hash of the format and its options; empty without an entry
+ */
+public record Place(Kind kind, String address, String reading) {
+    private static final String KEY = "place ";
+    private static final String IN_CODE = "\t\t";
+
+    public enum Kind {
+        ENTRY,
+        STORE,
+        ROOT
+    }
+
+    /** The place that this asset had when the version was made. Empty if its run had no catalog. */
+    public static Optional<Place> of(StoredVersion made, String asset) {
+        return made.report()
+                .hidden(KEY + asset)
+                .map(text -> text.split(" ", 3))
+                .map(parts -> new Place(Kind.valueOf(parts[0]), parts[2], parts[1]));
+    }
+
+    public AssetReport addTo(AssetReport report, String asset) {
+        return report.withHidden(KEY + asset, kind + " " + reading + " " + address);
+    }
+
+    /** The key of {@link #code} among the code of a registration's steps. */
+    public static String codeKey(String step, String asset) {
+        return Producer.codeKey(step, "\t" + asset);
+    }
+
+    public static boolean isCodeKey(String key) {
+        return key.contains(IN_CODE);
+    }
+
+    public String code() {
+        return StoredVersion.digest(
+                new RecordWriter().constant(kind).text(address).text(reading));
+    }
+
+    /**
+     * The other place at which a step has made this version, if a workflow that has the asset here must not use it. Other
+     * workflows have catalogs of their own, so only entries and stores are compared with theirs.
+     */
+    public Optional<Place> other(StoredVersion made, String workflow) {
+        boolean isOwn =
+                made.producer().filter(step -> step.workflow().equals(workflow)).isPresent();
+        return of(made, made.asset())
+                .filter(there -> !there.address.equals(address))
+                .filter(there -> isOwn || (there.kind == kind && kind != Kind.ROOT));
+    }
+}
