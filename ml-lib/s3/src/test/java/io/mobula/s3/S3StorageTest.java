@@ -14,7 +14,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -25,7 +27,7 @@ class S3StorageTest {
     private static final String LISTING = """
             <ListBucketResult><EncodingType>url</EncodingType>
             <Contents><Key>in/</Key><Size>0</Size><ETag>v0</ETag></Contents>
-            <Contents><Key>in/a%20b.csv</Key><Size>5</Size><ETag>v1</ETag></Contents>
+            <Contents><Key>in/a%20b.csv</Key><Size>5</Size><LastModified>2026-03-01T00:00:01Z</LastModified><ETag>v1</ETag></Contents>
             </ListBucketResult>""";
 
     private final List<String> changes = new CopyOnWriteArrayList<>();
@@ -47,6 +49,8 @@ class S3StorageTest {
 
             var entry = new Entry("s3://bucket/in/a b.csv", 5, "v1");
             assertEquals(List.of(entry), storage.list("s3://bucket/in/"));
+            assertEquals(
+                    Map.of(entry.url(), Instant.parse("2026-03-01T00:00:01Z")), storage.writeTimes("s3://bucket/in/"));
             try (InputStream rest = storage.open(entry, 2).orElseThrow()) {
                 assertEquals("bytes=2-", new String(rest.readAllBytes(), UTF_8));
             }
