@@ -62,7 +62,8 @@ public final class TableAssets {
                 Mobula.current(),
                 (job, stage) -> location.isPresent()
                         ? new AssetWriter(job, stage).to(asset, location.get())
-                        : new AssetWriter(job, stage).toStore(store.orElseThrow(), AssetData.notes(asset)));
+                        : new AssetWriter(job, stage)
+                                .toStore(store.orElseThrow(), AssetData.notes(asset, store.get())));
         written.addTo(AssetOutput.of(asset));
         return written.preview().rowCount();
     }

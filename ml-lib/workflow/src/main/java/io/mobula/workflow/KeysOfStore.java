@@ -8,9 +8,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /** Gives the internal packages access to the protected methods of a store. */
 record KeysOfStore(ArtifactStore store) implements StoreKeys {
+    /** Travels to the host of a step, which opens its store only when it needs it. */
+    record Access() implements Function<ArtifactStore, StoreKeys> {
+        @Override
+        public StoreKeys apply(ArtifactStore store) {
+            return store.keys();
+        }
+    }
+
     @Override
     public Path newPartialFile() throws IOException {
         return store.newPartialFile();

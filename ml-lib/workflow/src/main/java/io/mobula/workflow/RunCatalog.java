@@ -93,11 +93,7 @@ record RunCatalog(Catalog catalog, RunStorage storage) implements AssetPlaces {
     public StepBody around(StepBody body, List<Use> inputs, List<Use> outputs) {
         return new LocatedBody(
                 body,
-                new StepLocations(
-                        catalog.withoutEntries(),
-                        catalog.store().map(ArtifactStore::keys),
-                        parts(inputs),
-                        parts(outputs)));
+                new StepLocations(catalog.withoutEntries(), new KeysOfStore.Access(), parts(inputs), parts(outputs)));
     }
 
     private List<StepLocations.Part> parts(List<Use> uses) {

@@ -10,6 +10,7 @@ import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.Located;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.exec.AssetPlaces;
+import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.AssetLocation;
 import io.mobula.workflow.FolderSnapshot;
 import io.mobula.workflow.StepContext;
@@ -65,10 +66,10 @@ public sealed interface AssetData {
         return StepLocations.current().produced(asset).location();
     }
 
-    /** The notes with which the step on this thread saves an asset in the store of its catalog. All attempts get the same. */
-    static WriteNotes notes(String asset) {
+    /** The notes with which the step on this thread saves an asset in a store. All attempts get the same. */
+    static WriteNotes notes(String asset, ArtifactStore store) {
         String id = StepContext.find().orElseThrow().idempotencyKey() + "-" + Integer.toHexString(asset.hashCode());
-        return new WriteNotes(StepLocations.current().store().orElseThrow(), id);
+        return new WriteNotes(StepLocations.current().keys().apply(store), id);
     }
 
     private static List<AssetData> newest(Mobula mobula, String asset) throws IOException {

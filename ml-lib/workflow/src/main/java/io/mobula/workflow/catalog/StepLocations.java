@@ -2,6 +2,7 @@ package io.mobula.workflow.catalog;
 
 import io.mobula.json.JsonRules;
 import io.mobula.run.exec.AssetPlaces;
+import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.AssetLocation;
 import io.mobula.workflow.Catalog;
 import io.mobula.workflow.folder.StoreKeys;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  * The assets of one attempt with their locations, as its body sees them.
  *
  * @param catalog without its entries, so that a body reaches only the data that its step declares
- * @param store the store of the catalog
+ * @param keys gives access to the protected methods of a store
  */
-public record StepLocations(Catalog catalog, Optional<StoreKeys> store, List<Part> inputs, List<Part> outputs) {
+public record StepLocations(
+        Catalog catalog, Function<ArtifactStore, StoreKeys> keys, List<Part> inputs, List<Part> outputs) {
     private static final ScopedValue<StepLocations> CURRENT = ScopedValue.newInstance();
     /** Linux starts no program with a variable above 128 KiB. */
     private static final int MAX_VARIABLE_CHARS = 30_000;
