@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.Retry;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.WorkflowException;
@@ -23,9 +24,10 @@ class RepeatedWorkTest extends FormatFixture {
     private static final Workflow<String, Long> IN_PLACE = Workflow.define(
             "in-place",
             String.class,
-            (w, path) -> w.task(
-                    "write",
-                    () -> DataTable.parquet(path.get()).writeParquet(Mobula.current(), path.get(), IfExists.REPLACE)));
+            (w, path) -> w.task("write")
+                    .retry(Retry.none())
+                    .run(() -> DataTable.parquet(path.get())
+                            .writeParquet(Mobula.current(), path.get(), IfExists.REPLACE)));
 
     /** Three shards. */
     private DataTable ids() {
