@@ -120,8 +120,10 @@ final class ColumnEvidence implements Serializable {
         hasSpaces |= text.length() < cell.length();
         if (text.isEmpty()) return;
         if (options.nulls() == null && CellConverter.isNullWord(text)) note(Trait.NULL_WORD, line, text);
-        else if (addNumber(text, line, options.decimal()) || addDate(text, line, dates) || addWord(text, line))
-            values++;
+        else if (addPlainDate(text, line, dates)
+                || addNumber(text, line, options.decimal())
+                || addDate(text, line, dates)
+                || addWord(text, line)) values++;
         else {
             note(Trait.TEXT, line, text);
             texts++;
@@ -191,13 +193,26 @@ final class ColumnEvidence implements Serializable {
             if (moment == null) moment = other;
         }
         if (moment == null) return false;
-        if ((dates == null ? DateSpelling.DAY_FIRST : dates).isAsInSql(text)) plainDates++;
+        noteDate(moment, line, text);
+        return true;
+    }
+
+    /** A shortcut for the spelling of most large files. */
+    private boolean addPlainDate(String text, long line, @Nullable DateSpelling dates) {
+        Moment moment =
+                (dates == null ? DateSpelling.DAY_FIRST : dates).isAsInSql(text) ? DateScanner.parseSql(text) : null;
+        if (moment == null) return false;
+        plainDates++;
+        noteDate(moment, line, text);
+        return true;
+    }
+
+    private void noteDate(Moment moment, long line, String text) {
         note(Trait.DATE, line, text);
         note(moment.offset() == null ? Trait.LOCAL : Trait.OFFSET, line, text);
         if (moment.time() != null) {
             note(Trait.TIME, line, text);
             if (CellConverter.hasNanos(moment.time())) note(Trait.NANOS, line, text);
         }
-        return true;
     }
 }

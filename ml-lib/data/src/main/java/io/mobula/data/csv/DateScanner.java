@@ -62,7 +62,8 @@ final class DateScanner {
         return true;
     }
 
-    private static @Nullable Moment parseSql(String text) {
+    /** For a text that {@link #hasSqlShape}. Null if no such day or time exists. */
+    static @Nullable Moment parseSql(String text) {
         LocalDate date = date(100 * pair(text, 0) + pair(text, 2), pair(text, 5), pair(text, 8));
         if (date == null) return null;
         if (text.length() == DATE_CHARS) return new Moment(date, null, null);
