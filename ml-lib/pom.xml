@@ -17,10 +17,11 @@
     <module>runs</module>
     <module>workflow</module>
     <module>triggers</module>
-    <module>workflow-files</module>
     <module>tune</module>
     <module>train</module>
     <module>serve</module>
+    <module>python</module>
+    <module>workflow-files</module>
     <module>all</module>
     <module>testkit</module>
     <module>s3</module>

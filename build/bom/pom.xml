@@ -119,6 +119,11 @@
         <artifactId>mobula-serve</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.mobula</groupId>
+        <artifactId>mobula-python</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <!-- The parts of mobula-runtime. -->
       <dependency>
         <groupId>io.mobula</groupId>

@@ -78,6 +78,7 @@ class LibraryArchitectureTest {
                         "io.mobula.tune..",
                         "io.mobula.train..",
                         "io.mobula.serve..",
+                        "io.mobula.python..",
                         "io.mobula.run..",
                         "io.mobula.workflow..",
                         "io.mobula.trigger..",

@@ -3,6 +3,7 @@ package io.mobula.errors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.notification.NotificationException;
+import io.mobula.python.PythonException;
 import io.mobula.serve.ServeException;
 import io.mobula.train.TrainException;
 import io.mobula.train.checkpoint.CheckpointException;
@@ -46,6 +47,7 @@ class LibraryCodesTest {
         add(known, "", WorkflowException.Code.values(), WorkflowException.class);
         add(known, "", TriggerException.Code.values(), TriggerException.class);
         add(known, "", NotificationException.Code.values(), NotificationException.class);
+        add(known, "", PythonException.Code.values(), PythonException.class);
         assertEquals(known, documented);
     }
 

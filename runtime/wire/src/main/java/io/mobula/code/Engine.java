@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Recognises Mobula's libraries (runs, workflows, tuning, training and serving) on a class path, and compares their releases. */
+/** Recognises Mobula's libraries (runs, workflows, tuning, training, serving and Python) on a class path, and compares their releases. */
 final class Engine {
     /** The jars of the libraries. Until {@code 4427cfea}, one of the last two held all classes. */
     private static final Set<String> JARS = Set.of(
@@ -20,6 +20,7 @@ final class Engine {
             "mobula-tune",
             "mobula-train",
             "mobula-serve",
+            "mobula-python",
             "mobula-ml",
             "mobula-ml-lib");
 
@@ -32,7 +33,8 @@ final class Engine {
             "io/mobula/notification/",
             "io/mobula/tune/",
             "io/mobula/train/",
-            "io/mobula/serve/");
+            "io/mobula/serve/",
+            "io/mobula/python/");
 
     private static final Part RUNS = new Part("io/mobula/run/Decider.class", "io/mobula/run/revision.txt");
     private static final Part SERVING = new Part("io/mobula/serve/Serve.class", "io/mobula/serve/revision.txt");

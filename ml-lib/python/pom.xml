@@ -1,0 +1,66 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.mobula</groupId>
+    <artifactId>mobula-ml-modules</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>mobula-python</artifactId>
+  <name>Mobula Python</name>
+  <description>Runs Python functions and classes as tasks, steps, trials, ranks and replicas.</description>
+
+  <properties>
+    <surefire.forks>2</surefire.forks>
+    <test-jar.phase>package</test-jar.phase>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-tune</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-train</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-serve</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-runtime</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-runs</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-serve</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- Workers import this copy of the package, so both sides always have the same version. -->
+        <directory>src/main/python</directory>
+        <excludes>
+          <exclude>**/__pycache__/**</exclude>
+        </excludes>
+      </resource>
+    </resources>
+  </build>
+</project>

@@ -1,0 +1,34 @@
+package io.mobula.python;
+
+import io.mobula.api.error.CodedException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Thrown when Python code has failed or could not be started. {@link #code()} tells the cases apart. */
+public final class PythonException extends CodedException {
+    private static final long serialVersionUID = 1L;
+
+    /** The reasons for a {@link PythonException}. */
+    public enum Code {
+        /** The code has raised an exception. The message has its traceback. */
+        PYTHON_FAILED
+    }
+
+    private final Code code;
+
+    /** For Mobula's own modules. */
+    public PythonException(Code code, String message, @Nullable Throwable cause) {
+        super(code.name(), message, Map.of(), cause);
+        this.code = code;
+    }
+
+    /** The reason of this exception. */
+    public Code code() {
+        return code;
+    }
+
+    @Override
+    public String codeName() {
+        return code.name();
+    }
+}

@@ -1,0 +1,1 @@
+"""Mobula for Python."""
