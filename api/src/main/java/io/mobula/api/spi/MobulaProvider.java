@@ -3,10 +3,13 @@ package io.mobula.api.spi;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ConnectOptions;
+import io.mobula.api.Gpus;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.StreamBuffer;
 import io.mobula.api.TaskContext;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -83,5 +86,10 @@ public interface MobulaProvider {
     /** Lends the CPUs of the task on this thread, if there is one, to other tasks until the returned action is run. */
     default Runnable lendCpus() {
         return () -> {};
+    }
+
+    /** Implements {@link Gpus#current()}. Empty outside a body, and on a node without GPUs. */
+    default Optional<List<Integer>> gpuNumbers() {
+        return Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package io.mobula.workflow.io;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.api.Gpus;
 import io.mobula.api.Secret;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.run.host.KeptFolders;
@@ -97,6 +98,7 @@ public final class CommandRun {
         StepContext.find().ifPresent(step -> variables.put("MOBULA_IDEMPOTENCY_KEY", step.idempotencyKey()));
         PartitionVariables.set(variables, group.folder());
         StepLocations.setVariables(variables, group.folder());
+        variables.putAll(Gpus.current().environment());
         variables.putAll(command.environment());
         secrets.forEach(
                 (name, secret) -> variables.put(name, Secret.read(secret).reveal()));
