@@ -12,12 +12,12 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.serve.core.ErrorLimit;
 import io.mobula.serve.core.Split;
+import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.routing.BearerToken;
 import io.mobula.serve.util.Arguments;
-import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,30 +39,16 @@ import org.jspecify.annotations.Nullable;
  * @param <A> the deployed class. Any class will do; up to {@link #maxOngoing} threads call its methods at the same time
  */
 public final class Deployment<A> {
-    /** A route with the user's function, before the function is converted for sending. */
-    private sealed interface Draft {
-        String path();
-
-        Serializable body();
-
-        record Single(String path, Class<?> input, Route<?, ?, ?> body) implements Draft {}
-
-        record Batched(String path, Class<?> input, Route<?, ?, ?> body) implements Draft {}
-
-        record Streamed(String path, Class<?> input, StreamRoute<?, ?, ?> body) implements Draft {}
-
-        record Inference(String path, ModelSignature signature, Route<?, ?, ?> body) implements Draft {}
-    }
-
     /** Null while a file of deployments is only checked. */
     private final @Nullable Serving cluster;
 
     private final String name;
     private final Class<A> type;
     private final Options options;
-    private final List<Draft> routes;
+    private final List<RouteDraft> routes;
 
-    private Deployment(@Nullable Serving cluster, String name, Class<A> type, Options options, List<Draft> routes) {
+    private Deployment(
+            @Nullable Serving cluster, String name, Class<A> type, Options options, List<RouteDraft> routes) {
         this.cluster = cluster;
         this.name = name;
         this.type = type;
@@ -289,37 +275,59 @@ public final class Deployment<A> {
     }
 
     /**
-     * Adds an HTTP route for POST requests. The body of a request is an input in JSON; the answer is the result of the route in JSON.
+     * Adds an HTTP route for POST requests. The body of a request is an input in JSON; the answer is the result of the route in JSON. With {@link Media} or {@link Form} as the input, the route takes other bodies. A result that is a {@code Media} is sent unchanged.
      *
      * @param path begins with a slash. {@code /v2}, paths below {@code /v2/}, and paths that begin with {@code /-} are reserved
      * @param input the class that the JSON is converted to
      */
     public <I, O> Deployment<A> post(String path, Class<I> input, Route<? super A, I, O> route) {
-        return with(new Draft.Single(checked(path), input, route));
+        return with(new RouteDraft.Single(postKey(path, input), input, route));
     }
 
     /** Adds an HTTP route like {@link #post}, but collects requests of all clients into batches. The route takes a list of inputs and must return a list with one result for each, in the same order. */
     public <I, O> Deployment<A> postBatched(String path, Class<I> input, Route<? super A, List<I>, List<O>> route) {
-        return with(new Draft.Batched(checked(path), input, route));
+        return with(new RouteDraft.Batched(postKey(path, input), input, route));
     }
 
     /**
      * Adds an HTTP route like {@link #post}, whose answer is sent while the route runs. Each element is one line of JSON, or a server-sent event if the client accepts {@code text/event-stream}.
      *
-     * <p>The {@link #timeout} limits the wait for each element. Once the first one was sent, the request is not repeated.
+     * <p>The {@link #timeout} limits the wait for each element. Elements that are {@link Media} are sent unchanged, as the parts of one body. Once the first one was sent, the request is not repeated.
      */
     public <I, O> Deployment<A> postStream(String path, Class<I> input, StreamRoute<? super A, I, O> route) {
-        return with(new Draft.Streamed(checked(path), input, route));
+        return with(new RouteDraft.Streamed(postKey(path, input), input, route));
+    }
+
+    /**
+     * Adds an HTTP route like {@link #post}, but for GET requests. A path may have one route for each of the two methods.
+     *
+     * @param input a record with a component for each parameter of the query, or {@code Map}. A component that is a list gets all values of its parameter
+     */
+    public <I, O> Deployment<A> get(String path, Class<I> input, Route<? super A, I, O> route) {
+        return with(new RouteDraft.Single(getKey(path, input), input, route));
+    }
+
+    /** Adds an HTTP route with the input of {@link #get} and the answer of {@link #postStream}, as a browser's {@code EventSource} needs it. */
+    public <I, O> Deployment<A> getStream(String path, Class<I> input, StreamRoute<? super A, I, O> route) {
+        return with(new RouteDraft.Streamed(getKey(path, input), input, route));
     }
 
     /** Serves the deployment as a model of the Open Inference Protocol, under {@code /v2/models/<name of the deployment>} and over gRPC on the same port. The signature is the model's metadata, and requests are checked against it. */
     public Deployment<A> inference(ModelSignature signature, Route<? super A, InferRequest, InferResponse> route) {
-        return with(new Draft.Inference(RouteSpec.Inference.PATH, signature, route));
+        return with(new RouteDraft.Inference(RouteSpec.Inference.PATH, signature, route));
     }
 
     /** Serves a model like {@link #inference(ModelSignature, Route)}, as version 1 and without declared inputs and outputs: requests are not checked. */
     public Deployment<A> inference(Route<? super A, InferRequest, InferResponse> route) {
         return inference(ModelSignature.none(), route);
+    }
+
+    private String postKey(String path, Class<?> input) {
+        return RouteKey.post(checked(path), input).text();
+    }
+
+    private String getKey(String path, Class<?> input) {
+        return RouteKey.get(checked(path), input).text();
     }
 
     private String checked(String path) {
@@ -330,10 +338,10 @@ public final class Deployment<A> {
         return path;
     }
 
-    private Deployment<A> with(Draft route) {
+    private Deployment<A> with(RouteDraft route) {
         var next = new ArrayList<>(routes);
-        if (next.stream().anyMatch(r -> r.path().equals(route.path()))) {
-            throw new IllegalArgumentException("Deployment " + name + " already has a route " + route.path());
+        if (next.stream().anyMatch(route::collidesWith)) {
+            throw new IllegalArgumentException("Deployment " + name + " already has a route " + route.key());
         }
         next.add(route);
         return new Deployment<>(cluster, name, type, options, next);
@@ -376,36 +384,18 @@ public final class Deployment<A> {
         if (type != ModelServer.class) return this;
         Route<ModelServer, List<?>, List<Object>> rows = ModelServer::answer;
         Route<ModelServer, InferRequest, InferResponse> tensors = ModelServer::infer;
-        return with(new Draft.Batched(checked("/" + name), Map.class, rows))
-                .with(new Draft.Inference(RouteSpec.Inference.PATH, model.signature(), tensors));
+        return with(new RouteDraft.Batched(checked("/" + name), Map.class, rows))
+                .with(new RouteDraft.Inference(RouteSpec.Inference.PATH, model.signature(), tensors));
     }
 
     private Handle<A> start(Serving serving, ActorFactory<? extends A> factory) {
         serving.check(factory);
-        for (Draft route : routes) serving.check(route.body());
-        var paths = new ArrayList<Facts.Path>();
-        var specs = new ArrayList<RouteSpec>();
-        Optional<ModelSignature> model = Optional.empty();
-        for (Draft route : routes) {
-            switch (route) {
-                case Draft.Single(String path, Class<?> input, Route<?, ?, ?> body) -> {
-                    paths.add(new Facts.Path(path, false));
-                    specs.add(new RouteSpec.Single(path, input, Blueprint.of(body)));
-                }
-                case Draft.Batched(String path, Class<?> input, Route<?, ?, ?> body) -> {
-                    paths.add(new Facts.Path(path, true));
-                    specs.add(new RouteSpec.Batched(path, input, Blueprint.of(body)));
-                }
-                case Draft.Streamed(String path, Class<?> input, StreamRoute<?, ?, ?> body) -> {
-                    paths.add(new Facts.Path(path, false, true));
-                    specs.add(new RouteSpec.Streamed(path, input, Blueprint.of(body)));
-                }
-                case Draft.Inference(String path, ModelSignature signature, Route<?, ?, ?> body) -> {
-                    model = Optional.of(signature);
-                    specs.add(new RouteSpec.Inference(path, name, signature, Blueprint.of(body)));
-                }
-            }
-        }
+        for (RouteDraft route : routes) serving.check(route.body());
+        List<Facts.Path> paths =
+                routes.stream().flatMap(route -> route.path().stream()).toList();
+        List<RouteSpec> specs = routes.stream().map(route -> route.spec(name)).toList();
+        Optional<ModelSignature> model =
+                routes.stream().flatMap(route -> route.model().stream()).findFirst();
         var facts = new Facts(name, type.getName(), options.limits(), paths, model, options.tokenHash, options.rules());
         try (var progress = new DeployLog(name)) {
             progress.stage(() -> "reading its files");
@@ -428,7 +418,7 @@ public final class Deployment<A> {
         if (type == ModelServer.class && options.model.isEmpty())
             throw new IllegalArgumentException(
                     "Deployment " + name + " has no model. Name one, such as delays@champion");
-        if (options.maxQueued < options.batchMax && routes.stream().anyMatch(r -> r instanceof Draft.Batched)) {
+        if (options.maxQueued < options.batchMax && routes.stream().anyMatch(r -> r instanceof RouteDraft.Batched)) {
             throw new IllegalArgumentException("Deployment " + name + ": maxQueued is " + options.maxQueued
                     + ", which is less than the batch size of " + options.batchMax
                     + ", so a batch could never fill. Raise maxQueued or lower the batch size.");

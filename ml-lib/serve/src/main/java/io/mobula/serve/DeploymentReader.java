@@ -27,6 +27,8 @@ final class DeploymentReader {
         this.type = type;
         options.put("class", (d, _) -> d);
         options.put("model", (d, value) -> d.model(value.text()));
+        eachField("get", this::get);
+        eachField("get-stream", this::getStream);
         eachField("post", this::post);
         eachField("post-batched", this::postBatched);
         eachField("post-stream", this::postStream);
@@ -81,6 +83,26 @@ final class DeploymentReader {
         return name.checked(deployment::consistent);
     }
 
+    private Deployment<?> get(Deployment<?> deployment, YamlNode.Field route) {
+        NamedMethod named =
+                method(route.value(), "Output NAME(Input) or Output NAME()", method -> method.getParameterCount() <= 1);
+        Class<?>[] parameters = named.method().getParameterTypes();
+        Class<?> input = parameters.length == 0 ? NamedMethod.NoInput.class : parameters[0];
+        return deployment.get(route.key().text(), input, named::answer);
+    }
+
+    private Deployment<?> getStream(Deployment<?> deployment, YamlNode.Field route) {
+        NamedMethod named = streaming(route.value());
+        return deployment.getStream(route.key().text(), named.method().getParameterTypes()[0], named::stream);
+    }
+
+    private NamedMethod streaming(YamlNode name) {
+        return method(
+                name,
+                "void NAME(Input, Emitter<Output>)",
+                method -> method.getParameterCount() == 2 && method.getParameterTypes()[1] == Emitter.class);
+    }
+
     private Deployment<?> post(Deployment<?> deployment, YamlNode.Field route) {
         NamedMethod named = method(route.value(), "Output NAME(Input)", method -> method.getParameterCount() == 1);
         return deployment.post(route.key().text(), named.method().getParameterTypes()[0], named::answer);
@@ -105,10 +127,7 @@ final class DeploymentReader {
     }
 
     private Deployment<?> postStream(Deployment<?> deployment, YamlNode.Field route) {
-        NamedMethod named = method(
-                route.value(),
-                "void NAME(Input, Emitter<Output>)",
-                method -> method.getParameterCount() == 2 && method.getParameterTypes()[1] == Emitter.class);
+        NamedMethod named = streaming(route.value());
         return deployment.postStream(route.key().text(), named.method().getParameterTypes()[0], named::stream);
     }
 

@@ -3,6 +3,7 @@ package io.mobula.serve;
 import io.mobula.serve.core.ErrorLimit;
 import io.mobula.serve.core.ScalingRule;
 import io.mobula.serve.core.Split;
+import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.routing.BearerToken;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param name the name of the deployment
  * @param type the name of the deployed class
- * @param routes the JSON routes
+ * @param routes the routes, without that of inference
  * @param model the signature of the model; empty if the deployment has no inference route
  * @param tokenHash see {@link BearerToken}; empty if the routes are open
  */
@@ -28,14 +29,19 @@ record Facts(
         Optional<String> tokenHash,
         Rules rules) {
     /**
-     * The path of a JSON route.
+     * A route that is not an inference route.
      *
+     * @param path the text of its {@link RouteKey}
      * @param batched whether its requests are collected into batches
      */
     record Path(String path, boolean batched, boolean streamed) {
         /** A route that does not stream. Also reads snapshots of earlier releases. */
         Path(String path, boolean batched) {
             this(path, batched, false);
+        }
+
+        RouteKey key() {
+            return RouteKey.parse(path);
         }
     }
 
@@ -134,9 +140,22 @@ record Facts(
         return routes.contains(new Path(path, false, true));
     }
 
+    /** The keys of all routes. That of inference is its path. */
+    List<RouteKey> keys() {
+        return Stream.concat(routes.stream().map(Path::path), model.map(_ -> "/v2/models/" + name + "/infer").stream())
+                .map(RouteKey::parse)
+                .toList();
+    }
+
+    List<String> paths() {
+        return keys().stream().map(RouteKey::path).toList();
+    }
+
     /** All paths that take requests with {@code POST}. */
     List<String> postPaths() {
-        return Stream.concat(routes.stream().map(Path::path), model.map(_ -> "/v2/models/" + name + "/infer").stream())
+        return keys().stream()
+                .filter(key -> key.kind() != RouteKey.Kind.QUERY)
+                .map(RouteKey::path)
                 .toList();
     }
 }

@@ -9,6 +9,8 @@ import io.mobula.serve.endpoint.ServedDeployment;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.Request;
+import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.http.TypedBody;
 import io.mobula.serve.replica.Failures;
 import io.mobula.serve.routing.BearerToken;
 import io.mobula.serve.routing.Demands;
@@ -17,6 +19,7 @@ import io.mobula.serve.routing.PendingRequest;
 import io.mobula.serve.routing.RequestSpan;
 import io.mobula.serve.routing.StreamRelay;
 import io.mobula.serve.util.Errors;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,27 +66,33 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
         send(INFER_GRPC, call.body(), demands, call, exchange);
     }
 
-    Catalog.JsonPath route(Facts.Path route) {
-        return new Catalog.JsonPath(this, (request, exchange) -> post(route, request, exchange));
+    Catalog.Target route(Facts.Path route) {
+        RouteKey.Kind kind = route.key().kind();
+        return new Catalog.Target(
+                this, kind, (request, exchange) -> call(route, input(kind, request), request, exchange));
     }
 
-    private void post(Facts.Path route, Request request, Exchange exchange) {
+    private static byte[] input(RouteKey.Kind kind, Request request) {
+        return switch (kind) {
+            case JSON -> request.body();
+            case MEDIA -> TypedBody.pack(request);
+            case QUERY -> request.query().getBytes(StandardCharsets.ISO_8859_1);
+        };
+    }
+
+    private void call(Facts.Path route, byte[] input, Request request, Exchange exchange) {
         String path = route.path();
         if (route.streamed()) {
             Duration timeout = deployment.facts().limits().timeout();
             var relay = new StreamRelay(
-                    request.body(),
-                    StreamRelay.Format.wantedBy(request),
-                    timeout,
-                    StreamRelay.HEARTBEAT,
-                    exchange::stream);
+                    input, StreamRelay.Format.wantedBy(request), timeout, StreamRelay.HEARTBEAT, exchange::stream);
             send(BatchGroup.single(new CallKind.StreamedHttp(path)), relay, Demands.NONE, request, exchange);
             return;
         }
         BatchGroup group = route.batched()
                 ? deployment.batched(new CallKind.BatchedHttp(path, deployment.repeat()))
                 : BatchGroup.single(new CallKind.SingleHttp(path));
-        var body = new CallKind.HttpBody(request.body().length, request.body(), exchange.writer());
+        var body = new CallKind.HttpBody(input.length, input, exchange.writer());
         send(group, body, Demands.NONE, request, exchange);
     }
 

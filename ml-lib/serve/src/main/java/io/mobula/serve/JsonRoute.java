@@ -10,8 +10,8 @@ import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.replica.Failures;
-import io.mobula.serve.replica.Json;
-import io.mobula.serve.replica.JsonInput;
+import io.mobula.serve.replica.Results;
+import io.mobula.serve.replica.RouteInput;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +33,10 @@ sealed interface JsonRoute {
     static JsonRoute of(RouteSpec spec, Route<?, ?, ?> body, Object user) {
         Applied applied = Applied.of(body, user);
         return switch (spec) {
-            case RouteSpec.Single single -> new Single(single.path(), new JsonInput(single.input()), applied);
-            case RouteSpec.Batched batched -> new Batched(batched.path(), new JsonInput(batched.input()), applied);
+            case RouteSpec.Single single ->
+                new Single(single.path(), RouteInput.of(single.path(), single.input()), applied);
+            case RouteSpec.Batched batched ->
+                new Batched(batched.path(), RouteInput.of(batched.path(), batched.input()), applied);
             case RouteSpec.Streamed _ -> throw new IllegalArgumentException(spec.path() + " is a stream");
             case RouteSpec.Inference model -> new Inference(model.model(), model.signature(), applied);
         };
@@ -53,18 +55,18 @@ sealed interface JsonRoute {
         }
     }
 
-    record Single(String path, JsonInput type, Applied applied) implements JsonRoute {
+    record Single(String path, RouteInput type, Applied applied) implements JsonRoute {
         @Override
         public Answer one(int headerBytes, byte[] body) {
             try {
-                return Answer.json(200, Json.write(applied.on(type.read(body))));
+                return Results.answer(applied.on(type.read(body)));
             } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
                 return Failures.of(path, type, body, e);
             }
         }
     }
 
-    record Batched(String path, JsonInput type, Applied applied) implements JsonRoute {
+    record Batched(String path, RouteInput type, Applied applied) implements JsonRoute {
         @Override
         public Answer one(int headerBytes, byte[] body) {
             try {
@@ -99,7 +101,7 @@ sealed interface JsonRoute {
 
         private Answer answer(byte[] body, @Nullable Object result) {
             if (result instanceof Batches.Failure(Throwable thrown)) return Failures.of(path, type, body, thrown);
-            return Failures.answered(path, () -> Answer.json(200, Json.write(result)));
+            return Failures.answered(path, () -> Results.answer(result));
         }
     }
 

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Stored deployments refer to this record and to its methods {@link #create}, {@link #answer} and {@link #stream} by their names and types, so these must not change.
  */
 record NamedMethod(Class<?> type, String name) {
+    /** The input of a method without parameters. */
+    record NoInput() {}
+
     private static final ClassValue<Map<String, List<Method>>> METHODS = new ClassValue<>() {
         @Override
         protected Map<String, List<Method>> computeValue(Class<?> type) {
@@ -59,7 +62,7 @@ record NamedMethod(Class<?> type, String name) {
     @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"
     }) // the file's reader has checked the type
     <O> O answer(Object replica, Object input) throws IllegalAccessException {
-        return (O) invoke(replica, input);
+        return (O) (input instanceof NoInput ? invoke(replica) : invoke(replica, input));
     }
 
     void stream(Object replica, Object input, Emitter<Object> out) throws IllegalAccessException {

@@ -120,12 +120,13 @@ final class Replica implements AutoCloseable {
     Answer serve(String path, int headerBytes, byte[] body) {
         return metered(1, answer -> failures(List.of(answer)), () -> {
             JsonRoute route = routes.get(path);
-            return route == null ? unknownRoute(path) : serve(route, headerBytes, body);
+            return route == null ? unknownRoute(path) : serve(path, route, headerBytes, body);
         });
     }
 
-    private static Answer serve(JsonRoute route, int headerBytes, byte[] body) throws InterruptedException {
-        long decoded = DecodingMemory.decodedBytes(body, Math.clamp(headerBytes, 0, body.length));
+    private static Answer serve(String path, JsonRoute route, int headerBytes, byte[] body)
+            throws InterruptedException {
+        long decoded = DecodingMemory.decodedBytes(path, body, Math.clamp(headerBytes, 0, body.length));
         if (!DecodingMemory.OF_PROCESS.canHold(decoded)) return tooLarge(decoded);
         try (var _ = DecodingMemory.OF_PROCESS.take(decoded)) {
             return route.one(headerBytes, body);
@@ -156,7 +157,7 @@ final class Replica implements AutoCloseable {
                 RunningCalls.Kind.STREAM, 1, last -> failures(last.stream().toList()), () -> {
                     JsonStream route = streams.get(path);
                     if (route == null) return Optional.of(unknownRoute(path));
-                    long decoded = DecodingMemory.decodedBytes(body, body.length);
+                    long decoded = DecodingMemory.decodedBytes(path, body, body.length);
                     if (!DecodingMemory.OF_PROCESS.canHold(decoded)) return Optional.of(tooLarge(decoded));
                     try (var _ = DecodingMemory.OF_PROCESS.take(decoded)) {
                         return route.run(body, out);
@@ -172,8 +173,8 @@ final class Replica implements AutoCloseable {
             if (route == null)
                 return bodies.stream().map(_ -> unknownRoute(path)).toList();
             long decoded = 0;
-            for (byte[] body : bodies) decoded += DecodingMemory.decodedBytes(body, body.length);
-            if (!DecodingMemory.OF_PROCESS.canHold(decoded)) return oneByOne(route, bodies);
+            for (byte[] body : bodies) decoded += DecodingMemory.decodedBytes(path, body, body.length);
+            if (!DecodingMemory.OF_PROCESS.canHold(decoded)) return oneByOne(path, route, bodies);
             try (var _ = DecodingMemory.OF_PROCESS.take(decoded)) {
                 return route.many(bodies, repeat);
             }
@@ -181,9 +182,10 @@ final class Replica implements AutoCloseable {
     }
 
     /** Answers the requests of a batch one after another, because the memory does not suffice for all of them at once. */
-    private static List<Answer> oneByOne(JsonRoute route, List<byte[]> bodies) throws InterruptedException {
+    private static List<Answer> oneByOne(String path, JsonRoute route, List<byte[]> bodies)
+            throws InterruptedException {
         var answers = new ArrayList<Answer>(bodies.size());
-        for (byte[] body : bodies) answers.add(serve(route, body.length, body));
+        for (byte[] body : bodies) answers.add(serve(path, route, body.length, body));
         return answers;
     }
 

@@ -210,7 +210,7 @@ final class Router implements DeploymentClient.Notices {
         models = known;
         var deployments = new LinkedHashMap<String, DeploymentClient>();
         var served = new LinkedHashMap<String, ServedDeployment>();
-        var routes = new HashMap<String, Catalog.JsonPath>();
+        var routes = new HashMap<String, List<Catalog.Target>>();
         for (Table.Entry entry : table.deployments()) {
             String name = entry.facts().name();
             DeploymentClient deployment = before.deployments().get(name);
@@ -221,7 +221,8 @@ final class Router implements DeploymentClient.Notices {
             var http = new HttpCalls(deployment);
             served.put(name, http);
             for (Facts.Path route : entry.facts().routes())
-                routes.put(RequestTarget.decoded(route.path()), http.route(route));
+                routes.computeIfAbsent(RequestTarget.decoded(route.key().path()), _ -> new ArrayList<>())
+                        .add(http.route(route));
         }
         view = new View(table, deployments, new Catalog(table.version(), served, routes));
         before.deployments().forEach((name, deployment) -> {

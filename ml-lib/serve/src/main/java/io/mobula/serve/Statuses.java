@@ -71,7 +71,8 @@ record Statuses(Versions versions, Map<String, Replica.Report> reports) {
     private static List<String> routes(Facts facts) {
         var routes = new ArrayList<String>();
         for (Facts.Path route : facts.routes())
-            routes.add("POST " + route.path() + (route.batched() ? " (batched)" : route.streamed() ? " (stream)" : ""));
+            routes.add(route.key().methodAndPath()
+                    + (route.batched() ? " (batched)" : route.streamed() ? " (stream)" : ""));
         if (facts.model().isPresent()) routes.add("/v2/models/" + facts.name());
         return routes;
     }

@@ -5,6 +5,7 @@ import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.FleetState;
 import io.mobula.serve.core.ReplicaState;
+import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.ModelSignature;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,10 +91,11 @@ final class Versions {
                         null);
             }
             for (Facts.Path route : facts.routes()) {
-                if (there.facts().routes().stream().noneMatch(r -> r.path().equals(route.path()))) continue;
+                if (!there.facts().paths().contains(route.key().path())) continue;
                 throw new ServeException(
                         Code.ROUTE_TAKEN,
-                        "Deployment " + facts.name() + " cannot be deployed: its route " + route.path()
+                        "Deployment " + facts.name() + " cannot be deployed: its route "
+                                + route.key().path()
                                 + " belongs to deployment " + other.name()
                                 + ". Choose another path, or remove that deployment.",
                         null);
@@ -102,8 +104,9 @@ final class Versions {
     }
 
     private static void refuseMissingRoutes(Facts candidate, Facts served) {
-        for (String path : served.postPaths()) {
-            if (candidate.postPaths().contains(path) && candidate.streams(path) == served.streams(path)) continue;
+        for (RouteKey key : served.keys()) {
+            String path = key.text();
+            if (candidate.keys().contains(key) && candidate.streams(path) == served.streams(path)) continue;
             throw new ServeException(
                     Code.ROUTE_MISSING,
                     "Deployment " + candidate.name() + " cannot be deployed as a canary or shadow: it lacks the route "
@@ -118,7 +121,7 @@ final class Versions {
                 .filter(other -> !other.name().equals(facts.name()))
                 .filter(other -> other.previous()
                         .flatMap(plan -> facts(plan.version()))
-                        .filter(previous -> !Collections.disjoint(previous.postPaths(), facts.postPaths()))
+                        .filter(previous -> !Collections.disjoint(previous.paths(), facts.paths()))
                         .isPresent())
                 .map(DeploymentState::name)
                 .toList();

@@ -16,6 +16,7 @@ import java.io.StringWriter;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ class DeploymentFileTest {
                 resources: {cpu: 0, memory: 1MiB}
                 rollback-on-errors: {share: 0.1, watch: 1h}
                 max-queued: 64
+                get: {/mark: mark}
             """;
 
     public static final class Greeter {
@@ -58,6 +60,10 @@ class DeploymentFileTest {
         public String one(String name) {
             if (name.isEmpty()) throw new BadRequest("no name");
             return greeting + name + mark;
+        }
+
+        public Media mark() {
+            return new Media("text/plain", mark.getBytes(StandardCharsets.UTF_8));
         }
 
         public List<String> many(List<String> names) {
@@ -122,6 +128,11 @@ class DeploymentFileTest {
                 assertEquals(
                         List.of("\"Hello Al!\"", "\"Hello Al!\"", "\"A\"\n\"l\"\n", "{\"error\":\"no name\"}"),
                         answers);
+                HttpRequest get =
+                        HttpRequest.newBuilder(serve.uri().resolve("/mark")).build();
+                assertEquals(
+                        "!",
+                        http.send(get, HttpResponse.BodyHandlers.ofString()).body());
                 serve.remove("greeter");
             }
         }

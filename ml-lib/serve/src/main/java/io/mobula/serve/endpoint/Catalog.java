@@ -3,6 +3,7 @@ package io.mobula.serve.endpoint;
 import io.mobula.serve.grpc.ModelMessages;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.Request;
+import io.mobula.serve.http.RouteKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +14,11 @@ import java.util.function.BiConsumer;
  * Everything that a listener serves at one moment.
  *
  * @param version the version of the routing table; 0 before the first one has come
- * @param routes the JSON routes by their decoded paths
+ * @param routes the routes by their decoded paths: at most one for each method
  */
-public record Catalog(long version, Map<String, ServedDeployment> deployments, Map<String, JsonPath> routes) {
-    /** @param post sends a request to a replica */
-    public record JsonPath(ServedDeployment deployment, BiConsumer<Request, Exchange> post) {}
+public record Catalog(long version, Map<String, ServedDeployment> deployments, Map<String, List<Target>> routes) {
+    /** @param send sends a request to a replica */
+    public record Target(ServedDeployment deployment, RouteKey.Kind kind, BiConsumer<Request, Exchange> send) {}
 
     Optional<ServedDeployment> deployment(String name) {
         return Optional.ofNullable(deployments.get(name));

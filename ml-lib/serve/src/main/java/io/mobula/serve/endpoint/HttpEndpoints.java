@@ -2,11 +2,12 @@ package io.mobula.serve.endpoint;
 
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
+import io.mobula.serve.http.HeaderValue;
 import io.mobula.serve.http.HttpHandler;
 import io.mobula.serve.http.Request;
+import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.replica.Json;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -61,26 +62,34 @@ public final class HttpEndpoints implements HttpHandler {
     private static Answer routes(Catalog catalog) {
         var routes = new TreeMap<String, String>();
         catalog.routes()
-                .forEach((path, target) -> routes.put(path, target.deployment().name()));
+                .forEach((path, targets) ->
+                        routes.put(path, targets.getFirst().deployment().name()));
         return Answer.json(200, Json.write(routes));
     }
 
     private static void route(Catalog catalog, Request request, Exchange exchange) {
-        Catalog.JsonPath route = catalog.routes().get(request.path());
-        if (route == null) {
+        List<Catalog.Target> routes = catalog.routes().get(request.path());
+        if (routes == null) {
             String unknown = "No deployment has a route " + request.path() + "; GET /-/routes lists all routes";
             exchange.answer(catalog.version() == 0 ? NO_TABLE : Answer.error(404, unknown));
             return;
         }
+        Catalog.Target route = routes.getFirst();
+        for (Catalog.Target other : routes) if (other.kind().method().equals(request.method())) route = other;
         Optional<Answer> refusal = route.deployment().refusal(request);
         if (refusal.isPresent()) exchange.answer(refusal.get());
-        else if (!request.method().equals("POST")) exchange.answer(wrongMethod(request, "POST"));
-        else if (isJson(request)) route.post().accept(request, exchange);
+        else if (!request.method().equals(route.kind().method()))
+            exchange.answer(wrongMethod(
+                    request, routes.size() > 1 ? "GET, POST" : route.kind().method()));
+        else if (takesType(route.kind(), request)) route.send().accept(request, exchange);
         else
             exchange.answer(Answer.error(
                     415,
-                    request.path() + " takes application/json, not "
-                            + request.header("Content-Type").orElse("")));
+                    request.path() + " takes "
+                            + (route.kind() == RouteKey.Kind.JSON
+                                    ? "application/json"
+                                    : "a media type such as image/png")
+                            + ", not " + request.header("Content-Type").orElse("")));
     }
 
     static Answer wrongMethod(Request request, String allowed) {
@@ -88,13 +97,14 @@ public final class HttpEndpoints implements HttpHandler {
                 .with("Allow", allowed);
     }
 
-    /** Whether the body is JSON. A request without a media type counts as JSON. */
-    private static boolean isJson(Request request) {
+    /** A request without a media type fits every route. */
+    private static boolean takesType(RouteKey.Kind kind, Request request) {
         Optional<String> given = request.header("Content-Type");
-        if (given.isEmpty()) return true;
-        String type = given.get();
-        int end = type.indexOf(';');
-        String media = (end < 0 ? type : type.substring(0, end)).trim().toLowerCase(Locale.ROOT);
-        return media.equals("application/json") || media.endsWith("+json");
+        return given.isEmpty()
+                || switch (kind) {
+                    case JSON -> HeaderValue.parse(given.get()).isJson();
+                    case MEDIA -> HeaderValue.isMediaType(given.get());
+                    case QUERY -> true;
+                };
     }
 }

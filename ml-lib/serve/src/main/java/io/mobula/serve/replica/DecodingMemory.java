@@ -1,5 +1,8 @@
 package io.mobula.serve.replica;
 
+import io.mobula.serve.http.HeaderValue;
+import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.http.TypedBody;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -42,6 +45,18 @@ public final class DecodingMemory {
         if (permits == 0) return () -> {};
         free.acquire(permits);
         return () -> free.release(permits);
+    }
+
+    /**
+     * Estimates the heap that the input of a route takes. A body that is not JSON is only copied.
+     *
+     * @param key the text of a {@link RouteKey}
+     */
+    public static long decodedBytes(String key, byte[] input, int length) {
+        boolean isCopied = length > SMALL_BYTES
+                && RouteKey.parse(key).kind() == RouteKey.Kind.MEDIA
+                && !HeaderValue.parse(TypedBody.type(input)).isJson();
+        return isCopied ? 2L * length : decodedBytes(input, length);
     }
 
     /**

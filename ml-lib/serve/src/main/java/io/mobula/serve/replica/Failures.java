@@ -30,6 +30,7 @@ public final class Failures {
 
     public static Answer of(String route, Throwable e) {
         if (e instanceof BadRequest refused) return Answer.error(400, masked(String.valueOf(refused.getMessage())));
+        if (e instanceof WrongMediaType refused) return Answer.error(415, String.valueOf(refused.getMessage()));
         if (e instanceof InterruptedException) {
             Thread.currentThread().interrupt();
             return Answer.error(503, route + " was interrupted"); // the replica ends, or the request was cancelled
@@ -43,7 +44,7 @@ public final class Failures {
     }
 
     /** The answer to a client whose request made the user's code fail. */
-    public static Answer of(String path, JsonInput type, byte[] body, Throwable thrown) {
+    public static Answer of(String path, RouteInput type, byte[] body, Throwable thrown) {
         return thrown instanceof NullPointerException e
                 ? type.missing(e, body)
                         .map(refused -> Answer.error(400, String.valueOf(refused.getMessage())))

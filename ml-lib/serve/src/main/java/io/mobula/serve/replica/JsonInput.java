@@ -9,7 +9,7 @@ import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.exc.ValueInstantiationException;
 
 /** Converts the JSON of a request to the input of a route. */
-public final class JsonInput {
+public final class JsonInput implements RouteInput {
     private final Class<?> type;
     private final JsonBinder binder;
 
@@ -23,6 +23,7 @@ public final class JsonInput {
      *
      * <p>Failure: {@link BadRequest} with the position of malformed JSON, or with the field that has a wrong value.
      */
+    @Override
     public Object read(byte[] body) {
         if (isBlank(body)) throw new BadRequest("The body is empty: send an input as JSON");
         try {
@@ -47,8 +48,8 @@ public final class JsonInput {
         }
     }
 
-    /** Returns an error that names the missing fields, if they caused the exception. */
-    Optional<BadRequest> missing(NullPointerException thrown, byte[] body) {
+    @Override
+    public Optional<BadRequest> missing(NullPointerException thrown, byte[] body) {
         return MissingFields.explaining(thrown, type, body).map(BadRequest::new);
     }
 

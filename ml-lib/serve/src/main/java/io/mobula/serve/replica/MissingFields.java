@@ -8,9 +8,11 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +100,16 @@ final class MissingFields {
                 else collect(fieldType, value, at, into);
             });
         }
+    }
+
+    /** The names of the fields that are lists or arrays. */
+    static Set<String> lists(Class<?> type) {
+        var names = new LinkedHashSet<String>();
+        fields(type).forEach((name, fieldType) -> {
+            Class<?> raw = raw(fieldType);
+            if (raw != null && raw != byte[].class && elementType(fieldType, raw) != null) names.add(name);
+        });
+        return names;
     }
 
     private static @Nullable Class<?> raw(Type type) {

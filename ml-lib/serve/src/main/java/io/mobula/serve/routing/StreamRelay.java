@@ -81,6 +81,9 @@ public final class StreamRelay {
 
     private volatile boolean cancelled;
 
+    /** Present if the elements are the parts of one body that is not JSON. Such a body has no room for errors or comments. */
+    private volatile Optional<String> mediaType = Optional.empty();
+
     /**
      * @param timeout the longest pause between two elements
      * @param heartbeat the pause after which a stream of events gets a comment
@@ -132,8 +135,11 @@ public final class StreamRelay {
         try (elements) {
             Iterator<Object> untilCancelled = elements.iterator();
             Optional<Object> first = untilCancelled.hasNext() ? Optional.of(untilCancelled.next()) : Optional.empty();
-            if (first.orElse(null) instanceof Answer failure) return failure;
-            Chunks out = client.apply(format.contentType);
+            if (first.orElse(null) instanceof Answer given) {
+                if (given.status() != 200) return given;
+                mediaType = Optional.of(given.contentType());
+            }
+            Chunks out = client.apply(mediaType.orElse(format.contentType));
             chunks = out;
             try {
                 if (copy(first, elements, out)) out.end();
@@ -149,19 +155,23 @@ public final class StreamRelay {
     /** Returns whether the answer is complete. */
     private boolean copy(Optional<Object> first, ObjectStream<Object> rest, Chunks out) throws IOException {
         for (Optional<Object> next = first; next.isPresent(); next = next(rest, out)) {
-            if (next.get() instanceof Answer failure) {
-                out.write(format.frame(format.beforeError, failure.body()));
-                return false;
+            switch (next.get()) {
+                case Answer media when media.status() == 200 -> out.write(media.body());
+                case Answer failure -> {
+                    if (mediaType.isEmpty()) out.write(format.frame(format.beforeError, failure.body()));
+                    return false;
+                }
+                case Object json -> out.write(format.frame(format.beforeElement, (byte[]) json));
             }
-            out.write(format.frame(format.beforeElement, (byte[]) next.get()));
         }
         return !cancelled;
     }
 
     private Optional<Object> next(ObjectStream<Object> elements, Chunks out) throws IOException {
         try {
+            boolean hasComments = format == Format.EVENTS && mediaType.isEmpty();
             Duration left = timeout;
-            for (; format == Format.EVENTS && left.compareTo(heartbeat) > 0; left = left.minus(heartbeat)) {
+            for (; hasComments && left.compareTo(heartbeat) > 0; left = left.minus(heartbeat)) {
                 try {
                     return elements.next(heartbeat);
                 } catch (GetTimeoutException quiet) {

@@ -1,0 +1,51 @@
+package io.mobula.serve;
+
+import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.infer.ModelSignature;
+import java.io.Serializable;
+import java.util.Optional;
+
+/** A route with the user's function, before the function is converted for sending. */
+sealed interface RouteDraft {
+    /** The text of a {@link RouteKey}, or {@link RouteSpec.Inference#PATH}. */
+    String key();
+
+    Serializable body();
+
+    record Single(String key, Class<?> input, Route<?, ?, ?> body) implements RouteDraft {}
+
+    record Batched(String key, Class<?> input, Route<?, ?, ?> body) implements RouteDraft {}
+
+    record Streamed(String key, Class<?> input, StreamRoute<?, ?, ?> body) implements RouteDraft {}
+
+    record Inference(String key, ModelSignature signature, Route<?, ?, ?> body) implements RouteDraft {}
+
+    /** Whether both would answer the same requests. */
+    default boolean collidesWith(RouteDraft other) {
+        return RouteKey.parse(key())
+                .methodAndPath()
+                .equals(RouteKey.parse(other.key()).methodAndPath());
+    }
+
+    /** The route as replicas get it. */
+    default RouteSpec spec(String deployment) {
+        Blueprint code = Blueprint.of(body());
+        return switch (this) {
+            case Single route -> new RouteSpec.Single(route.key, route.input, code);
+            case Batched route -> new RouteSpec.Batched(route.key, route.input, code);
+            case Streamed route -> new RouteSpec.Streamed(route.key, route.input, code);
+            case Inference route -> new RouteSpec.Inference(route.key, deployment, route.signature, code);
+        };
+    }
+
+    /** The route as listeners get it; empty for a model, whose paths follow from its name. */
+    default Optional<Facts.Path> path() {
+        return this instanceof Inference
+                ? Optional.empty()
+                : Optional.of(new Facts.Path(key(), this instanceof Batched, this instanceof Streamed));
+    }
+
+    default Optional<ModelSignature> model() {
+        return this instanceof Inference route ? Optional.of(route.signature) : Optional.empty();
+    }
+}
