@@ -34,9 +34,9 @@ final class EarlierSpace {
                         .map(kept -> new SpaceNode.Leaf(path, new Domain.Values<>(kept), conversion));
             case SpaceNode.Leaf leaf -> Optional.of(node).filter(_ -> skip(textOf(leaf)));
             case SpaceNode.Product product ->
-                subset(product.type().getSimpleName(), product.parts(), this::match)
+                subset(product.form().type().getSimpleName(), product.parts(), this::match)
                         .filter(kept -> kept.size() == product.parts().size())
-                        .map(kept -> new SpaceNode.Product(product.constructor(), product.fields(), kept));
+                        .map(kept -> new SpaceNode.Product(product.form(), kept));
             case SpaceNode.Sum(String name, List<SpaceNode> variants) ->
                 subset("oneOf", variants, this::match).map(kept -> new SpaceNode.Sum(name, kept));
         };
@@ -71,7 +71,7 @@ final class EarlierSpace {
         return switch (node) {
             case SpaceNode.Leaf leaf -> leaf.path() + "=" + SweepDefinition.domain(leaf.domain());
             case SpaceNode.Product product ->
-                product.constructor().getDeclaringClass().getSimpleName()
+                product.form().type().getSimpleName()
                         + SweepDefinition.values(product.parts().stream().map(EarlierSpace::textOf));
             case SpaceNode.Sum sum ->
                 "oneOf" + SweepDefinition.values(sum.variants().stream().map(EarlierSpace::textOf));

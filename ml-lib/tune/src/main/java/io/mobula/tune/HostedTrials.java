@@ -91,8 +91,7 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
         this.lease = lease;
         this.sweep = sweep;
 
-        this.values =
-                new Values(lease.data().storage(), setup.options().space.type().getClassLoader());
+        this.values = new Values(lease.data().storage(), setup.options().space.classes());
     }
 
     /** Uses hosts if the sweep of this lease can have them, and otherwise {@link OwnedTrials}. */

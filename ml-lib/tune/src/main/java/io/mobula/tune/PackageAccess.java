@@ -38,6 +38,11 @@ enum PackageAccess implements SweepAccess {
     }
 
     @Override
+    public ClassLoader classes(SearchSpace<?> space) {
+        return space.classes();
+    }
+
+    @Override
     public String text(SearchSpace<?> space) {
         return EarlierSpace.textOf(space.root());
     }
@@ -61,10 +66,10 @@ enum PackageAccess implements SweepAccess {
                         : Stream.empty();
             case SpaceNode.Sum sum -> sum.variants().stream().flatMap(variant -> logScaled(variant, name));
             case SpaceNode.Product product -> {
-                var components = product.constructor().getDeclaringClass().getRecordComponents();
+                List<String> components = product.form().names();
                 Stream<String> names = Stream.empty();
-                for (int i = 0; i < components.length; i++) {
-                    String inner = (name.isEmpty() ? "" : name + ".") + components[i].getName();
+                for (int i = 0; i < components.size(); i++) {
+                    String inner = (name.isEmpty() ? "" : name + ".") + components.get(i);
                     names = Stream.concat(names, logScaled(product.parts().get(i), inner));
                 }
                 yield names;

@@ -9,6 +9,7 @@ import io.mobula.tune.exec.FoundSweep;
 import io.mobula.tune.exec.LocalSweep;
 import io.mobula.tune.progress.SweepProgress;
 import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.PreparedTrainable;
 import io.mobula.tune.setup.Proposals;
 import io.mobula.tune.setup.SweepSetup;
 import io.mobula.tune.state.SweepHistory;
@@ -51,7 +52,7 @@ final class SavedSweeps<C, M> {
     }
 
     /** Runs the sweep in this process, or has the cluster run it if it is detached. */
-    WatchedSweep<C, M> start(SweepSetup<C, M> setup) {
+    WatchedSweep<C, M> start(SweepSetup<C, M> given) {
         NamedRun named = options.detached ? shared : shared.inCurrentStep();
         Optional<FoundRun> run = named.find();
         // The checks come before the claim, so that a refused program changes nothing.
@@ -71,6 +72,9 @@ final class SavedSweeps<C, M> {
             announce(known.get());
             return new FoundSweep<>(run.get(), known.get(), options);
         }
+        boolean isNew = known.filter(history -> !history.started().isEmpty()).isEmpty();
+        SweepSetup<C, M> setup =
+                given.prepared(isNew ? PreparedTrainable.Start.NEW : PreparedTrainable.Start.CONTINUED);
         Value plan = options.detached
                 ? new Value(RunStorage.of(mobula).save(SearchPlan.of(setup, trials), "sweep " + name), false)
                 : Value.NOTHING;

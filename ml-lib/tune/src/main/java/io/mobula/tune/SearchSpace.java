@@ -2,6 +2,7 @@ package io.mobula.tune;
 
 import io.mobula.api.Fn;
 import io.mobula.api.spi.Body;
+import io.mobula.run.progress.RecordFields;
 import io.mobula.tune.point.StableRandom;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -11,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The set of all configurations that a sweep can choose from, described by a record.
+ * The set of all configurations that a sweep can choose from, described by a record or {@linkplain #named by names}.
  *
  * <p>Each component of the record needs a domain, which is the set of its values. An annotation defines it ({@link Uniform}, {@link LogUniform}, {@link IntRange}, {@link LogIntRange} or {@link Choice}), or a call of {@link #with}. A component may itself be a record, whose
  * components then have domains. A component of a sealed type becomes one of the records of that type; so each variant can have its own components, as in this example:
@@ -39,6 +40,7 @@ public final class SearchSpace<C> {
     private final Class<C> type;
     private final Map<Part, Domain<?>> given;
     private final SpaceNode root;
+    private final ClassLoader classes;
     private final List<String> missing;
     private final SpaceCodec codec;
     private final List<Dimension> dimensions;
@@ -47,7 +49,8 @@ public final class SearchSpace<C> {
         SpaceReader reader = new SpaceReader(given);
         this.type = type;
         this.given = given;
-        this.root = reader.read(type, "");
+        this.root = type == Map.class ? reader.readNamed() : reader.read(type, "");
+        this.classes = type == Map.class ? Thread.currentThread().getContextClassLoader() : type.getClassLoader();
         this.missing = List.copyOf(reader.missing());
         if (!reader.wrong().isEmpty()) {
             throw new IllegalArgumentException(
@@ -61,6 +64,7 @@ public final class SearchSpace<C> {
         this.type = wider.type;
         this.given = wider.given;
         this.root = root;
+        this.classes = wider.classes;
         this.missing = wider.missing;
         this.codec = new SpaceCodec(root);
         this.dimensions = codec.dimensions();
@@ -68,7 +72,29 @@ public final class SearchSpace<C> {
 
     /** Creates a space from the annotations of a record. */
     public static <C> SearchSpace<C> of(Class<C> type) {
+        if (type == Map.class) throw new IllegalArgumentException("A space of maps needs names. Use SearchSpace.named");
         return new SearchSpace<>(type, Map.of());
+    }
+
+    /**
+     * Creates a space without a record. Each configuration is a map with a value for each name.
+     *
+     * {@snippet :
+     * var space = SearchSpace.named(Map.of("rate", Domain.logUniform(1e-4, 1), "width", Domain.choice(32, 64)));
+     * }
+     *
+     * @param domains a {@code SequencedMap} keeps its order in tables and grids; other maps are sorted by name
+     */
+    @SuppressWarnings("unchecked") // a class has no type arguments
+    public static SearchSpace<Map<String, Object>> named(Map<String, ? extends Domain<?>> domains) {
+        if (domains.isEmpty()) throw new IllegalArgumentException("The search space has no parameter. Add one");
+        Map<Part, Domain<?>> parts = new LinkedHashMap<>();
+        RecordFields.<Domain<?>>ordered(domains).forEach((name, domain) -> {
+            if (name.isBlank() || name.startsWith("."))
+                throw new IllegalArgumentException("'" + name + "' cannot be the name of a parameter");
+            parts.put(new Part(Map.class, name), domain);
+        });
+        return new SearchSpace<>((Class<Map<String, Object>>) (Class<?>) Map.class, parts);
     }
 
     /** Returns a copy with a domain for a component of the configuration, in place of its annotation. Name the component by its accessor, as in {@code with(Config::rate, …)}. */
@@ -120,7 +146,7 @@ public final class SearchSpace<C> {
                 .formatted(type.getSimpleName(), missing, type.getSimpleName(), last));
     }
 
-    /** The class of the configuration record. */
+    /** The class of the configuration record, or {@code Map}. */
     public Class<C> type() {
         return type;
     }
@@ -215,6 +241,11 @@ public final class SearchSpace<C> {
     /** Returns this space with fewer choices. */
     SearchSpace<C> withRoot(SpaceNode narrower) {
         return new SearchSpace<>(this, narrower);
+    }
+
+    /** A map does not tell the class loader of its program, so a named space takes that of its thread. */
+    ClassLoader classes() {
+        return classes;
     }
 
     SpaceNode root() {

@@ -95,7 +95,7 @@ final class SpaceCodec {
             case SpaceNode.Product product -> {
                 int next = from;
                 for (int i = 0; i < product.parts().size(); i++) {
-                    read(product.parts().get(i), product.component(value, i), values, next);
+                    read(product.parts().get(i), product.form().component(value, i), values, next);
                     next += product.parts().get(i).dimensions();
                 }
             }
@@ -111,7 +111,7 @@ final class SpaceCodec {
     private static boolean holds(SpaceNode variant, Object value) {
         return variant instanceof SpaceNode.Sum sum
                 ? sum.variants().stream().anyMatch(inner -> holds(inner, value))
-                : ((SpaceNode.Product) variant).type().isInstance(value);
+                : ((SpaceNode.Product) variant).form().type().isInstance(value);
     }
 
     private static double number(SpaceNode.Leaf leaf, Object value) {
@@ -154,7 +154,7 @@ final class SpaceCodec {
                     components[i] = make(product.parts().get(i), values, next);
                     next += product.parts().get(i).dimensions();
                 }
-                yield product.make(components);
+                yield product.form().make(components);
             }
             case SpaceNode.Sum sum -> {
                 int chosen = (int) values[from];

@@ -1,8 +1,5 @@
 package io.mobula.tune;
 
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 
 /** A node in the tree of a {@link SearchSpace}: a component, a record or a sealed type. It creates a value from random coordinates or from a position in the grid. */
@@ -62,22 +59,8 @@ sealed interface SpaceNode {
         }
     }
 
-    /** A record, whose grid has all combinations of its components. */
-    record Product(Constructor<?> constructor, List<Field> fields, List<SpaceNode> parts) implements SpaceNode {
-        Class<?> type() {
-            return constructor.getDeclaringClass();
-        }
-
-        Object component(Object record, int index) {
-            try {
-                Object value = fields.get(index).get(record);
-                if (value != null) return value;
-                throw new IllegalArgumentException(fields.get(index).getName() + " is null in " + record);
-            } catch (IllegalAccessException e) {
-                throw new IllegalArgumentException("Cannot read a component of " + type() + ": " + e, e);
-            }
-        }
-
+    /** A record or a map, whose grid has all combinations of its components. */
+    record Product(ConfigType form, List<SpaceNode> parts) implements SpaceNode {
         @Override
         public int dimensions() {
             return parts.stream().mapToInt(SpaceNode::dimensions).sum();
@@ -91,7 +74,7 @@ sealed interface SpaceNode {
                 values[i] = parts.get(i).at(unit, next);
                 next += parts.get(i).dimensions();
             }
-            return make(values);
+            return form.make(values);
         }
 
         @Override
@@ -111,23 +94,7 @@ sealed interface SpaceNode {
                 values[i] = parts.get(i).gridAt(rest % size);
                 rest /= size;
             }
-            return make(values);
-        }
-
-        Object make(Object[] values) {
-            try {
-                return constructor.newInstance(values);
-            } catch (InvocationTargetException e) {
-                throw new IllegalArgumentException(
-                        constructor.getDeclaringClass().getSimpleName()
-                                + " throws an exception for values of its own search space, "
-                                + List.of(values) + ": " + e.getCause()
-                                + ". Restrict the domains, or accept these values in the constructor and handle them in the trial",
-                        e.getCause());
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalArgumentException(
-                        "Cannot create an object of " + constructor.getDeclaringClass() + ": " + e, e);
-            }
+            return form.make(values);
         }
     }
 

@@ -64,6 +64,15 @@ final class SpaceReader {
         return new SpaceNode.Sum(path.isEmpty() ? type.getSimpleName() : path, variants);
     }
 
+    /** The tree of a space without a record, which has only the given domains. */
+    SpaceNode readNamed() {
+        List<SpaceNode> parts = new ArrayList<>();
+        given.forEach((part, domain) -> parts.add(new SpaceNode.Leaf(part.component(), domain, Conversion.NONE)));
+        List<String> names =
+                given.keySet().stream().map(SearchSpace.Part::component).toList();
+        return new SpaceNode.Product(new ConfigType.OfMap(names), parts);
+    }
+
     private SpaceNode product(Class<?> record, String prefix) {
         RecordComponent[] components = record.getRecordComponents();
         List<SpaceNode> parts = new ArrayList<>();
@@ -76,7 +85,7 @@ final class SpaceReader {
             List<Field> fields = new ArrayList<>();
             for (RecordComponent component : components) fields.add(record.getDeclaredField(component.getName()));
             fields.forEach(field -> field.setAccessible(true));
-            return new SpaceNode.Product(constructor, fields, parts);
+            return new SpaceNode.Product(new ConfigType.OfRecord(constructor, fields), parts);
         } catch (NoSuchMethodException | NoSuchFieldException | InaccessibleObjectException e) {
             return wrong(
                     prefix,

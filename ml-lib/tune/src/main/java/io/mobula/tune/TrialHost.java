@@ -132,7 +132,7 @@ final class TrialHost<C, M> extends ReportInbox implements AutoCloseable {
     private TrialHost(Factory identity, RunData data, SweepSetup<C, M> setup) {
         this.identity = identity;
         this.data = data;
-        this.values = new Values(data.storage(), setup.options().space.type().getClassLoader());
+        this.values = new Values(data.storage(), setup.options().space.classes());
         this.onThisNode = new TrialTasks<>(setup, self, setup.mobula().task().onNode(identity.node));
         this.onAnyNode = new TrialTasks<>(setup, self, setup.mobula().task().preferNode(identity.node));
     }

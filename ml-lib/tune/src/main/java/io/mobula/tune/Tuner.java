@@ -5,14 +5,17 @@ import io.mobula.api.Fn;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
+import io.mobula.run.progress.NamedMetric;
 import io.mobula.tune.exec.LocalSweep;
 import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.PreparedTrainable;
 import io.mobula.tune.setup.SweepSetup;
 import io.mobula.tune.view.WatchedSweep;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.library.DetachedRuns;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -69,6 +72,16 @@ public final class Tuner<C, M> {
             return new Tuner<>(new Options<>(
                     space, new Objective<>(metric, Objective.Direction.MINIMIZE), PackageAccess.INSTANCE));
         }
+
+        /** Searches for the highest value of the metric with this name. Trials then report maps, such as {@code Map.of("accuracy", 0.9)}. */
+        public Tuner<C, Map<String, Object>> maximize(String metric) {
+            return maximize(new NamedMetric(metric));
+        }
+
+        /** Searches for the lowest value of the metric with this name. */
+        public Tuner<C, Map<String, Object>> minimize(String metric) {
+            return minimize(new NamedMetric(metric));
+        }
     }
 
     /** Sets the number of trials, which is the number of configurations that are tried. Default 10; for {@link Search#grid} all points of the grid. */
@@ -88,7 +101,7 @@ public final class Tuner<C, M> {
         return with(o -> o.search = search);
     }
 
-    /** Adds an objective that is maximized, see {@link #alsoMinimize}. */
+    /** Adds an objective that is maximized, see {@link #alsoMinimize(Fn)}. */
     public Tuner<C, M> alsoMaximize(Fn<M, ? extends Number> metric) {
         return also(new Objective<>(metric, Objective.Direction.MAXIMIZE));
     }
@@ -96,6 +109,23 @@ public final class Tuner<C, M> {
     /** Adds an objective that is minimized. Adaptive searches then look for the {@linkplain Results#paretoFront Pareto front} of all objectives. The scheduler, the goal, the patience and {@link Results#best} use only the first objective. A trial whose last report has null, NaN or an infinite value for a further objective is not on the front. */
     public Tuner<C, M> alsoMinimize(Fn<M, ? extends Number> metric) {
         return also(new Objective<>(metric, Objective.Direction.MINIMIZE));
+    }
+
+    /** Like {@link #alsoMaximize(Fn)}, if the first objective is a name too. The first report of each trial must have the name. */
+    public Tuner<C, M> alsoMaximize(String metric) {
+        return alsoMaximize(named(metric));
+    }
+
+    /** Like {@link #alsoMaximize(String)}, for a metric that should be low. */
+    public Tuner<C, M> alsoMinimize(String metric) {
+        return alsoMinimize(named(metric));
+    }
+
+    @SuppressWarnings("unchecked") // M is a map, because the first objective is a name
+    private Fn<M, ? extends Number> named(String metric) {
+        if (options.objective.metric() instanceof NamedMetric)
+            return (Fn<M, Number>) (Fn<?, ?>) new NamedMetric(metric);
+        throw new IllegalStateException("The trials of this sweep report records. Name " + metric + " by its accessor");
     }
 
     private Tuner<C, M> also(Objective<M> objective) {
@@ -284,9 +314,9 @@ public final class Tuner<C, M> {
         options.check();
         if (options.detached) checkDetached(mobula, name);
         var setup = new SweepSetup<>(mobula, name, trainable, options);
-        return options.resume || options.detached
-                ? new SavedSweeps<>(mobula, name, options).start(setup)
-                : LocalSweep.begin(setup, sweep -> new OwnedTrials<>(setup, sweep));
+        if (options.resume || options.detached) return new SavedSweeps<>(mobula, name, options).start(setup);
+        SweepSetup<C, M> prepared = setup.prepared(PreparedTrainable.Start.NEW);
+        return LocalSweep.begin(prepared, sweep -> new OwnedTrials<>(prepared, sweep));
     }
 
     private void checkDetached(Mobula mobula, String name) {

@@ -7,17 +7,38 @@ import java.lang.reflect.RecordComponent;
 import java.util.AbstractList;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a record to a flat list of names and values for tables and files. Components of inner records get names such as {@code optimizer.momentum}; {@code optimizer} itself is then the name of the chosen variant. Arrays become lists. */
+/** Converts a record, or a map with text keys, to a flat list of names and values for tables and files. Components of inner records get names such as {@code optimizer.momentum}; {@code optimizer} itself is then the name of the chosen variant. Arrays become lists. */
 public final class RecordFields {
     private RecordFields() {}
 
     public static Map<String, Object> of(Object value) {
         Map<String, Object> values = new LinkedHashMap<>();
         if (value instanceof Record record) add(record, "", values);
+        else if (value instanceof Map<?, ?> map && hasNames(map)) add(map, "", values);
         else values.put("value", listed(value));
         return values;
+    }
+
+    /** Returns a copy whose order is the same in every JVM: that of a {@link SequencedMap}, or else that of the names. */
+    public static <V> SequencedMap<String, V> ordered(Map<String, ? extends V> map) {
+        return new LinkedHashMap<>(map instanceof SequencedMap ? map : new TreeMap<String, V>(map));
+    }
+
+    private static boolean hasNames(Map<?, ?> map) {
+        return map.keySet().stream().allMatch(String.class::isInstance);
+    }
+
+    @SuppressWarnings("unchecked") // hasNames has checked the keys
+    private static void add(Map<?, ?> map, String prefix, Map<String, Object> values) {
+        RecordFields.<Object>ordered((Map<String, ?>) map).forEach((key, value) -> {
+            if (value instanceof Record inner) add(inner, prefix + key + ".", values);
+            else if (value instanceof Map<?, ?> inner && hasNames(inner)) add(inner, prefix + key + ".", values);
+            else if (value != null) values.put(prefix + key, listed(value));
+        });
     }
 
     private static void add(Record record, String prefix, Map<String, Object> values) {

@@ -26,6 +26,7 @@ public final class ObjectiveCheck<M> {
         for (int i = 0; i < objectives.size(); i++) {
             int index = i;
             Scorer<M> objective = objectives.get(i);
+            objective.checkName(report);
             NamedMetrics.find(report, probe -> objective.signed(objective.scoreOrNaN(probe)))
                     .ifPresent(metric -> check(index, new Seen(trial, metric)));
         }

@@ -2,6 +2,8 @@ package io.mobula.tune.rank;
 
 import io.mobula.api.Fn;
 import io.mobula.api.spi.Body;
+import io.mobula.run.progress.NamedMetric;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the scores of reports from one objective of a sweep. */
@@ -13,6 +15,7 @@ public interface Scorer<M> {
 
     /** The name of the method in {@code maximize(Epoch::accuracy)}. A lambda has none. */
     default String name() {
+        if (metric() instanceof NamedMetric named) return named.name();
         String method = Body.isBody(metric()) ? Body.of(metric()).code().name() : "";
         return method.matches("\\w+") && !method.equals("apply") ? method : "objective";
     }
@@ -27,10 +30,19 @@ public interface Scorer<M> {
         return signed(present(read(metrics), metrics));
     }
 
-    /** Like {@link #scoreOrThrow}, but NaN if the metric is null. */
+    /** Like {@link #scoreOrThrow}, but NaN if the metric is null or missing. */
     default double scoreOrNaN(M metrics) {
+        if (metric() instanceof NamedMetric named && !((Map<?, ?>) metrics).containsKey(named.name()))
+            return Double.NaN;
         Number value = read(metrics);
         return value == null ? Double.NaN : signed(value.doubleValue());
+    }
+
+    /** Throws {@code IllegalArgumentException} if the objective is a name that the report lacks. */
+    default void checkName(M metrics) {
+        if (metric() instanceof NamedMetric) {
+            var _ = read(metrics);
+        }
     }
 
     private @Nullable Number read(M metrics) {

@@ -8,6 +8,7 @@ import io.mobula.tune.Standings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /** Population-based training, see {@link Scheduler#populationBased}. */
@@ -37,7 +38,9 @@ public record PopulationBased(int maxIterations, int interval, List<String> para
         for (String name : parameters)
             if (!known.contains(name))
                 throw new IllegalArgumentException("populationBased cannot change " + name + ": the parameters of "
-                        + space.type().getSimpleName() + " are " + known);
+                        + (space.type() == Map.class
+                                ? "the space"
+                                : space.type().getSimpleName()) + " are " + known);
     }
 
     @Override

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The operations that a sweep needs, and that the package {@code tune} does not make public. */
 public interface SweepAccess {
+    /** The class loader for the saved reports and checkpoints of a sweep in this space. */
+    ClassLoader classes(SearchSpace<?> space);
+
     SweepException exception(SweepException.Code code, String sweep, String message, @Nullable Throwable cause);
 
     <C, M> Results<C, M> results(String sweep, TrialRanking<M> ranking, List<Result<C, M>> all);

@@ -11,6 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** The arguments with which a sweep was started. */
 public record SweepSetup<C, M>(Mobula mobula, String name, Trainable<C, M> trainable, Options<C, M> options) {
 
+    /** Returns the setup after the work of a {@link PreparedTrainable}. */
+    public SweepSetup<C, M> prepared(PreparedTrainable.Start start) {
+        if (!(trainable instanceof PreparedTrainable<C, M> first)) return this;
+        return new SweepSetup<>(
+                mobula, name, first.prepare(name, start, mobula.task().resources(options.resources)), options);
+    }
+
     public SweepRules rules(Proposals<C, M> proposals) {
         return options.rules(proposals, concurrency());
     }

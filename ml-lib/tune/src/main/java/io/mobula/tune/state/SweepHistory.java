@@ -60,7 +60,7 @@ public final class SweepHistory<C, M> {
     public SweepHistory(String name, RunData data, Options<C, M> options) {
         this.name = name;
         this.data = data;
-        this.values = new Values(data.storage(), options.space.type().getClassLoader());
+        this.values = new Values(data.storage(), options.access.classes(options.space));
         this.definition = SweepDefinition.of(options);
         this.options = options;
         this.space = options.space;
