@@ -10,6 +10,10 @@ public final class PythonException extends CodedException {
 
     /** The reasons for a {@link PythonException}. */
     public enum Code {
+        /** The folder of a project does not exist, cannot be read, or is too large. */
+        PYTHON_PROJECT_INVALID,
+        /** uv or the interpreter is missing, or the packages cannot be resolved or installed. */
+        PYTHON_ENVIRONMENT_FAILED,
         /** The code has raised an exception. The message has its traceback. */
         PYTHON_FAILED
     }

@@ -1,7 +1,7 @@
 package io.mobula.launch;
 
+import io.mobula.api.spi.UserCache;
 import io.mobula.code.SourceLoader;
-import io.mobula.system.UserCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.mobula.code;
 
-import io.mobula.system.UserCache;
+import io.mobula.api.spi.UserCache;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

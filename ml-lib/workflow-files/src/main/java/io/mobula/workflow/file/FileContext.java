@@ -1,5 +1,6 @@
 package io.mobula.workflow.file;
 
+import io.mobula.python.PythonProject;
 import io.mobula.workflow.file.body.InputField;
 import io.mobula.yaml.YamlNode;
 import java.io.IOException;
@@ -14,9 +15,23 @@ import java.util.Map;
  * @param defaults the policies of tasks that do not set them
  */
 record FileContext(
-        WorkflowReader reader, Path path, Map<String, InputField> inputs, Map<String, PolicyReader.Change> defaults) {
+        WorkflowReader reader,
+        Path path,
+        Map<String, InputField> inputs,
+        Map<String, PolicyReader.Change> defaults,
+        FileProject project) {
     Problems problems() {
         return reader.problems();
+    }
+
+    /** The Python project of this file. Throws a mistake at its key, or else at this node. */
+    PythonProject python(YamlNode step) {
+        return project.get(step);
+    }
+
+    /** The checked text {@code module:name}. */
+    String pythonTarget(YamlNode node) {
+        return project.target(node);
     }
 
     /** The path of a file that this one names. */

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 final class WorkflowReader {
     private static final List<String> KEYS = Stream.of(
                     List.of("name", "inputs", "vars", "zone", "class-path", "defaults", "triggers", "notify", "steps"),
-                    List.of("catalog"),
+                    List.of("catalog", "python"),
                     GroupReader.BLOCK_KEYS,
                     PolicyReader.KEYS)
             .flatMap(List::stream)
@@ -178,11 +178,13 @@ final class WorkflowReader {
                     return policies.read(node);
                 })
                 .orElse(Map.of());
-        var groups = new GroupReader(new FileContext(this, path, inputs, defaults));
+        var python = new FileProject(files, path, root.find("python"));
+        var groups = new GroupReader(new FileContext(this, path, inputs, defaults, python));
         var whole = new StepOptions(MAIN, StepOptions.Start.AT_ONCE, policies.read(root), AssetOptions.NONE);
         boolean isBlock = !whole.policies().isEmpty()
                 || Stream.of("on-failure", "finally", "after-failure").anyMatch(root::has);
         Step steps = isBlock ? groups.block(root, whole, names) : groups.body(root, names.inner());
+        python.checkUsed(problems);
         if (names.used().contains("run.scheduled")) new TriggerReader(values, name, input).warnOfOtherZones(root);
         return new FileModel(name, zone, input, steps, names.used(), attachments);
     }

@@ -25,6 +25,14 @@ properties:
   vars: {type: object, propertyNames: *name, description: Named values. Expressions read them as vars.NAME.}
   zone: {type: string, description: "The time zone of dates and cron expressions. Default: UTC."}
   class-path: {$ref: "#/definitions/texts", description: The jars with the records of the steps "java".}
+  python:
+    description: The code and the environment of the steps that run Python.
+    type: object
+    additionalProperties: false
+    properties:
+      project: {type: string, description: "A folder or a script. Default: the folder of this file."}
+      interpreter: {type: string, description: "A Python that each node has. Default: uv builds an environment."}
+      preload: {$ref: "#/definitions/texts", description: Modules that are imported once for all workers of a node.}
   catalog:
     description: The locations of assets, or the name of a file that has them.
     type: [string, object]

@@ -6,6 +6,7 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.resource.PlacementGroup;
+import io.mobula.api.spi.LazyRef;
 import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Failure;
@@ -33,6 +34,7 @@ final class RefPorts {
 
     /** Returns the runtime's own form of the ref. Throws if it belongs to another session or was released. */
     static CellRef<?> usable(ObjectRef<?> ref, JobRuntime runtime) {
+        if (ref instanceof LazyRef<?> lazy) return usable(lazy.in(runtime.root()), runtime);
         if (!(ref instanceof CellRef<?> known))
             throw new IllegalArgumentException(ref + " is not a ref of this runtime");
         known.checkBelongsTo(runtime);

@@ -1,4 +1,4 @@
-package io.mobula.system;
+package io.mobula.api.spi;
 
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,0 +1,113 @@
+package io.mobula.python.project;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/** The rules of {@code .gitignore} and {@code .mobulaignore} that apply within one folder. The last match decides. */
+final class IgnoreRules {
+    static final String OWN_FILE = ".mobulaignore";
+
+    private static final List<String> ALWAYS = List.of(
+            (".git .hg .svn .venv .env .mobula __pycache__ *.pyc .mypy_cache .pytest_cache .ruff_cache .tox .nox"
+                            + " .ipynb_checkpoints node_modules .idea .vscode .DS_Store")
+                    .split(" "));
+
+    /** @param base the folder of the rule's file */
+    private record Rule(Path base, Pattern path, boolean onlyFolders, boolean includes) {}
+
+    private final List<Rule> rules;
+
+    private IgnoreRules(List<Rule> rules) {
+        this.rules = rules;
+    }
+
+    /** The defaults, and the rules of the folders between a project and the top of its Git repository. */
+    static IgnoreRules above(Path project) throws IOException {
+        IgnoreRules defaults = new IgnoreRules(List.of()).with(project, ALWAYS);
+        Path top = project;
+        while (top != null && !Files.exists(top.resolve(".git"))) top = top.getParent();
+        IgnoreRules all = defaults;
+        for (Path folder = top; folder != null && !folder.equals(project); ) {
+            all = all.within(folder);
+            folder = folder.resolve(project.getName(folder.getNameCount()));
+            if (all.ignoresFolder(folder)) return defaults; // the project is not part of that repository
+        }
+        return all;
+    }
+
+    /** These rules and those of the folder's own files. */
+    IgnoreRules within(Path folder) throws IOException {
+        IgnoreRules all = this;
+        for (String name : List.of(".gitignore", OWN_FILE))
+            if (Files.isRegularFile(folder.resolve(name))) {
+                String text = new String(Files.readAllBytes(folder.resolve(name)), UTF_8);
+                all = all.with(folder, text.replace("\uFEFF", "").lines().toList());
+            }
+        return all;
+    }
+
+    boolean ignoresFolder(Path folder) {
+        return ignores(folder, true);
+    }
+
+    boolean ignoresFile(Path file) {
+        return ignores(file, false);
+    }
+
+    private boolean ignores(Path path, boolean isFolder) {
+        for (Rule rule : rules.reversed())
+            if ((isFolder || !rule.onlyFolders)
+                    && path.startsWith(rule.base)
+                    && rule.path.matcher(rule.base.relativize(path).toString()).matches()) return !rule.includes;
+        return false;
+    }
+
+    private IgnoreRules with(Path base, List<String> lines) {
+        var all = new ArrayList<>(rules);
+        for (String line : lines) {
+            if (line.isBlank() || line.startsWith("#")) continue;
+            String glob = line.replaceFirst("(?<!\\\\) +$", "").replaceFirst("^!", "");
+            boolean onlyFolders = glob.endsWith("/");
+            glob = glob.replaceFirst("/$", "");
+            String regex = regex(glob.contains("/") ? glob.replaceFirst("^/", "") : "**/" + glob);
+            try {
+                all.add(new Rule(base, Pattern.compile(regex, Pattern.DOTALL), onlyFolders, line.startsWith("!")));
+            } catch (PatternSyntaxException matchesNothing) {
+                // Git treats a range such as [z-a] in the same way.
+            }
+        }
+        return new IgnoreRules(all);
+    }
+
+    private static String regex(String glob) {
+        var regex = new StringBuilder();
+        for (int i = 0; i < glob.length(); i++) {
+            char next = glob.charAt(i);
+            boolean startsName = i == 0 || glob.charAt(i - 1) == '/';
+            int rangeEnd = next == '[' ? glob.indexOf(']', i + 2) : -1;
+            if (startsName && glob.startsWith("**/", i)) {
+                regex.append("(?:.*/)?");
+                i += 2;
+            } else if (startsName && glob.substring(i).equals("**")) return regex + ".+";
+            else if (next == '*') regex.append("[^/]*");
+            else if (next == '?') regex.append("[^/]");
+            else if (rangeEnd > 0) {
+                String range = glob.substring(i + 1, rangeEnd).replaceFirst("^!", "^");
+                regex.append('[').append(range.replace("[", "\\[")).append(']');
+                i = rangeEnd;
+            } else {
+                char plain = next == '\\' && i + 1 < glob.length() ? glob.charAt(++i) : next;
+                regex.append(plain < 128 && !Character.isLetterOrDigit(plain) ? "\\" : "")
+                        .append(plain);
+            }
+        }
+        return regex.toString();
+    }
+}

@@ -1,0 +1,141 @@
+package io.mobula.python.project;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.mobula.api.spi.UserCache;
+import io.mobula.workflow.folder.LocalFiles;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+
+/**
+ * The folders with code and environments that all processes of one user on a machine share. Beside each folder lie its
+ * lock, and a mark that is written last and whose time is that of the last use. Thread safety: any thread.
+ *
+ * @param variables those of the process
+ */
+record NodeCache(Path root, Map<String, String> variables, Consumer<String> progress) {
+    static final Duration UNUSED = Duration.ofDays(7);
+
+    private static final Duration RENEW = Duration.ofHours(1);
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration QUIET_WAIT = Duration.ofSeconds(1);
+    private static final int KEY_CHARS = 32;
+
+    /** Closing any channel of a file ends this process's lock on it, so only one thread at a time may open one. */
+    private static final Map<Path, Semaphore> TURNS = new ConcurrentHashMap<>();
+
+    private static final Set<Path> IN_USE = ConcurrentHashMap.newKeySet();
+
+    /** Creates and fills a folder. */
+    interface Builder {
+        void build(Path folder) throws IOException, InterruptedException;
+    }
+
+    @SuppressWarnings("UnnecessaryLambda") // the stream may be replaced later
+    static NodeCache ofUser() throws IOException {
+        Path cache = UserCache.folder()
+                .orElseThrow(() -> new IOException("Python projects need a cache folder. Set XDG_CACHE_HOME"));
+        return new NodeCache(cache.resolve("python"), System.getenv(), line -> System.err.println(line));
+    }
+
+    /**
+     * Returns a path within a complete folder, which is built first if the mark or that path is missing. The folder stays
+     * for as long as this process lives.
+     */
+    Path get(String kind, String hash, String within, Builder builder) throws IOException, InterruptedException {
+        Path folder = Files.createDirectories(root).resolve(kind + "-" + hash.substring(0, KEY_CHARS));
+        boolean isNew;
+        Semaphore turn = TURNS.computeIfAbsent(folder, _ -> new Semaphore(1));
+        turn.acquire();
+        try (var lock = openLock(folder)) {
+            for (long polls = 1; !tryLock(lock); polls++) {
+                if (polls == QUIET_WAIT.dividedBy(POLL))
+                    progress.accept("Waiting for another process to build " + folder);
+                Thread.sleep(POLL);
+            }
+            isNew = !Files.exists(mark(folder)) || !Files.exists(folder.resolve(within));
+            if (isNew) {
+                delete(folder);
+                builder.build(folder);
+                Files.createFile(mark(folder));
+            }
+            keep(folder);
+        } finally {
+            turn.release();
+        }
+        if (isNew) evict();
+        return folder.resolve(within);
+    }
+
+    private static void keep(Path folder) {
+        renew(folder);
+        if (!IN_USE.add(folder)) return;
+        Thread.ofVirtual().name("mobula-python-cache").start(() -> {
+            try {
+                do Thread.sleep(RENEW);
+                while (renew(folder));
+            } catch (InterruptedException ended) {
+                Thread.currentThread().interrupt();
+            } finally {
+                IN_USE.remove(folder);
+            }
+        });
+    }
+
+    private static boolean renew(Path folder) {
+        return mark(folder).toFile().setLastModified(System.currentTimeMillis());
+    }
+
+    /** Deletes the folders that nobody has used for a long time, and those whose builder has died. */
+    private void evict() throws IOException {
+        for (Path folder : ProjectFiles.entries(root)) {
+            if (!folder.getFileName().toString().matches("(code|environment)-\\p{XDigit}+") || !isUnused(folder))
+                continue;
+            Semaphore turn = TURNS.computeIfAbsent(folder, _ -> new Semaphore(1));
+            if (!turn.tryAcquire()) continue;
+            try (var lock = openLock(folder)) {
+                if (tryLock(lock) && isUnused(folder)) delete(folder);
+            } catch (IOException failure) {
+                progress.accept("Could not delete the unused folder " + folder + ": " + failure);
+            } finally {
+                turn.release();
+            }
+        }
+    }
+
+    private static boolean isUnused(Path folder) {
+        return mark(folder).toFile().lastModified() < System.currentTimeMillis() - UNUSED.toMillis();
+    }
+
+    private static void delete(Path folder) throws IOException {
+        Files.deleteIfExists(mark(folder));
+        if (Files.exists(folder)) LocalFiles.delete(folder);
+    }
+
+    private static Path mark(Path folder) {
+        return Path.of(folder + ".complete");
+    }
+
+    /** The file is never deleted, because a process may be waiting for it. */
+    private static FileChannel openLock(Path folder) throws IOException {
+        return FileChannel.open(Path.of(folder + ".lock"), CREATE, WRITE);
+    }
+
+    private static boolean tryLock(FileChannel file) throws IOException {
+        try {
+            return file.tryLock() != null;
+        } catch (OverlappingFileLockException otherClassLoader) {
+            return false;
+        }
+    }
+}

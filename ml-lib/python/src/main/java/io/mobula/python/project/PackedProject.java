@@ -1,0 +1,173 @@
+package io.mobula.python.project;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mobula.python.PythonException;
+import io.mobula.run.log.RecordReader;
+import io.mobula.run.log.RecordWriter;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files of a project as they were when it was packed, with their environment. Runs and deployments store this record.
+ *
+ * @param code the hash of the files and the lock
+ */
+public record PackedProject(String code, Environment environment, List<String> preload, Archive archive)
+        implements ProjectSource {
+    private static final String ARCHIVE = "archive";
+
+    /** Leaves out the archive, so that its ref can be freed. */
+    private record Key(String code, Environment environment, List<String> preload) {}
+
+    private static final Map<Key, Launch> PREPARED = new ConcurrentHashMap<>();
+
+    public PackedProject {
+        preload = List.copyOf(preload);
+        for (String module : preload)
+            if (!module.matches("(?U)\\w+(\\.\\w+)*"))
+                throw new IllegalArgumentException("'" + module + "' is not the name of a module, such as sklearn.svm");
+    }
+
+    /**
+     * Reads a folder or a script. Without an interpreter, uv resolves its requirements.
+     *
+     * @param leftOut absolute paths of files that are not part of the project
+     */
+    public static PackedProject of(Path path, Optional<String> interpreter, Set<Path> leftOut) {
+        return of(path, interpreter, leftOut, System.getenv());
+    }
+
+    static PackedProject of(Path path, Optional<String> interpreter, Set<Path> leftOut, Map<String, String> variables) {
+        Path project = path.toAbsolutePath().normalize();
+        if (interpreter.filter(String::isBlank).isPresent())
+            throw new IllegalArgumentException("The interpreter must be a name such as python3, or a path");
+        try {
+            SortedMap<String, Archive.File> files = ProjectFiles.read(project, leftOut);
+            files.remove(Environment.LOCK);
+            Optional<Requirements> wanted =
+                    interpreter.isEmpty() ? Requirements.find(project, files) : Optional.empty();
+            if (wanted.isEmpty()) {
+                Archive archive = Archive.of(files);
+                var own = new Environment(interpreter.orElse("python3"), Optional.empty());
+                return new PackedProject(archive.sha256(), own, List.of(), archive);
+            }
+            String file = wanted.get().name() + (Files.isDirectory(project) ? " in " + project : "");
+            System.err.println("Resolving the packages of " + file + " with uv");
+            var uv = new Uv(variables, "Could not resolve the packages of " + file, System.err::println);
+            Requirements.Lock lock = wanted.get().resolve(files, uv);
+            files.put(Environment.LOCK, new Archive.File(lock.text().getBytes(UTF_8), false));
+            Archive archive = Archive.of(files);
+            return new PackedProject(archive.sha256(), Environment.of(lock, archive.sha256()), List.of(), archive);
+        } catch (IOException failure) {
+            throw ProjectFiles.refusal(project, failure.toString());
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new PythonException(
+                    PythonException.Code.PYTHON_ENVIRONMENT_FAILED, "The wait for uv was interrupted", stopped);
+        }
+    }
+
+    @Override
+    public PackedProject withPreload(List<String> modules) {
+        return new PackedProject(code, environment, modules, archive);
+    }
+
+    @Override
+    public Map<String, byte[]> files() {
+        try {
+            var files = new TreeMap<String, byte[]>();
+            Archive.read(archive.bytes()).forEach((name, file) -> files.put(name, file.bytes()));
+            return files;
+        } catch (IOException damaged) {
+            throw new UncheckedIOException(damaged);
+        }
+    }
+
+    @Override
+    public Optional<String> lock() {
+        return environment.lock().map(_ -> new String(files().get(Environment.LOCK), UTF_8));
+    }
+
+    @Override
+    public Launch prepare() throws IOException, InterruptedException {
+        var key = new Key(code, environment, preload);
+        Launch known = PREPARED.get(key);
+        if (known != null && Files.exists(known.folder())) return known; // the user may have emptied the cache
+        Launch launch = prepare(NodeCache.ofUser());
+        PREPARED.put(key, launch);
+        return launch;
+    }
+
+    Launch prepare(NodeCache cache) throws IOException, InterruptedException {
+        Path folder = fetch(cache).resolveSibling("files");
+        Path interpreter = environment.prepare(this, cache);
+        Path programs = interpreter.resolveSibling("");
+        var variables = new TreeMap<String, String>();
+        if (environment.lock().isPresent()) {
+            variables.put("VIRTUAL_ENV", programs.resolveSibling("").toString());
+            variables.put("PYTHONPATH", ""); // the node's own packages must not hide those of the lock
+        }
+        if (!environment.python().equals(interpreter.getFileName().toString()))
+            variables.put("PATH", before(programs, cache.variables().get("PATH")));
+        if (Files.isDirectory(folder.resolve("src")))
+            variables.put(
+                    "PYTHONPATH",
+                    before(
+                            folder.resolve("src"),
+                            variables.getOrDefault(
+                                    "PYTHONPATH", cache.variables().get("PYTHONPATH"))));
+        return new Launch(interpreter, folder, preload, Map.copyOf(variables));
+    }
+
+    private static String before(Path first, @Nullable String others) {
+        return others == null || others.isEmpty() ? first.toString() : first + File.pathSeparator + others;
+    }
+
+    /** Returns the node's copy of the archive. */
+    private Path fetch(NodeCache cache) throws IOException, InterruptedException {
+        return cache.get("code", code, ARCHIVE, folder -> {
+            byte[] bytes = archive.bytes();
+            Archive.write(Archive.read(bytes), folder.resolve("files"));
+            Files.write(folder.resolve(ARCHIVE), bytes);
+        });
+    }
+
+    @Override
+    public void copyTo(Path folder) throws IOException, InterruptedException {
+        copyTo(folder, NodeCache.ofUser());
+    }
+
+    void copyTo(Path folder, NodeCache cache) throws IOException, InterruptedException {
+        Archive.write(Archive.read(Files.readAllBytes(fetch(cache))), folder);
+    }
+
+    /** The form in which the definition of a workflow file holds a project. */
+    public byte[] toBytes() {
+        return new RecordWriter()
+                .text(code)
+                .text(environment.python())
+                .optional(environment.lock(), RecordWriter::text)
+                .list(preload, RecordWriter::text)
+                .bytes(archive.bytes())
+                .toBytes();
+    }
+
+    public static PackedProject fromBytes(byte[] bytes) {
+        var in = new RecordReader(bytes);
+        String code = in.text();
+        var environment = new Environment(in.text(), in.optional(RecordReader::text));
+        return new PackedProject(code, environment, in.list(RecordReader::text), new Archive(code, in.bytes()));
+    }
+}

@@ -1,0 +1,124 @@
+package io.mobula.python.project;
+
+import io.mobula.api.spi.PrintableText;
+import io.mobula.python.PythonException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Chooses the files of a project, and refuses too many. */
+final class ProjectFiles {
+    private static final long MAX_BYTES = 64 << 20;
+    private static final int MAX_FILES = 20_000;
+    private static final int SHOWN = 5;
+
+    /** Files that mark their folder as an environment or a cache. */
+    private static final List<String> MARKS = List.of("pyvenv.cfg", "conda-meta", "CACHEDIR.TAG");
+
+    private final Path root;
+    private final SortedMap<String, Path> files = new TreeMap<>();
+    private final Set<Path> openFolders = new HashSet<>();
+
+    private ProjectFiles(Path root) {
+        this.root = root;
+    }
+
+    /** @param leftOut absolute paths */
+    static SortedMap<String, Archive.File> read(Path project, Set<Path> leftOut) throws IOException {
+        var found = new ProjectFiles(project);
+        if (Files.isDirectory(project)) {
+            found.addFolder(project, IgnoreRules.above(project));
+            for (String name : Requirements.FILES) found.addEvenIfIgnored(project.resolve(name));
+        } else if (!Files.exists(project)) throw found.refusal("it does not exist");
+        else if (project.toString().endsWith(".py") || project.toString().endsWith(".ipynb")) {
+            found.addEvenIfIgnored(project);
+            found.addEvenIfIgnored(Path.of(project + ".lock"));
+        } else throw found.refusal("it is neither a folder nor a file that ends with .py or .ipynb");
+        found.files.values().removeAll(leftOut);
+        found.checkSize();
+        var contents = new TreeMap<String, Archive.File>();
+        for (var file : found.files.entrySet()) {
+            Path path = file.getValue();
+            contents.put(file.getKey(), new Archive.File(Files.readAllBytes(path), Files.isExecutable(path)));
+        }
+        return contents;
+    }
+
+    private void addEvenIfIgnored(Path file) {
+        if (Files.isRegularFile(file)) files.put(file.getFileName().toString(), file);
+    }
+
+    /** Follows links, because their targets are not on the nodes. */
+    private void addFolder(Path folder, IgnoreRules outer) throws IOException {
+        Path real = folder.toRealPath();
+        if (!openFolders.add(real))
+            throw refusal("the link " + root.relativize(folder) + " leads to a folder that contains it. Name it in "
+                    + IgnoreRules.OWN_FILE);
+        IgnoreRules rules = outer.within(folder);
+        for (Path entry : entries(folder)) {
+            if (Files.isDirectory(entry)) {
+                if (!rules.ignoresFolder(entry)
+                        && MARKS.stream().map(entry::resolve).noneMatch(Files::exists)) addFolder(entry, rules);
+            } else if (Files.isRegularFile(entry) && !rules.ignoresFile(entry))
+                files.put(root.relativize(entry).toString(), entry);
+            if (files.size() > MAX_FILES) throw tooMany();
+        }
+        openFolders.remove(real);
+    }
+
+    static List<Path> entries(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.sorted().toList();
+        }
+    }
+
+    private PythonException tooMany() {
+        Map<String, Long> counts = files.keySet().stream()
+                .collect(Collectors.groupingBy(
+                        name -> name.contains("/") ? name.substring(0, name.indexOf('/') + 1) : "./",
+                        TreeMap::new,
+                        Collectors.counting()));
+        return tooLarge("it has more than %,d files, which is the limit. The most are in", MAX_FILES, counts, "files");
+    }
+
+    private void checkSize() throws IOException {
+        var sizes = new TreeMap<String, Long>();
+        for (var file : files.entrySet()) sizes.put(file.getKey(), Files.size(file.getValue()));
+        long totalBytes = sizes.values().stream().mapToLong(Long::longValue).sum();
+        if (totalBytes <= MAX_BYTES) return;
+        sizes.replaceAll((_, bytes) -> Math.ceilDiv(bytes, 1 << 10));
+        String problem = "it has %,d MiB, and the limit is " + (MAX_BYTES >> 20) + " MiB. Its largest files are";
+        throw tooLarge(problem, Math.ceilDiv(totalBytes, 1 << 20), sizes, "KiB");
+    }
+
+    private PythonException tooLarge(String problem, long total, Map<String, Long> parts, String unit) {
+        String largest = parts.entrySet().stream()
+                .sorted(Collections.reverseOrder(Map.Entry.comparingByValue()))
+                .limit(SHOWN)
+                .map(part -> String.format(Locale.ROOT, "%s (%,d %s)", part.getKey(), part.getValue(), unit))
+                .collect(Collectors.joining(", "));
+        return refusal(String.format(Locale.ROOT, problem, total) + " " + largest + ". Name them in a file "
+                + IgnoreRules.OWN_FILE + ", and keep data and models in a shared folder or in S3");
+    }
+
+    private PythonException refusal(String why) {
+        return refusal(root, why);
+    }
+
+    static PythonException refusal(Path project, String why) {
+        return new PythonException(
+                PythonException.Code.PYTHON_PROJECT_INVALID,
+                PrintableText.of("Could not pack the Python project " + project + ": " + why),
+                null);
+    }
+}
