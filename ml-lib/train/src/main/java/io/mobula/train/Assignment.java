@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * Everything that a worker needs to run its loop. It gets the assignment when all workers have started.
  *
- * @param run the name of the run
+ * @param layout the name of the run, the attempt and the nodes
  * @param rank the number of this worker
  * @param group the addresses at which the ranks listen, in the order of the ranks. The name of an endpoint is the name
  *     of its node
@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param resources the resources that are reserved for this rank
  */
 record Assignment(
-        String run,
+        RankLayout layout,
         int rank,
         List<Endpoint> group,
         From from,

@@ -25,7 +25,9 @@ import io.mobula.train.saved.RunCheckpoints;
 import io.mobula.workflow.StepContext;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -77,6 +79,8 @@ final class Attempt<R extends @Nullable Object> {
     private final SortedMap<Integer, R> values = new TreeMap<>();
     private final SortedMap<Integer, MobulaException> errors = new TreeMap<>();
     private @Nullable PlacementGroup group;
+    /** In the order of the ranks. Those of one node follow each other, as PyTorch expects. */
+    private List<PlacementGroup.Bundle> bundles = List.of();
     /** The names of the nodes at the time of the reservation: a bundle whose node has died no longer has one. */
     private List<String> nodes = List.of();
 
@@ -117,7 +121,13 @@ final class Attempt<R extends @Nullable Object> {
         boolean mayComeBack = number > 1 || StepContext.find().isPresent();
         try {
             group = room.reserve(mayComeBack ? MissingNodes.AWAIT : MissingNodes.FAIL);
-            nodes = placed().bundles().stream().map(PlacementGroup.Bundle::node).toList();
+            Map<String, List<PlacementGroup.Bundle>> byNode = new LinkedHashMap<>();
+            for (PlacementGroup.Bundle bundle : placed().bundles())
+                byNode.computeIfAbsent(bundle.node(), _ -> new ArrayList<>()).add(bundle);
+            bundles = byNode.values().stream().flatMap(List::stream).toList();
+            nodes = byNode.entrySet().stream()
+                    .flatMap(node -> node.getValue().stream().map(_ -> node.getKey()))
+                    .toList();
             events.accept(new TrainEvent.GroupReserved(number, nodes.size()));
         } catch (PlacementException e) {
             events.accept(new TrainEvent.GroupRefused(number, FailureClassifier.ofPlacement(e, number)));
@@ -126,7 +136,6 @@ final class Attempt<R extends @Nullable Object> {
 
     void startWorkers(ActorBuilder actors) {
         Token token = Token.random();
-        List<PlacementGroup.Bundle> bundles = placed().bundles();
         boolean oneNode = nodes.stream().distinct().count() == 1;
         for (int rank = 0; rank < bundles.size(); rank++) {
             PlacementGroup.Bundle bundle = bundles.get(rank);
@@ -161,6 +170,12 @@ final class Attempt<R extends @Nullable Object> {
 
     void runLoops(RunCheckpoints.Saved from, TrainLoop<? extends R> loop) {
         List<Endpoint> all = List.copyOf(endpoints.values());
+        var layout = new RankLayout(
+                run,
+                number,
+                settings.retry().times(),
+                nodes,
+                all.stream().map(Endpoint::host).toList());
         SortedMap<Integer, ObjectRef<byte[]>> parts = new TreeMap<>();
         from.parts().forEach((rank, bytes) -> parts.put(rank, mobula.put(bytes)));
         startedFrom.addAll(parts.values());
@@ -168,7 +183,7 @@ final class Attempt<R extends @Nullable Object> {
             // A rank without a value of its own gets that of rank 0.
             Optional<ObjectRef<byte[]>> part = Optional.ofNullable(parts.getOrDefault(rank, parts.get(0)));
             var assignment = new Assignment(
-                    run,
+                    layout,
                     rank,
                     all,
                     new Assignment.From(from.step(), part),

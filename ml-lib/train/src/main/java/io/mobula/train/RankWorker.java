@@ -66,6 +66,11 @@ final class RankWorker implements Worker {
     }
 
     @Override
+    public RankLayout layout() {
+        return assignment.layout();
+    }
+
+    @Override
     public Resources resources() {
         return assignment.resources();
     }
@@ -118,7 +123,7 @@ final class RankWorker implements Worker {
                 && iteration == assignment.from().step())
             LOG.warn(
                     "Training run {} continues after step {}, but its loop has not read the checkpoint, so its results may be wrong. Start at worker.iteration() with worker.checkpoint(…), or report without a checkpoint",
-                    assignment.run(),
+                    layout().run(),
                     iteration);
         long nowNanos = System.nanoTime();
         long collectiveNanos = member.spentNanos();

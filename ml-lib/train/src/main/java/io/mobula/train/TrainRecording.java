@@ -120,17 +120,21 @@ final class TrainRecording implements ProgressSource {
         points.forEach((metric, added) -> updates.add(new TrainUpdate.Points(metric, added)));
         Step last = steps.getLast();
         List<TrainUpdate.Rank> ranks = IntStream.range(0, Math.min(TrainProgress.MOST_RANKS, last.times.size()))
-                .mapToObj(rank -> new TrainUpdate.Rank(
-                        PlainValues.metrics(last.report.metrics().get(rank)), last.times.get(rank)))
+                .mapToObj(
+                        rank -> new TrainUpdate.Rank(plain(last.report.metrics().get(rank)), last.times.get(rank)))
                 .toList();
         updates.add(new TrainUpdate.Reached(last.atMillis, last.report.step(), ranks));
         steps.clear();
     }
 
+    private static Map<String, Object> plain(Record metrics) {
+        return PlainValues.metrics(metrics instanceof Metrics named ? named.values() : metrics);
+    }
+
     private static Map<String, DoubleSummaryStatistics> means(Report report) {
         Map<String, DoubleSummaryStatistics> means = new LinkedHashMap<>();
         for (Record ofRank : report.metrics())
-            PlainValues.metrics(ofRank).forEach((metric, value) -> {
+            plain(ofRank).forEach((metric, value) -> {
                 if (value instanceof Number number)
                     means.computeIfAbsent(metric, _ -> new DoubleSummaryStatistics())
                             .accept(number.doubleValue());

@@ -6,7 +6,9 @@ import io.mobula.train.collective.Collective;
 import io.mobula.train.data.Batches;
 import io.mobula.train.data.Dataset;
 import io.mobula.train.group.Hosts;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -47,6 +49,11 @@ public interface Worker {
 
     /** The name of the node that runs this rank. */
     String node();
+
+    /** The nodes and addresses of all ranks, and the number of the attempt. */
+    default RankLayout layout() {
+        return new RankLayout("", 1, 0, Collections.nCopies(size(), node()), Collections.nCopies(size(), host()));
+    }
 
     /** The resources that are reserved for this rank. Use its CPUs as the number of threads of a native library. */
     default Resources resources() {
@@ -113,6 +120,16 @@ public interface Worker {
      *     returns
      */
     void report(Record metrics, Object checkpoint);
+
+    /** Like {@link #report(Record)}, with metrics by name. The run's reports have them as {@link Metrics}. */
+    default void report(Map<String, ?> metrics) {
+        report(Metrics.of(metrics));
+    }
+
+    /** Like {@link #report(Record, Object)}, with metrics by name. */
+    default void report(Map<String, ?> metrics, Object checkpoint) {
+        report(Metrics.of(metrics), checkpoint);
+    }
 
     /** Operations that all ranks perform together, such as the sum of an array over all ranks. */
     Collective collective();

@@ -16,6 +16,8 @@ import io.mobula.train.progress.TrainProgress;
 import io.mobula.train.progress.TrainUpdate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TrainRecordingTest {
@@ -62,6 +64,17 @@ class TrainRecordingTest {
         assertEquals(2, compacted.attempts().size());
         assertEquals(progress.attempts(), compacted.attempts());
         assertEquals(progress.checkpoints(), compacted.checkpoints());
+    }
+
+    @Test
+    void metricsByNameBecomeCurvesOfTheseNames() {
+        begin(0);
+        var metrics = Metrics.of(Map.of("loss", 0.5, "test", Map.of("accuracy", 0.75)));
+        recording.add(new Report(1, List.of(metrics, metrics)), List.of(TIME, TIME));
+        assertEquals(
+                Set.of("loss", "test.accuracy"),
+                sum(recording.changes()).curves().keySet());
+        assertEquals(0.75, metrics.number("test.accuracy"));
     }
 
     @Test

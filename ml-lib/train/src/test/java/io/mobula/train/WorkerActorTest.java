@@ -31,7 +31,7 @@ class WorkerActorTest {
                 var self = new WorkerActor("node-1", Hosts.LOOPBACK, TOKEN, NodeSockets.PLAIN);
                 var absent = new WorkerActor("node-2", Hosts.LOOPBACK, TOKEN, NodeSockets.PLAIN)) {
             var assignment = new Assignment(
-                    "lonely",
+                    new RankLayout("lonely", 1, 0, List.of("node"), List.of("host")),
                     0,
                     List.of(self.endpoint(), absent.endpoint()),
                     new Assignment.From(0, Optional.empty()),
