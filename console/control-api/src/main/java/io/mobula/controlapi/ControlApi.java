@@ -17,6 +17,7 @@ import io.mobula.controlapi.cluster.JobOperations;
 import io.mobula.controlapi.cluster.LogOperations;
 import io.mobula.controlapi.cluster.NodeOperations;
 import io.mobula.controlapi.cluster.WorkOperations;
+import io.mobula.controlapi.definitions.DefinitionOperations;
 import io.mobula.controlapi.http.Api;
 import io.mobula.controlapi.http.HttpServer;
 import io.mobula.controlapi.http.ServerSettings;
@@ -85,6 +86,7 @@ final class ControlApi implements AutoCloseable {
                 new LogOperations(cluster),
                 new EventOperations(cluster),
                 new RayOperations(cluster),
+                new DefinitionOperations(cluster),
                 runs,
                 new AssetOperations(backend),
                 new PoolOperations(backend),

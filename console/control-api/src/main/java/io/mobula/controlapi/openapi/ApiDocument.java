@@ -16,8 +16,18 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The OpenAPI document of the server, merged from its parts. */
 public final class ApiDocument {
-    private static final List<String> PARTS =
-            List.of("common", "access", "cluster", "runs", "assets", "triggers", "sweeps", "serving", "secrets", "ray");
+    private static final List<String> PARTS = List.of(
+            "common",
+            "access",
+            "cluster",
+            "runs",
+            "definitions",
+            "assets",
+            "triggers",
+            "sweeps",
+            "serving",
+            "secrets",
+            "ray");
     private static final Set<String> METHODS = Set.of("get", "post", "put", "patch", "delete");
     private static final String PROBLEM = "#/components/responses/Problem";
 

@@ -32,8 +32,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The action {@code run}: starts, continues or retries a run of a file, shows its progress on standard error, and prints
  * its result.
+ *
+ * @param detaches whether it prints only the id, as soon as the run is on disk
  */
-record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrinter printer) {
+record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrinter printer, boolean detaches) {
     private static final Duration POLL = Duration.ofMillis(100);
 
     /** Returns the exit code. */
@@ -60,6 +62,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
         Optional<String> known = request.key().flatMap(key -> client().findKey(file.name(), key));
         if (known.isEmpty()) {
             Run<Object> run = start.apply(file.workflow());
+            if (detaches) return printId(run);
             console.warn("Run " + run.id() + " runs " + place());
             return await(run, new RunProgress(hints(run.id())));
         }
@@ -157,6 +160,10 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
         var progress = new RunProgress(hints(id));
         List<String> earlier = progress.newLines();
         Run<Object> run = takeUp.apply(kept.orElse(file.workflow()));
+        if (detaches) {
+            if (hasChanged && !isTaken) console.warn("The file has changed. Run " + id + " keeps its own version.");
+            return printId(run);
+        }
         if (!isTaken && before.state().hasEnded()) return repeatOutcome(run, before, hasChanged);
         console.warn("Run " + id + " continues " + (console.isLocal() && !isTaken ? "in another process." : place()));
         if (hasChanged)
@@ -197,6 +204,11 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
         console.warn("The result is the earlier one. Start a new run, or add `--from STEP` to "
                 + hints(run.id()).retryWith(path()) + " to run a step again.");
         return printer.print(run.result());
+    }
+
+    private int printId(Run<?> run) {
+        console.print(run.id());
+        return 0;
     }
 
     private int await(Run<Object> run, RunProgress progress) {

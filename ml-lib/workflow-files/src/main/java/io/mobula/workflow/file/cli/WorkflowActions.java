@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -74,7 +75,10 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader) {
     @Command(name = "run", description = "Run a file, and print its result.")
     int run(
             @Parameters(paramLabel = "FILE", description = "The workflow file.") Path path,
-            @Parameters(paramLabel = "JSON", arity = "0..1", description = "The input of the run.")
+            @Parameters(
+                            paramLabel = "JSON",
+                            arity = "0..1",
+                            description = "The input of the run; - reads it from standard input.")
                     Optional<String> input,
             @Option(
                             names = "--key",
@@ -105,14 +109,34 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader) {
                     Optional<String> kept,
             @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment,
             @Option(names = "--local", description = "Run in this process, also if a cluster runs.") boolean local,
+            @Option(names = "--detach", description = "Print the id of the run, and do not wait for its end.")
+                    boolean detach,
             @Option(names = "--show-secrets", description = "Do not mask secrets in the result.")
                     boolean showsSecrets) {
         var request = new RunRequest(
-                input, key, scheduledFor, continued, retried, SliceOptions.of(upTo, from, only, missing), kept);
+                input.map(WorkflowActions::inputText),
+                key,
+                scheduledFor,
+                continued,
+                retried,
+                SliceOptions.of(upTo, from, only, missing),
+                kept);
         var printer = new ResultPrinter(console.terminal(), showsSecrets);
         var place = new Console(console.terminal(), local || !console.terminal().hasCluster());
+        if (detach && place.isLocal())
+            throw new IllegalArgumentException("--detach needs a cluster, because a local run stops with this command");
         return withFiles(
-                List.of(path), environment, files -> new FileRun(place, files.getFirst(), request, printer).execute());
+                List.of(path),
+                environment,
+                files -> new FileRun(place, files.getFirst(), request, printer, detach).execute());
+    }
+
+    private static String inputText(String given) {
+        try {
+            return given.equals("-") ? new String(System.in.readAllBytes(), StandardCharsets.UTF_8) : given;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     @Command(name = "schema", description = "Print the JSON schema of the files, for editors.")

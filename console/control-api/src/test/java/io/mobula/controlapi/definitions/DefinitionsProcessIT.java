@@ -1,0 +1,141 @@
+package io.mobula.controlapi.definitions;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.controlapi.ApiFixture;
+import io.mobula.controlapi.cluster.OneNode;
+import io.mobula.controlapi.operation.Role;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+class DefinitionsProcessIT {
+    private static final String PATH = "/api/v1/definitions";
+    private static final String ECHO = """
+            name: echo
+            inputs:
+              word: {type: text}
+            steps:
+              same:
+                value: ${{ input.word }}
+            """;
+
+    private static OneNode node;
+    private static ApiFixture api;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        node = new OneNode(folder);
+        api = node.api();
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    void startsAFileWithItsInputAndKeyUnchanged() throws IOException {
+        String word = "$HOME 'ü' `id`";
+        JsonNode outcome = upload(
+                "action=start&file=%s&key=%s&input=%s"
+                        .formatted(encoded("it's/echo.yaml"), encoded(word), encoded("{\"word\": \"" + word + "\"}")),
+                Map.of("it's/echo.yaml", ECHO));
+
+        assertEquals("echo-1", outcome.path("run").asString(""), outcome::toString);
+        JsonNode run = node.await(
+                "/api/v1/runs/echo-1",
+                details -> !details.at("/run/state").asString().equals("running"));
+        assertEquals(word, run.at("/run/key").asString());
+        assertEquals(word, api.get("/api/v1/runs/echo-1/value/download").text());
+        assertTrue(api.get("/api/v1/audit")
+                .ok()
+                .get("items")
+                .valueStream()
+                .anyMatch(entry -> entry.path("subject").equals(outcome.get("id"))
+                        && entry.toString().contains("runner")));
+    }
+
+    @Test
+    void answersMistakesWithTheirLines() throws IOException {
+        JsonNode outcome =
+                upload("action=register&file=echo.yaml", Map.of("echo.yaml", ECHO.replace("value", "valeu")));
+
+        assertEquals("DEFINITION_INVALID", outcome.path("code").asString(""), outcome::toString);
+        JsonNode mistake = outcome.at("/mistakes/0");
+        assertEquals(
+                "echo.yaml:6:5",
+                mistake.get("file").asString() + ":" + mistake.get("line") + ":" + mistake.get("column"));
+    }
+
+    @Test
+    void refusesBadUploadsBeforeAJobStarts() throws IOException {
+        byte[] good = zip(Map.of("echo.yaml", ECHO));
+        String start = PATH + "?action=start&file=echo.yaml";
+        long jobs = submitted();
+
+        assertEquals("403 ROLE_TOO_LOW", api.as(Role.VIEWER).post(start, good).problem());
+        for (byte[] bad :
+                List.of(zip(Map.of("../echo.yaml", ECHO)), zip(Map.of("/echo.yaml", ECHO)), ECHO.getBytes(UTF_8)))
+            assertEquals("400 BAD_REQUEST", api.post(start, bad).problem());
+        assertEquals(
+                "400 BAD_REQUEST",
+                api.post(start + "&input=1", zip(Map.of(DefinitionCommand.INPUT_FILE, "2")))
+                        .problem());
+        for (String query : List.of("start&file=../a.yaml", "start&file=/a.yaml", "deploy&file=a.yaml&key=k"))
+            assertEquals(
+                    "400 BAD_REQUEST", api.post(PATH + "?action=" + query, good).problem());
+        assertEquals(
+                "400 REQUEST_INVALID",
+                api.post(PATH + "?action=start&file=--help", good).problem());
+        assertEquals("404 NOT_FOUND", api.get(PATH + "/job-none").problem());
+        assertEquals(jobs, submitted());
+    }
+
+    private static long submitted() {
+        return api.get("/api/v1/jobs")
+                .ok()
+                .get("items")
+                .valueStream()
+                .filter(job -> job.has("command"))
+                .count();
+    }
+
+    private static JsonNode upload(String query, Map<String, String> files) throws IOException {
+        String id = api.as(Role.RUNNER)
+                .post(PATH + "?" + query, zip(files))
+                .ok()
+                .get("id")
+                .asString();
+        return node.await(
+                PATH + "/" + id + "?waitMillis=30000",
+                now -> !now.get("state").asString().equals("running"));
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, UTF_8);
+    }
+
+    private static byte[] zip(Map<String, String> files) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes)) {
+            for (var file : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(file.getValue().getBytes(UTF_8));
+            }
+        }
+        return bytes.toByteArray();
+    }
+}
