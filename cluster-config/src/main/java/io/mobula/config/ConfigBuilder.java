@@ -222,7 +222,17 @@ final class ConfigBuilder {
                 values.integer("executor.niceness", Range.of(0, 19)),
                 values.integer("executor.spares", Range.of(0, 16)),
                 values.duration("executor.interrupt-grace", Range.time(Duration.ofMillis(100), Duration.ofHours(1))),
-                values.number("executor.memory-floor", Range.of(0.0, 0.5)));
+                values.number("executor.memory-floor", Range.of(0.0, 0.5)),
+                containerEngine());
+    }
+
+    private Optional<String> containerEngine() {
+        String key = "executor.container-engine";
+        if (values.isAuto(key)) return Optional.empty();
+        String program = values.text(key);
+        if (!program.matches("((/.*)?/)?(podman|docker|apptainer)") && !values.isRefused(key))
+            values.refuse(key, "which is not podman, docker, apptainer or the absolute path of one of them.");
+        return Optional.of(program);
     }
 
     private ControlConfig control(NodeConfig node) {

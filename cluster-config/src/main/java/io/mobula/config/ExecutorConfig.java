@@ -2,6 +2,7 @@ package io.mobula.config;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Settings for the processes that run tasks and actors.
@@ -12,6 +13,7 @@ import java.util.List;
  * @param spares number of JVMs started in advance for new jobs
  * @param interruptGrace time that a task or actor has to end after it was interrupted
  * @param memoryFloor part of the machine's memory that must stay free; if less is free, the node kills the process of the largest job
+ * @param containerEngine name or path of the program that runs containers; empty for the first that is installed
  */
 public record ExecutorConfig(
         Mode mode,
@@ -20,7 +22,8 @@ public record ExecutorConfig(
         int niceness,
         int spares,
         Duration interruptGrace,
-        double memoryFloor) {
+        double memoryFloor,
+        Optional<String> containerEngine) {
     public enum Mode {
         /** All jobs run in the node's JVM. */
         SHARED,

@@ -5,7 +5,9 @@ import io.mobula.api.Task;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.log.StepPaths;
+import io.mobula.workflow.container.Image;
 import io.mobula.workflow.internal.MapWithContents;
+import io.mobula.workflow.io.CommandOptions;
 import io.mobula.workflow.io.CommandRun;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +37,8 @@ import java.util.stream.Stream;
  * <p>Failure: {@link IOException} if the program cannot start, ends with another exit code than 0, or does not write an
  * output file.
  *
- * @param environment variables in addition to those of the node
+ * @param environment variables in addition to those of the node. Names that begin with {@code =} hold options,
+ *     such as the {@link #image}
  * @param files the contents of the files that the program finds in its folder
  * @param outputs the files of its folder that become part of the result
  * @param inputArtifacts the artifacts that the program finds in its folder
@@ -122,6 +125,22 @@ public record Command(
         var all = new HashMap<>(environment);
         all.put(name, value);
         return new Command(words, all, files, outputs, inputArtifacts, outputArtifacts);
+    }
+
+    /**
+     * Runs the program in a container of this image, with the podman, docker or apptainer of the node. The container gets
+     * the program's folder, the variables and secrets of this command, and the step's CPUs, memory and GPUs. It gets no
+     * variables of the node, and the image's entry point is not used.
+     *
+     * <p>Failure: {@link IllegalArgumentException} if the text is not the name of an image. {@link #call} throws
+     * {@link IOException} if the node has no engine, or cannot get the image.
+     *
+     * @param name such as {@code docker.io/library/python:3.13}; for apptainer also the absolute path of a {@code .sif}
+     *     file
+     */
+    public Command image(String name) {
+        Image.checkName(name);
+        return environment(CommandOptions.IMAGE, name);
     }
 
     /** Puts a file into the program's folder. */

@@ -15,6 +15,7 @@ import io.mobula.run.log.Value;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;
+import io.mobula.workflow.io.CommandOptions;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -147,6 +148,7 @@ record DeclaredAssets(
             Object call = captured instanceof Command.WithSecrets secret ? secret.command() : captured;
             if (call instanceof ModelCommand model) call = model.command();
             if (call instanceof LoadedBody loaded) code.text(new ValueText(WiredOut::node).of(loaded.recipe()));
+            if (call instanceof Command command) CommandOptions.image(command).ifPresent(code::text);
             if (call instanceof Command command)
                 code.list(command.words(), RecordWriter::text)
                         .map(

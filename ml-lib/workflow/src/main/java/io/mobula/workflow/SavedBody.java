@@ -11,6 +11,7 @@ import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.workflow.container.Image;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ record SavedBody(
 
     @Override
     public boolean isStored(ArtifactUse saved, Values values) {
-        return ArtifactStore.isStored(saved, values);
+        return saved.isRead() ? !Image.hasChanged(saved) : ArtifactStore.isStored(saved, values);
     }
 
     private Body bind(Body body, Values values) {

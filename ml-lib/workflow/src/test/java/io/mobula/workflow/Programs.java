@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Starts classes of the tests as programs in JVMs of their own. */
-final class Programs {
+public final class Programs {
     private Programs() {}
 
     /** @param options names the folder and, unless the program is embedded, the cluster */
-    static Process start(Class<?> main, ConnectOptions options, String... arguments) throws IOException {
+    public static Process start(Class<?> main, ConnectOptions options, String... arguments) throws IOException {
         return start(System.getProperty("java.class.path"), main, options, arguments);
     }
 

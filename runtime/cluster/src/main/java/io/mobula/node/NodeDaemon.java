@@ -106,6 +106,10 @@ public final class NodeDaemon implements AutoCloseable {
         this.setup = setup;
         this.role = role;
         MobulaConfig config = setup.config();
+        // Commands belong to a library, which cannot read the configuration.
+        config.executor()
+                .containerEngine()
+                .ifPresent(engine -> System.setProperty("mobula.executor.container-engine", engine));
         store = NodeStore.open(config);
         control = role.join(setup.description(), this::declaredDead);
         try {

@@ -124,8 +124,7 @@ final class TaskCache {
                     unreadable.toString());
             return false;
         }
-        for (ArtifactUse use : entry.artifacts())
-            if (!use.isRead() && !code.body().isStored(use, scope.values())) return false;
+        for (ArtifactUse use : entry.artifacts()) if (!code.body().isStored(use, scope.values())) return false;
         return true;
     }
 

@@ -24,11 +24,13 @@ public final class ArtifactTracker {
     private final AttemptId attempt;
     private final Values values;
     private final StepPartitions partitions;
+    private final Map<String, Double> resources;
     private final Set<ArtifactUse> uses = new LinkedHashSet<>();
     private final Map<String, AssetReport> reports = new LinkedHashMap<>();
     private boolean isResultEmpty;
 
-    ArtifactTracker(AttemptId attempt, Values values, StepPartitions partitions) {
+    ArtifactTracker(AttemptId attempt, Values values, StepPartitions partitions, Map<String, Double> resources) {
+        this.resources = resources;
         this.partitions = partitions;
         this.attempt = attempt;
         this.values = values;
@@ -45,6 +47,11 @@ public final class ArtifactTracker {
 
     public StepPartitions partitions() {
         return partitions;
+    }
+
+    /** The amounts that the step has reserved. */
+    public Map<String, Double> resources() {
+        return resources;
     }
 
     public Values values() {

@@ -69,7 +69,8 @@ final class HostedStep {
     void run(RunStorage storage, Tracer tracer, Consumer<Ending> ended) throws Exception {
         thread = Thread.currentThread();
         var values = Values.waitingForNodes(storage, work.program().getClassLoader());
-        var tracker = new ArtifactTracker(id, values, work.partitions());
+        var tracker =
+                new ArtifactTracker(id, values, work.partitions(), work.demand().amounts());
         Optional<ThreadUsage> before = ThreadUsage.soFar();
         try {
             var masked = new MaskedStream(output);

@@ -95,11 +95,16 @@ record Launcher(List<String> prefix) {
         var code = new StringBuilder("command -p rm -f -- \"$0\"\n");
         variables.forEach((name, value) ->
                 code.append("export ").append(quote(name + "=" + value)).append('\n'));
-        code.append(words.stream().map(Launcher::quote).collect(Collectors.joining(" ", "exec ", "\n")));
+        code.append(line(words));
         if (!UTF_8.newEncoder().canEncode(code) || code.indexOf("\0") >= 0)
             throw new IllegalArgumentException("An argument or a variable of the command has a zero byte or half of a"
                     + " surrogate pair, which no program can receive. Remove it, or pass the value in a file");
         return List.of(SHELL.toString(), Files.writeString(script, code).toString());
+    }
+
+    /** The line of a script that runs these words. */
+    static String line(List<String> words) {
+        return words.stream().map(Launcher::quote).collect(Collectors.joining(" ", "exec ", "\n"));
     }
 
     private static String quote(String word) {

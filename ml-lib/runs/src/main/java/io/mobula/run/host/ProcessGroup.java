@@ -2,13 +2,16 @@ package io.mobula.run.host;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +40,9 @@ public final class ProcessGroup implements AutoCloseable {
     private @Nullable Process program;
 
     private long startedNanos;
+
+    /** Whether the folder has a script that removes a container. */
+    private boolean hasRemoval;
 
     private ProcessGroup(Launcher launcher, String variable, Path folder, Optional<Watchdog> watchdog) {
         this.launcher = launcher;
@@ -67,6 +73,11 @@ public final class ProcessGroup implements AutoCloseable {
         }
     }
 
+    /** The private folder of this user in which the folders of all groups lie. */
+    public static Path rootFolder() throws IOException {
+        return CommandFolders.ofUser().root();
+    }
+
     /** Whether this thread waits for the processes of a group to end. That wait has a limit of its own. */
     static boolean isEnding(Thread thread) {
         return ENDING.contains(thread);
@@ -92,6 +103,22 @@ public final class ProcessGroup implements AutoCloseable {
 
     public Process start(ProcessBuilder builder) throws IOException {
         builder.environment().put(variable, "1");
+        return launch(builder);
+    }
+
+    /**
+     * Starts the client of a container engine. Its daemons stay outside the group, because other containers need them.
+     *
+     * @param removal the words that end the container unless the client succeeds, also after the death of this JVM; may
+     *     be empty
+     */
+    public Process startEngine(ProcessBuilder builder, List<String> removal) throws IOException {
+        hasRemoval = !removal.isEmpty();
+        if (hasRemoval) Files.writeString(folder.resolve(Watchdog.REMOVAL), Launcher.line(removal));
+        return launch(builder);
+    }
+
+    private Process launch(ProcessBuilder builder) throws IOException {
         launcher.prepare(builder, folder.resolve("launch.sh"));
         startedNanos = System.nanoTime();
         Process started = builder.start();
@@ -109,6 +136,36 @@ public final class ProcessGroup implements AutoCloseable {
         Process leader = program;
         if (leader == null) return false;
         program = null;
+        boolean removes = hasRemoval && (leader.isAlive() || leader.exitValue() != 0);
+        try {
+            return endProcesses(leader);
+        } finally {
+            if (removes) removeContainer();
+        }
+    }
+
+    private void removeContainer() throws IOException {
+        ENDING.add(Thread.currentThread());
+        try {
+            Process removal = new ProcessBuilder(
+                            Launcher.SHELL.toString(),
+                            folder.resolve(Watchdog.REMOVAL).toString())
+                    .redirectOutput(Redirect.DISCARD)
+                    .redirectError(Redirect.DISCARD)
+                    .start();
+            var _ = removal.onExit()
+                    .completeOnTimeout(removal, KILL_LIMIT.toSeconds(), TimeUnit.SECONDS)
+                    .join();
+            if (!removal.isAlive()) return;
+            removal.destroyForcibly();
+            throw new IOException("The engine has not removed the container of the command within "
+                    + KILL_LIMIT.toSeconds() + " s. Remove mobula-" + folder.getFileName() + " on the node");
+        } finally {
+            ENDING.remove(Thread.currentThread());
+        }
+    }
+
+    private boolean endProcesses(Process leader) throws IOException {
         if (!leader.isAlive() && NewProcesses.excludeMembers(leader.pid(), variable, startedNanos)) return false;
         ENDING.add(Thread.currentThread());
         boolean interrupted = false;

@@ -12,9 +12,12 @@ public interface StepBody {
     @Nullable
     Object run(Values values, AttemptId attempt) throws Throwable;
 
-    /** Whether an artifact that this body has saved earlier is still in its store. Runs in the decider. */
+    /**
+     * Whether an artifact that this body has saved earlier is still in its store, or an image that it has used is still
+     * the same. True for other artifacts that it has read. Runs in the decider.
+     */
     default boolean isStored(ArtifactUse saved, Values values) {
-        return false;
+        return saved.isRead();
     }
 
     /** Runs other code in the context that this body would have. */

@@ -21,7 +21,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A shell process that finds and signals the processes of one command at a time. It reads its orders from a pipe, which
- * the operating system closes after any death of this JVM; it then kills the processes and deletes their folder.
+ * the operating system closes after any death of this JVM; it then kills the processes, removes their
+ * container, and deletes their folder.
  */
 final class Watchdog {
     /** The way to list processes. */
@@ -34,6 +35,9 @@ final class Watchdog {
 
     /** The name of a command's variable is this and its id, so that nested commands keep the outer variable. */
     static final String VARIABLE = "MOBULA_COMMAND_";
+
+    /** The script in a command's folder that removes its container. {@link #SCRIPT} has the same name. */
+    static final String REMOVAL = "remove.sh";
 
     /** A watchdog waits this long for another command, because it takes longer to start than many a program. */
     private static final Duration IDLE_LIMIT = Duration.ofSeconds(1);
@@ -86,6 +90,7 @@ final class Watchdog {
             [ -n "$id" ] || exit
             tries=0
             while send KILL; [ -n "$members" ] && [ $((tries += 1)) -lt 600 ]; do sleep 0.1; done
+            [ -f "$prefix$id-$$/remove.sh" ] && /bin/sh "$prefix$id-$$/remove.sh" >/dev/null
             rm -rf -- "$prefix$id-$$"
             """;
 

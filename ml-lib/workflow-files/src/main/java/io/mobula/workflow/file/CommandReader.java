@@ -11,6 +11,7 @@ import io.mobula.workflow.file.body.Recipe;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Expression.Literal;
 import io.mobula.workflow.file.expression.Shape;
+import io.mobula.workflow.io.CommandOptions;
 import io.mobula.yaml.YamlNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 
 /** Reads one step with {@code command}, {@code shell} or {@code script}, and refuses values that would become code. */
 final class CommandReader {
-    static final List<String> KEYS = List.of("env", "secrets", "files", "write", "outputs", "model");
+    static final List<String> KEYS = List.of("env", "secrets", "files", "write", "outputs", "model", "image");
 
     static final List<String> SHELL_KEYS =
             Stream.concat(KEYS.stream(), Stream.of("pipefail")).toList();
@@ -63,6 +64,7 @@ final class CommandReader {
         int before = problems.count();
         var environment = new TreeMap<String, Expression>();
         problems.eachField(step, "env", field -> environment.put(variable(field.key()), text(field.value())));
+        problems.read(step, "image", this::image).ifPresent(name -> environment.put(CommandOptions.IMAGE, name));
         problems.eachItem(step, "files", node -> {
             String name = inFolder(node);
             files.put(name, file.read(node, name, FileSet.MOST_MIB));
@@ -93,6 +95,12 @@ final class CommandReader {
         String folder = inFolder(node.get("folder"));
         Expression store = text(node.get("store"));
         return command -> new ModelRecipe(command, produced.getFirst().name(), folder, store);
+    }
+
+    private Expression image(YamlNode node) {
+        String name = values.fixed(node);
+        var _ = node.checked(() -> Command.of("true").image(name));
+        return new Literal(name);
     }
 
     private Expression text(YamlNode node) {

@@ -221,6 +221,7 @@ definitions:
       write: *program
       outputs: *program
       model: *program
+      image: *program
       pipefail: [shell]
       with: [java]
       input: [workflow]
@@ -239,6 +240,7 @@ definitions:
       shell: {$ref: "#/definitions/text", description: Code for sh -e. It gets values through "env".}
       pipefail: {type: boolean, description: "Whether a pipe fails if any of its programs fails, and not only its last."}
       script: {$ref: "#/definitions/texts", description: "A script beside this file, and its arguments."}
+      image: {$ref: "#/definitions/text", description: The image of a container in which the program runs.}
       env: &textMap {$ref: "#/definitions/textMap"}
       secrets: &secrets {$ref: "#/definitions/textMap", description: The name of a stored secret for each key.}
       files: {$ref: "#/definitions/texts", description: Files beside this one that the program finds in its folder.}

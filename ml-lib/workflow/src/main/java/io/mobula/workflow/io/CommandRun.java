@@ -12,6 +12,7 @@ import io.mobula.workflow.Command;
 import io.mobula.workflow.Content;
 import io.mobula.workflow.StepContext;
 import io.mobula.workflow.catalog.StepLocations;
+import io.mobula.workflow.container.Container;
 import io.mobula.workflow.internal.MapWithContents;
 import java.io.File;
 import java.io.IOException;
@@ -49,6 +50,7 @@ public final class CommandRun {
     private final ProcessGroup group;
     private final Path folder;
     private final Path outputFile;
+    private Optional<Container> container = Optional.empty();
 
     private CommandRun(Command command, ProcessGroup group) throws IOException {
         this.command = command;
@@ -89,19 +91,21 @@ public final class CommandRun {
         }
     }
 
-    private ProcessBuilder builder(Map<String, String> secrets) throws IOException {
+    private ProcessBuilder builder(Map<String, String> secrets) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command.words()).directory(folder.toFile());
-        Map<String, String> variables = builder.environment();
-        variables.keySet().removeAll(CREDENTIALS);
+        builder.environment().keySet().removeAll(CREDENTIALS);
+        Optional<String> image = CommandOptions.image(command);
+        Map<String, String> variables = image.isPresent() ? new TreeMap<>() : builder.environment();
         variables.putIfAbsent(
                 "PYTHONUNBUFFERED", "1"); // Python would hold its output back, and lose it when it is killed
         StepContext.find().ifPresent(step -> variables.put("MOBULA_IDEMPOTENCY_KEY", step.idempotencyKey()));
         PartitionVariables.set(variables, group.folder());
         StepLocations.setVariables(variables, group.folder());
         variables.putAll(Gpus.current().environment());
-        variables.putAll(command.environment());
+        variables.putAll(CommandOptions.variables(command));
         secrets.forEach(
                 (name, secret) -> variables.put(name, Secret.read(secret).reveal()));
+        if (image.isPresent()) container = Optional.of(Container.prepare(image.get(), folder, variables));
         return builder;
     }
 
@@ -135,9 +139,11 @@ public final class CommandRun {
                                 + " instead of /dev/stdout");
             pipe.ifPresent(group::reusePipe);
             if (process.exitValue() != 0)
-                throw new IOException(
-                        (program + " ended with exit code " + process.exitValue() + ". " + output.lastErrors()).strip()
-                                + missingFileHint());
+                throw new IOException((program + " ended with exit code " + process.exitValue() + ". "
+                                        + output.lastErrors())
+                                .strip()
+                        + container.map(used -> used.hint(process.exitValue())).orElse("")
+                        + missingFileHint());
         }
     }
 
@@ -169,7 +175,7 @@ public final class CommandRun {
 
     private Process start(ProcessBuilder builder) throws IOException {
         try {
-            return group.start(builder);
+            return container.isPresent() ? container.get().start(builder, group) : group.start(builder);
         } catch (IOException failure) {
             String reason = String.valueOf(failure.getMessage()).strip();
             if (reason.matches("(?s).*error(=|: )7\\b.*")) throw new IOException(tooLong(), failure);

@@ -1,0 +1,118 @@
+package io.mobula.workflow.container;
+
+import io.mobula.api.Gpus;
+import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ProcessVariables;
+import io.mobula.run.host.ArtifactTracker;
+import io.mobula.run.host.ProcessGroup;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The container of one attempt of a command. Confined to the thread of the step. */
+public final class Container {
+    /** The exit code of podman and docker if they could not start the container. */
+    private static final int ENGINE_FAILED = 125;
+
+    private static final int KILLED = 137;
+
+    private final Engine engine;
+    private final Image image;
+    private final Path folder;
+    private final Map<String, String> variables;
+    private final List<String> gpus = Gpus.current().ids();
+    private final Map<String, Double> reserved =
+            ArtifactTracker.find().map(ArtifactTracker::resources).orElse(Map.of());
+
+    private Container(Engine engine, Image image, Path folder, Map<String, String> variables) {
+        this.engine = engine;
+        this.image = image;
+        this.folder = folder;
+        this.variables = variables;
+    }
+
+    /**
+     * Finds or pulls the image, and records its digest with the step.
+     *
+     * @param folder the folder of the program, in the folder of its process group
+     * @param variables all that the program gets beyond those of its image
+     */
+    public static Container prepare(String imageName, Path folder, Map<String, String> variables)
+            throws IOException, InterruptedException {
+        Image.checkName(imageName);
+        variables.forEach(Container::checkVariable);
+        Engine engine = Engines.ofNode();
+        Image image = engine.obtain(imageName);
+        ArtifactTracker.find().ifPresent(step -> step.add(image.use()));
+        System.err.println("Running in the image %s (sha256:%s) with %s"
+                .formatted(imageName, image.sha256(), engine.program().name()));
+        return new Container(engine, image, folder, variables);
+    }
+
+    /** Engines read other names as comments, or as patterns for the node's variables. */
+    private static void checkVariable(String name, String value) {
+        ProcessVariables.checkPlain(name, value);
+        if (!name.matches("[\\w.-]+"))
+            throw new IllegalArgumentException("'" + PrintableText.of(name)
+                    + "' cannot be the name of a variable in a container. Use letters, digits, '_', '.' and '-'");
+    }
+
+    /** Starts the builder's words in this container, which ends with the group. */
+    public Process start(ProcessBuilder builder, ProcessGroup group) throws IOException {
+        engine.wrap(builder, this);
+        return group.startEngine(builder, engine.removal(this));
+    }
+
+    /** An addition to the message about an exit code; may be empty. */
+    public String hint(int exitCode) {
+        if (exitCode == KILLED && memoryBytes() > 0)
+            return "\nThe container may have exceeded the step's memory of " + (memoryBytes() >> 20) + " MiB. Raise it";
+        if (exitCode != ENGINE_FAILED) return "";
+        return "\nThis code usually means that " + engine.program().name() + " could not start the container."
+                + (limitOptions().isEmpty() ? "" : " If it cannot set limits here, give the step 0 CPUs and no memory");
+    }
+
+    /** Unique on the machine, like the folder of the process group. */
+    String name() {
+        return "mobula-" + folder.resolveSibling("").getFileName();
+    }
+
+    Image image() {
+        return image;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    Map<String, String> variables() {
+        return variables;
+    }
+
+    /** The node's ids of the step's devices. */
+    List<String> gpus() {
+        return gpus;
+    }
+
+    List<String> mountOptions() throws IOException {
+        return new Mounts(folder, variables).options();
+    }
+
+    List<String> limitOptions() {
+        var options = new ArrayList<String>();
+        // A node may offer more CPUs than its machine has, which docker refuses as a limit.
+        double cpus = Math.min(
+                reserved.getOrDefault(Resources.CPU, 0.0), Runtime.getRuntime().availableProcessors());
+        if (cpus > 0) options.add("--cpus=" + BigDecimal.valueOf(cpus).toPlainString());
+        if (memoryBytes() > 0) options.addAll(List.of("--memory=" + memoryBytes(), "--memory-swap=" + memoryBytes()));
+        return options;
+    }
+
+    private long memoryBytes() {
+        return reserved.getOrDefault(Resources.MEMORY, 0.0).longValue();
+    }
+}

@@ -1,0 +1,39 @@
+package io.mobula.workflow.container;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** A program of the node that runs containers. Thread safety: any thread. */
+sealed interface Engine permits OciEngine, Apptainer {
+    EngineProgram program();
+
+    /** Empty if this node does not have the image. */
+    Optional<Image> find(String name) throws IOException, InterruptedException;
+
+    /** Fetches an image from its registry, and returns the engine's answer. */
+    EngineProgram.Answer pull(String name) throws IOException, InterruptedException;
+
+    /** Changes the builder so that it runs its words in the container. */
+    void wrap(ProcessBuilder builder, Container container) throws IOException;
+
+    /** The words that end and remove the container; none if it ends with the processes of its command. */
+    List<String> removal(Container container);
+
+    /** Finds the image, and pulls it if this node does not have it. */
+    default Image obtain(String name) throws IOException, InterruptedException {
+        Optional<Image> present = find(name);
+        if (present.isPresent()) return present.get();
+        String missing = "The image " + name + " is not on this node";
+        if (Image.isFile(name) || name.startsWith("localhost/"))
+            throw new IOException(missing + ", and its name has no registry to pull it from. Check the name, or put"
+                    + " the image on each node that may run the step");
+        System.err.println("Pulling the image " + name + " with " + program().name());
+        EngineProgram.Answer pulled = pull(name);
+        return find(name)
+                .orElseThrow(() -> new IOException(missing + ", and "
+                        + program().name() + " could not pull it: "
+                        + pulled.reason() + ". Check the name and the tag; for a private image, log the node's user in"
+                        + " to the registry"));
+    }
+}
