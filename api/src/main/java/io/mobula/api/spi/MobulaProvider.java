@@ -83,6 +83,16 @@ public interface MobulaProvider {
         return ref.toCompletableFuture();
     }
 
+    /** Implements {@link SharedMemory#current}. */
+    default SharedMemory sharedMemory() {
+        return SharedMemory.NONE;
+    }
+
+    /** The CPUs that the task or actor on this thread has reserved; 0 if none runs on it. */
+    default double reservedCpus() {
+        return 0;
+    }
+
     /** Lends the CPUs of the task on this thread, if there is one, to other tasks until the returned action is run. */
     default Runnable lendCpus() {
         return () -> {};

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.notification.NotificationException;
 import io.mobula.python.PythonException;
+import io.mobula.python.worker.WorkerLostException;
 import io.mobula.serve.ServeException;
 import io.mobula.train.TrainException;
 import io.mobula.train.checkpoint.CheckpointException;
@@ -48,6 +49,7 @@ class LibraryCodesTest {
         add(known, "", TriggerException.Code.values(), TriggerException.class);
         add(known, "", NotificationException.Code.values(), NotificationException.class);
         add(known, "", PythonException.Code.values(), PythonException.class);
+        known.add(new Row(WorkerLostException.CODE, WorkerLostException.class.getSimpleName()));
         assertEquals(known, documented);
     }
 

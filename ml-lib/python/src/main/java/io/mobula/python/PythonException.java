@@ -1,11 +1,13 @@
 package io.mobula.python;
 
 import io.mobula.api.error.CodedException;
+import io.mobula.api.spi.RetryAdvice;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when Python code has failed or could not be started. {@link #code()} tells the cases apart. */
-public final class PythonException extends CodedException {
+public final class PythonException extends CodedException implements RetryAdvice {
     private static final long serialVersionUID = 1L;
 
     /** The reasons for a {@link PythonException}. */
@@ -15,15 +17,53 @@ public final class PythonException extends CodedException {
         /** uv or the interpreter is missing, or the packages cannot be resolved or installed. */
         PYTHON_ENVIRONMENT_FAILED,
         /** The code has raised an exception. The message has its traceback. */
-        PYTHON_FAILED
+        PYTHON_FAILED,
+        /** {@code module:name} names nothing that can be called. */
+        PYTHON_TARGET_NOT_FOUND,
+        /** A value cannot pass between Java and Python, or does not fit the Java type. */
+        PYTHON_VALUE_UNFIT,
+        /** The interpreter has not started, or a preloaded module has failed. */
+        PYTHON_START_FAILED
     }
 
     private final Code code;
+    private final String[] pythonTypes;
+    private final String summary;
 
     /** For Mobula's own modules. */
     public PythonException(Code code, String message, @Nullable Throwable cause) {
-        super(code.name(), message, Map.of(), cause);
+        this(code, List.of(), message, "", cause);
+    }
+
+    /** For Mobula's own modules. */
+    public PythonException(
+            Code code, List<String> pythonTypes, String summary, String traceback, @Nullable Throwable cause) {
+        super(code.name(), traceback.isEmpty() ? summary : summary + "\n" + traceback, Map.of(), cause);
         this.code = code;
+        this.pythonTypes = pythonTypes.toArray(String[]::new);
+        this.summary = summary;
+    }
+
+    /** The class of Python's exception and its bases, such as {@code KeyError} and {@code LookupError}. May be empty. */
+    public List<String> pythonTypes() {
+        return List.of(pythonTypes);
+    }
+
+    /** The message without the traceback, such as {@code KeyError: 'age'}. */
+    public String summary() {
+        return summary;
+    }
+
+    @Override
+    public boolean retryMayHelp() {
+        return code != Code.PYTHON_TARGET_NOT_FOUND && code != Code.PYTHON_VALUE_UNFIT;
+    }
+
+    /** Begins with Python's exception if there is one, because tables show only the beginning. */
+    @Override
+    @SuppressWarnings("OverrideThrowableToString") // the message stays as it is
+    public String toString() {
+        return code == Code.PYTHON_FAILED ? String.valueOf(getMessage()) : super.toString();
     }
 
     /** The reason of this exception. */

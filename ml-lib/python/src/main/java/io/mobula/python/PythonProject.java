@@ -1,9 +1,13 @@
 package io.mobula.python;
 
+import io.mobula.api.ActorFactory;
 import io.mobula.python.project.ProjectSource;
 import java.io.Serializable;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A folder of Python code with its environment, made by {@link Python#project}. Bodies may capture it: each node fetches
@@ -12,6 +16,16 @@ import java.util.Optional;
  * @param source for Mobula's own modules
  */
 public record PythonProject(ProjectSource source) implements Serializable {
+    /** The function that {@code module:name} names, for tasks and steps. */
+    public PythonFunction function(String target) {
+        return new PythonFunction(source, target, Map.of());
+    }
+
+    /** Creates an actor from the class that {@code module:Name} names, with these arguments for its constructor. */
+    public ActorFactory<PythonActor> actor(String target, @Nullable Object... arguments) {
+        return new PythonActor.Factory(source, target, Arguments.of(Arrays.asList(arguments)));
+    }
+
     /** This project with modules that a node imports once for all its workers. They must not start CUDA or threads. */
     public PythonProject preload(String... modules) {
         return new PythonProject(source.withPreload(List.of(modules)));

@@ -1,0 +1,33 @@
+package io.mobula.api.spi;
+
+import java.lang.foreign.MemorySegment;
+import java.util.Optional;
+
+/**
+ * Lends places in the file of this process's object store to its child processes. The segment is the pin: a place keeps
+ * its bytes as long as its segment is reachable in this JVM.
+ *
+ * <p>Thread safety: any thread.
+ */
+public interface SharedMemory {
+    /** Lends nothing. */
+    SharedMemory NONE = new SharedMemory() {};
+
+    /** @param file a path that children of this process can open */
+    record Place(String file, long offset) {}
+
+    /** The store of the task or actor on this thread. {@link #NONE} if there is none, or if its store has no file. */
+    static SharedMemory current() {
+        return Providers.get().sharedMemory();
+    }
+
+    /** Empty unless the bytes lie in the store's file. */
+    default Optional<Place> placeOf(MemorySegment bytes) {
+        return Optional.empty();
+    }
+
+    /** Reserves a place that a child process fills through the file. Waits for room, and is empty if there is none. */
+    default Optional<MemorySegment> reserve(long sizeBytes) {
+        return Optional.empty();
+    }
+}

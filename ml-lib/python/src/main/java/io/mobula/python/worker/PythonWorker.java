@@ -1,0 +1,137 @@
+package io.mobula.python.worker;
+
+import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.Gpus;
+import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.SharedMemory;
+import io.mobula.python.PythonException;
+import io.mobula.python.PythonValue;
+import io.mobula.python.project.ProjectSource;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Python process that this JVM has started or borrowed. A target is {@code module:name}, or {@code .name} for a method
+ * of the object that the worker keeps. {@code docs/python.md} lists the values that can be passed.
+ *
+ * <p>Thread safety: any thread. Calls run one at a time. An interrupt of a running call kills the process.
+ *
+ * <p>Failure: {@link PythonException}, which the worker survives, or {@link WorkerLostException}.
+ */
+public final class PythonWorker implements AutoCloseable {
+    private final WorkerProcess process;
+    private final SharedMemory store = SharedMemory.current();
+
+    /** The pool that gets the process back; null if it is not shared. */
+    private final @Nullable WorkerPool lender;
+
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    private PythonWorker(WorkerProcess process, @Nullable WorkerPool lender) {
+        this.process = process;
+        this.lender = lender;
+    }
+
+    /** Starts a process that has run no call. The variables are set after the preloaded modules were imported. */
+    public static PythonWorker start(ProjectSource source, Map<String, String> variables) throws InterruptedException {
+        var all = new HashMap<>(Gpus.current().environment());
+        all.putAll(variables);
+        all.forEach(ProcessVariables::checkPlain);
+        var ofParent = new HashMap<String, String>();
+        if (all.containsKey(WorkerPool.THREADS)) ofParent.put(WorkerPool.THREADS, all.remove(WorkerPool.THREADS));
+        var worker = new PythonWorker(WorkerPool.of(source, ofParent).fork(), null);
+        try {
+            if (!all.isEmpty()) worker.call(Void.class, "mobula._worker.processes:set_variables", all);
+            return worker;
+        } catch (InterruptedException | RuntimeException failure) {
+            worker.kill();
+            throw failure;
+        }
+    }
+
+    /**
+     * Borrows a process that may have run other calls of the project. {@link #close} gives it back. Work on a GPU gets a
+     * new process, because only its end frees the device.
+     */
+    public static PythonWorker shared(ProjectSource source) throws InterruptedException {
+        Gpus gpus = Gpus.current();
+        if (!gpus.isEmpty()) return start(source, Map.of());
+        WorkerPool pool = WorkerPool.of(source, gpus.environment());
+        return new PythonWorker(pool.borrow(), pool);
+    }
+
+    /** @param result {@code Void} drops the result. {@code Object} and {@link Received} keep it exact */
+    @CanIgnoreReturnValue
+    public <T> T call(Class<T> result, String target, @Nullable Object... arguments) throws InterruptedException {
+        try {
+            return call(Asks.NONE, result, target, arguments);
+        } catch (InterruptedException | RuntimeException declared) {
+            throw declared;
+        } catch (Exception impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** Also throws an exception of {@code asks} that Python has not caught. */
+    @CanIgnoreReturnValue
+    @SuppressWarnings({"unchecked", "NullAway"}) // None is null for every class
+    public <T> T call(Asks asks, Class<T> result, String target, @Nullable Object... arguments) throws Exception {
+        if (isClosed.get()) throw new WorkerLostException("Python worker " + pid() + " was closed");
+        List<@Nullable Object> positional = Arrays.asList(arguments);
+        Map<String, ?> named = Map.of();
+        if (!positional.isEmpty() && positional.getLast() instanceof Keywords keywords) {
+            positional = positional.subList(0, arguments.length - 1);
+            named = keywords.values();
+        }
+        var call = ValueWriter.write(List.of(target, form(result), positional, named), "the arguments of " + target);
+        Object value = process.call(call, asks, store);
+        return result == void.class ? null : (T) ValueBinder.bind(value, result, "The result of " + target);
+    }
+
+    /** Calls the target, usually a class, and keeps its result in the process. */
+    public void keep(String target, @Nullable Object... arguments) throws InterruptedException {
+        if (lender != null) throw new IllegalStateException("Start a worker of its own for " + target);
+        call(Kept.class, target, arguments);
+    }
+
+    /** The type of a result that stays in the worker. */
+    private interface Kept {}
+
+    /** Tells Python how to send the result. */
+    private static String form(Class<?> result) {
+        if (result == Kept.class) return "keep";
+        if (result == Void.class || result == void.class) return "drop";
+        if (result == PythonValue.class) return "pickle";
+        return result == Object.class || result == Received.class ? "exact" : "data";
+    }
+
+    public long pid() {
+        return process.pid();
+    }
+
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** Throws {@link WorkerLostException} if the process has ended. */
+    public void checkAlive() {
+        if (!process.isAlive()) throw process.lost();
+    }
+
+    /** Kills the process with its children, and returns when it has ended. */
+    public void kill() {
+        if (lender == null || !isClosed.get()) process.kill();
+    }
+
+    /** Gives a shared process back. Any other ends before this returns; if it is idle, {@code atexit} runs first. */
+    @Override
+    public void close() {
+        if (isClosed.getAndSet(true) && lender != null) return;
+        if (lender != null && process.isIdle()) lender.giveBack(process);
+        else process.close();
+    }
+}

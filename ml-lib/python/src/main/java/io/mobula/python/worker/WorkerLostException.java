@@ -1,0 +1,29 @@
+package io.mobula.python.worker;
+
+import io.mobula.api.error.CodedException;
+import io.mobula.api.spi.LostProcess;
+import java.util.Map;
+
+/** The process of a worker has ended. The runtime treats a body that ends with this exception as a lost process. */
+public final class WorkerLostException extends CodedException implements LostProcess {
+    public static final String CODE = "PYTHON_WORKER_LOST";
+
+    private static final long serialVersionUID = 1L;
+
+    private final String why;
+
+    public WorkerLostException(String why) {
+        super(CODE, why, Map.of(), null);
+        this.why = why;
+    }
+
+    @Override
+    public String why() {
+        return why;
+    }
+
+    @Override
+    public String codeName() {
+        return CODE;
+    }
+}

@@ -1,0 +1,80 @@
+"""Reads and writes places in the file of the node's object store."""
+
+import collections
+import ctypes
+import mmap
+import os
+import weakref
+from collections.abc import Iterable
+from typing import Any
+
+_BATCH_BYTES = 1 << 16
+
+_libc = ctypes.CDLL(None, use_errno=True)
+_libc.mmap.restype = ctypes.c_void_p
+_libc.mmap.argtypes = [ctypes.c_void_p, ctypes.c_size_t, ctypes.c_int, ctypes.c_int, ctypes.c_int, ctypes.c_int64]
+
+_addresses: dict[int, int] = {}
+"""The start of each mapped store, by its inode. A mapping stays, so a page faults only at its first use."""
+
+ended_loans: collections.deque[int] = collections.deque()
+"""The loans whose last view is gone. Java keeps a place pinned until it hears of this."""
+
+
+class Loan:
+    """A place that Java has lent. Every view of it keeps this object alive."""
+
+    def __init__(self, number: int, file: str, offset: int, size: int) -> None:
+        self.file, self.offset, self.size = file, offset, size
+        weakref.finalize(self, ended_loans.append, number)
+
+    def read_only(self) -> memoryview:
+        return self._view((ctypes.c_char * self.size).from_address(_start(self.file) + self.offset)).toreadonly()
+
+    def private(self) -> memoryview:
+        """A writable view. The system copies a page when it is first written, so the store does not change."""
+        skipped = self.offset % mmap.ALLOCATIONGRANULARITY
+        with open(self.file, "rb") as store:
+            pages = mmap.mmap(
+                store.fileno(), skipped + self.size, offset=self.offset - skipped, access=mmap.ACCESS_COPY
+            )
+        return self._view((ctypes.c_char * self.size).from_buffer(pages, skipped))
+
+    def _view(self, memory: Any) -> memoryview:
+        memory.loan = self
+        return memoryview(memory).cast("B")
+
+
+def _start(file: str) -> int:
+    status = os.stat(file)
+    if status.st_ino not in _addresses:
+        with open(file, "rb") as store:
+            address = _libc.mmap(None, status.st_size, mmap.PROT_READ, mmap.MAP_SHARED, store.fileno(), 0)
+        if address == ctypes.c_void_p(-1).value:
+            raise OSError(ctypes.get_errno(), "Cannot map the object store: " + os.strerror(ctypes.get_errno()))
+        _addresses[status.st_ino] = address
+    return _addresses[status.st_ino]
+
+
+def write(file: str, offset: int, pieces: list[memoryview]) -> None:
+    """Fills a place that Java has reserved."""
+    with open(file, "r+b", buffering=0) as store:
+        store.seek(offset)
+        for piece in batched(pieces):
+            while piece:
+                piece = piece[store.write(piece) :]
+
+
+def batched(pieces: Iterable[memoryview]) -> Iterable[memoryview]:
+    """The same bytes with small pieces joined, because each piece costs a system call."""
+    small = bytearray()
+    for piece in pieces:
+        if piece.nbytes < _BATCH_BYTES:
+            small += piece
+        if small and (len(small) >= _BATCH_BYTES or piece.nbytes >= _BATCH_BYTES):
+            yield memoryview(small)
+            small = bytearray()
+        if piece.nbytes >= _BATCH_BYTES:
+            yield piece
+    if small:
+        yield memoryview(small)

@@ -1,0 +1,175 @@
+"""The parent process of workers, and the beginning and end of each worker.
+
+The parent imports the heavy libraries once. Java connects twice to its socket for each worker: for messages, and for
+output. The parent reports `started PID` and `ended PID STATUS` on standard output, and reads `kill PID` from standard
+input. When that pipe closes, the JVM is gone, and the parent kills all workers.
+"""
+
+import atexit
+import contextlib
+import faulthandler
+import gc
+import glob
+import importlib
+import os
+import select
+import shutil
+import signal
+import socket
+import sys
+import traceback
+from typing import NoReturn
+
+from mobula._worker.calls import Calls
+
+
+def main(role: str, *arguments: str) -> None:
+    """The arguments of a parent are `fork` or `spawn`, the project's folder, and the modules to import."""
+    folder, *rest = arguments
+    sys.path.insert(1, folder)  # after this package
+    faulthandler.enable()
+    if role == "worker":
+        _work(socket.socket(fileno=int(rest[0])), socket.socket(fileno=int(rest[1])))
+    _Parent(role == "fork", folder).run(rest)
+
+
+class _Parent:
+    def __init__(self, forks: bool, folder: str) -> None:
+        self._forks, self._folder = forks, folder
+        self._script = sys.argv[0]
+        self._home = os.path.dirname(self._script)
+        self._workers: set[int] = set()
+        self._orders, self._reports = os.dup(0), os.dup(1)
+        self._wake, self._woken = os.pipe()
+        self._listener = socket.socket(socket.AF_UNIX)
+
+    def run(self, preload: list[str]) -> NoReturn:
+        os.setsid()  # a signal to the JVM's group must not end this process before it has killed the workers
+        os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+        os.dup2(2, 1)
+        del sys.argv[1:]
+        for module in preload if self._forks else []:
+            importlib.import_module(module)
+        gc.freeze()  # a collection in a worker would copy every page with an object
+        os.set_blocking(self._woken, False)
+        signal.set_wakeup_fd(self._woken, warn_on_full_buffer=False)
+        signal.signal(signal.SIGCHLD, lambda *_: None)
+        signal.signal(signal.SIGTERM, lambda *_: sys.exit())
+        self._listener.bind(os.path.join(self._home, "socket"))
+        self._listener.listen(socket.SOMAXCONN)
+        try:
+            self._report("ready")
+            self._serve()
+        except BrokenPipeError:
+            pass  # the JVM is gone
+        except Exception:
+            traceback.print_exc()
+        finally:
+            for pid in self._workers:
+                _kill(pid)
+            shutil.rmtree(self._home, ignore_errors=True)
+            os._exit(0)
+
+    def _serve(self) -> None:
+        unread = b""
+        while True:
+            ready = select.select([self._orders, self._wake, self._listener.fileno()], [], [])[0]
+            if self._wake in ready:
+                os.read(self._wake, 4096)
+                self._reap()
+            if self._orders in ready:
+                if not (more := os.read(self._orders, 4096)):
+                    return
+                *lines, unread = (unread + more).split(b"\n")
+                for pid in self._workers.intersection(int(line.split()[1]) for line in lines):
+                    _kill(pid)
+            if self._listener.fileno() in ready:
+                with self._listener.accept()[0] as messages, self._listener.accept()[0] as output:
+                    self._start(messages, output)
+
+    def _start(self, messages: socket.socket, output: socket.socket) -> None:
+        try:
+            pid = os.fork() if self._forks else self._spawn(messages, output)
+        except OSError as error:
+            self._report(f"refused {error}")
+            return
+        if pid == 0:
+            signal.set_wakeup_fd(-1)
+            signal.signal(signal.SIGCHLD, signal.SIG_DFL)
+            signal.signal(signal.SIGTERM, signal.SIG_DFL)
+            atexit._clear()  # the parent still needs what its handlers would remove
+            self._listener.close()
+            for descriptor in (self._orders, self._reports, self._wake, self._woken):
+                os.close(descriptor)
+            _work(messages, output)
+        self._workers.add(pid)
+        self._report(f"started {pid}")
+
+    def _spawn(self, *sockets: socket.socket) -> int:
+        for one in sockets:
+            one.set_inheritable(True)
+        words = [sys.executable, self._script, "worker", self._folder, *(str(one.fileno()) for one in sockets)]
+        return os.posix_spawn(sys.executable, words, os.environ)
+
+    def _reap(self) -> None:
+        for pid in list(self._workers):
+            ended, status = os.waitpid(pid, os.WNOHANG)
+            if ended:
+                self._workers.remove(pid)
+                with contextlib.suppress(OSError):
+                    os.killpg(pid, signal.SIGKILL)
+                code = os.waitstatus_to_exitcode(status)
+                self._report(f"ended {pid} " + (f"exit code {code}" if code >= 0 else _signal_text(-code)))
+
+    def _report(self, line: str) -> None:
+        os.write(self._reports, f"\nmobula {line}\n".encode())
+
+
+def _signal_text(number: int) -> str:
+    return f"signal {number} ({signal.strsignal(number)})"
+
+
+def _kill(worker: int) -> None:
+    """Kills a worker with its group, and on Linux also the descendants that have left the group."""
+    tree = [worker]
+    for pid in tree:
+        for file in glob.glob(f"/proc/{pid}/task/*/children"):
+            with contextlib.suppress(OSError), open(file) as children:
+                tree += map(int, children.read().split())
+    for pid in tree:
+        if pid != os.getpid():
+            with contextlib.suppress(OSError):
+                os.kill(pid, signal.SIGKILL)
+    with contextlib.suppress(OSError):
+        os.killpg(worker, signal.SIGKILL)
+
+
+def _work(messages: socket.socket, output: socket.socket) -> NoReturn:
+    try:
+        os.setsid()
+        messages.set_inheritable(False)
+        os.dup2(output.fileno(), 1)
+        os.dup2(output.fileno(), 2)
+        output.close()
+        _reseed()
+        Calls(messages).run()
+        atexit._run_exitfuncs()
+    except BaseException:
+        traceback.print_exc()
+        os._exit(1)
+    finally:
+        _kill(os.getpid())
+        os._exit(0)
+
+
+def _reseed() -> None:
+    """Without this, all forks would draw the same numbers. The module `random` reseeds itself."""
+    if "numpy.random" in sys.modules:
+        sys.modules["numpy.random"].seed()
+    if "torch" in sys.modules:
+        sys.modules["torch"].default_generator.seed()
+
+
+def set_variables(variables: dict[str, str]) -> None:
+    """Java's first call in a worker that has variables of its own."""
+    os.environ.update(variables)

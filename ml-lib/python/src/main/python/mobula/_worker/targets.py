@@ -1,0 +1,62 @@
+"""Finds the function or class that `module:name` names."""
+
+import importlib
+import os
+from typing import Any
+
+from mobula._worker.errors import TargetError
+
+_MAX_LISTED = 30
+
+
+def resolve(target: str) -> Any:
+    """Imports the module and returns its function or class. Errors of the import itself pass unchanged."""
+    module_name, _, path = target.partition(":")
+    if "<" in path or module_name == "__main__":
+        raise TargetError(
+            f"Workers cannot import {target}: it is a lambda, is nested in a function, or lies in the main script."
+            " Move it to the top level of a module"
+        )
+    if module_name.endswith(".py") or not all(map(str.isidentifier, [*module_name.split("."), *path.split(".")])):
+        raise TargetError(f"'{target}' names no Python code. Write module:name, such as train:fit for fit in train.py")
+    try:
+        found = importlib.import_module(module_name)
+    except ModuleNotFoundError as error:
+        if not f"{module_name}.".startswith(f"{error.name}."):
+            raise
+        raise TargetError(
+            f"There is no module {module_name} in the project or its environment. The project has: {_modules()}"
+        ) from None
+    return member(found, path, f"The module {module_name} ({getattr(found, '__file__', None) or 'no file'})")
+
+
+def member(owner: Any, path: str, owner_text: str) -> Any:
+    """The callable attribute of a module or an object."""
+    for name in path.split("."):
+        try:
+            owner = getattr(owner, name)
+        except AttributeError:
+            raise TargetError(f"{owner_text} has no '{name}'. It has: {_callables(owner)}") from None
+    if not callable(owner):
+        raise TargetError(f"{owner_text} has '{path}', but it is a {type(owner).__name__} and cannot be called")
+    return owner
+
+
+def _callables(owner: Any) -> str:
+    if isinstance(owner, type(os)):
+        names = [name for name, value in vars(owner).items() if callable(value)]
+        own = [name for name in names if getattr(vars(owner)[name], "__module__", None) == owner.__name__]
+        return _listed(own or names)
+    kind = owner if isinstance(owner, type) else type(owner)
+    return _listed([name for name in dir(kind) if callable(getattr(kind, name, None))])
+
+
+def _modules() -> str:
+    names = os.listdir()
+    packages = [name for name in names if os.path.exists(os.path.join(name, "__init__.py"))]
+    return _listed([name.removesuffix(".py") for name in names if name.endswith(".py")] + packages)
+
+
+def _listed(names: list[str]) -> str:
+    public = sorted(name for name in names if not name.startswith("_"))
+    return ", ".join(public[:_MAX_LISTED] + ["…"] * (len(public) > _MAX_LISTED)) or "none"

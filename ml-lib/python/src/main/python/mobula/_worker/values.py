@@ -1,0 +1,224 @@
+"""Turns values into JSON and back. `{TAG: [kind, ...]}` stands for what JSON lacks; its bytes travel as a blob."""
+
+import array
+import dataclasses
+import datetime
+import decimal
+import enum
+import os
+import sys
+from collections.abc import Mapping
+from typing import Any
+
+from mobula._worker import pickles
+from mobula._worker.errors import UnfitValue, summary, type_name
+from mobula._worker.memory import Loan
+
+TAG = "\0"
+
+_PLAIN = frozenset((type(None), bool, int, float, str))
+_MAX_DEPTH = 100
+_ARRAY_CODES = {"f8": "d", "f4": "f", "i8": "q", "i4": "i", "i2": "h", "b1": "b"}
+_WIDER = {"f2": "f4", "i1": "i2", "u1": "i2", "u2": "i4", "u4": "i8"}
+
+
+@dataclasses.dataclass(frozen=True)
+class pickled:
+    """Sends the value as one `PythonValue`, whatever it is."""
+
+    value: Any
+
+
+@dataclasses.dataclass(frozen=True)
+class data:
+    """Sends the value for a Java type: tuples as lists, dataclasses as maps, arrays as Java's arrays."""
+
+    value: Any
+
+
+class _NotPlain(Exception):
+    """A list has an element that JSON would change, so the whole list is pickled."""
+
+
+class _TooDeep(Exception):
+    """The value is nested very deeply, or contains itself."""
+
+
+class Encoder:
+    """Encodes the values of one message, and collects their blobs."""
+
+    def __init__(self) -> None:
+        self.blobs: list[list[memoryview]] = []
+
+    def encode(self, value: Any, place: str) -> Any:
+        """Keeps the value exact, unless it is wrapped in `data`."""
+        count = len(self.blobs)
+        try:
+            return self._exact(value, place, 0, False)
+        except _TooDeep:
+            del self.blobs[count:]
+            return self._pickle(value.value if type(value) is data else value, place)
+
+    def _exact(self, value: Any, place: str, depth: int, in_list: bool) -> Any:
+        kind = type(value)
+        if kind in _PLAIN:
+            return value
+        if depth > _MAX_DEPTH:
+            raise _TooDeep
+        if kind is pickled:
+            return self._pickle(value.value, place)
+        if kind is data:
+            return self._data(value.value, place, depth + 1)
+        if kind is dict and _has_text_keys(value):
+            return {k: self._exact(v, f"{place}[{k!r}]", depth + 1, in_list) for k, v in value.items()}
+        if kind is list:
+            if _PLAIN.issuperset(map(type, value)):
+                return value
+            count = len(self.blobs)
+            try:
+                return [self._exact(v, f"{place}[{i}]", depth + 1, True) for i, v in enumerate(value)]
+            except _NotPlain:
+                del self.blobs[count:]
+        elif kind is bytes or kind is memoryview:
+            return self._bytes(value)
+        elif _is_numpy(value, "generic") and value.dtype.kind in "biufU" and type(value.item()) in _PLAIN:
+            return value.item()
+        if in_list:
+            raise _NotPlain
+        return self._pickle(value, place)
+
+    def _data(self, value: Any, place: str, depth: int) -> Any:
+        if type(value) in _PLAIN:
+            return value
+        if depth > _MAX_DEPTH:
+            raise _TooDeep
+        value = _simplified(value)
+        if isinstance(value, Mapping):
+            items = [(k, self._data(v, f"{place}[{k!r}]", depth + 1)) for k, v in value.items()]
+            if _has_text_keys(value):
+                return dict(items)
+            return {TAG: ["dict", [[self._data(k, f"a key of {place}", depth + 1), v] for k, v in items]]}
+        if isinstance(value, list | tuple | set | frozenset | range):
+            if _PLAIN.issuperset(map(type, value)):
+                return list(value)
+            return [self._data(v, f"{place}[{i}]", depth + 1) for i, v in enumerate(value)]
+        if isinstance(value, bytes | bytearray | memoryview):
+            return self._bytes(value)
+        if isinstance(value, decimal.Decimal) and value.is_finite():
+            return {TAG: ["decimal", str(value)]}
+        if _is_numpy(value, "ndarray"):
+            return self._array(value, place, depth)
+        return value if isinstance(value, int | float | str) else self._exact(value, place, depth, False)
+
+    def _array(self, value: Any, place: str, depth: int) -> Any:
+        if value.dtype.kind in "mM":  # tolist would give bare numbers for nanoseconds
+            return self._pickle(value, place)
+        code = value.dtype.str[1:]
+        code = _WIDER.get(code, code)
+        if code not in _ARRAY_CODES or value.ndim == 0 or value.size == 0 or _is_masked(value):
+            return self._data(value.tolist(), place, depth + 1)
+        dense = sys.modules["numpy"].ascontiguousarray(value, dtype=code)
+        return {TAG: ["array", self._blob([memoryview(dense).cast("B")]), code, value.shape]}
+
+    def _bytes(self, value: bytes | bytearray | memoryview) -> Any:
+        view = memoryview(value)
+        whole = view.cast("B") if view.c_contiguous and view.nbytes else memoryview(view.tobytes())
+        return {TAG: ["bytes", self._blob([whole])]}
+
+    def _pickle(self, value: Any, place: str) -> Any:
+        try:
+            return {TAG: ["pickle", self._blob(pickles.dump(value)), type_name(type(value))]}
+        except MemoryError:
+            raise
+        except Exception as error:
+            part, place = _unfit_part(value, place)
+            raise UnfitValue(
+                f"{place} is a {type_name(type(part))}, which cannot leave its process ({summary(error)})."
+                " Return data instead, or functions and classes from the top level of a module"
+            ) from None
+
+    def _blob(self, pieces: list[memoryview]) -> int:
+        self.blobs.append(pieces)
+        return len(self.blobs) - 1
+
+
+def _has_text_keys(value: Mapping[Any, Any]) -> bool:
+    return TAG not in value and all(type(key) is str for key in value)
+
+
+def _is_numpy(value: Any, name: str) -> bool:
+    return "numpy" in sys.modules and isinstance(value, getattr(sys.modules["numpy"], name))
+
+
+def _is_masked(value: Any) -> bool:
+    return "numpy.ma" in sys.modules and isinstance(value, sys.modules["numpy.ma"].MaskedArray)
+
+
+def _simplified(value: Any) -> Any:
+    """The same content in a type that Java has too."""
+    if isinstance(value, data):
+        return _simplified(value.value)
+    if isinstance(value, enum.Enum):
+        return value.name
+    if dataclasses.is_dataclass(value) and not isinstance(value, type | pickled):
+        return {field.name: getattr(value, field.name) for field in dataclasses.fields(value)}
+    if isinstance(value, tuple) and hasattr(value, "_asdict"):
+        return value._asdict()
+    if isinstance(value, datetime.date | datetime.time):
+        return value.isoformat()
+    if isinstance(value, os.PathLike):
+        return os.fspath(value)
+    if isinstance(value, array.array):
+        return value.tolist()
+    if _is_numpy(value, "generic") and value.dtype.kind in "biufU":
+        return value.item()
+    if "torch" in sys.modules and isinstance(value, sys.modules["torch"].Tensor):
+        tensor = value.detach().cpu()
+        return (tensor.float() if tensor.is_floating_point() and tensor.element_size() < 4 else tensor).numpy()
+    return value
+
+
+def _unfit_part(value: Any, place: str, depth: int = 0) -> tuple[Any, str]:
+    """The innermost part of a value that cannot be pickled, and the way to it."""
+    if isinstance(value, dict):
+        parts = [(f"[{key!r}]", part) for key, part in value.items()]
+    elif isinstance(value, list | tuple):
+        parts = [(f"[{index}]", part) for index, part in enumerate(value)]
+    else:
+        parts = [] if isinstance(value, type) else [(f".{k}", v) for k, v in getattr(value, "__dict__", {}).items()]
+    for step, part in parts if depth < 10 else []:
+        try:
+            pickles.dump(part)
+        except Exception:
+            return _unfit_part(part, place + step, depth + 1)
+    return value, place
+
+
+def decode(tag: list[Any], blobs: list[Loan | bytearray]) -> Any:
+    """The value that Java has sent as `{TAG: tag}`."""
+    kind, content, *more = tag
+    if kind == "dict":
+        return {tuple(key) if type(key) is list else key: value for key, value in content}
+    if kind == "decimal":
+        return decimal.Decimal(content)
+    blob = blobs[content]
+    view = blob.read_only() if isinstance(blob, Loan) else memoryview(blob).toreadonly()
+    if kind == "bytes":
+        return bytes(view)
+    if kind == "view":
+        return view
+    if kind == "array":
+        return _new_array(bytearray(view) if isinstance(blob, Loan) else blob, *more)
+    if kind == "writable":
+        return pickles.load(memoryview(bytearray(view) if isinstance(blob, Loan) else blob))
+    if pickles.has_tensors(view):
+        view = blob.private() if isinstance(blob, Loan) else memoryview(blob)
+    return pickles.load(view)
+
+
+def _new_array(memory: bytearray, code: str, shape: list[int]) -> Any:
+    try:
+        numpy = __import__("numpy")
+    except ModuleNotFoundError:
+        return memoryview(memory).cast("?" if code == "b1" else _ARRAY_CODES[code], shape).tolist() if memory else []  # type: ignore[call-overload]
+    return numpy.frombuffer(memory, code).reshape(shape)

@@ -1,0 +1,1 @@
+import missing_library  # noqa: F401
