@@ -8,6 +8,7 @@ import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Digests;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Values;
+import io.mobula.workflow.artifact.KeptArtifacts;
 import io.mobula.workflow.folder.StoreKeys;
 import io.mobula.workflow.folder.StoreUsers;
 import io.mobula.workflow.spi.RemoteStorage;
@@ -200,6 +201,8 @@ public abstract class ArtifactStore {
     /** False also if the store does not answer: then the step runs, and reports the problem itself. */
     static boolean isStored(ArtifactUse saved, Values values) {
         try {
+            if (KeptArtifacts.isKept(saved.location()))
+                return values.storage().claim(saved.store().saved());
             Object place = Objects.requireNonNull(values.load(saved.store()));
             if (place instanceof FolderSnapshot snapshot) {
                 snapshot.store().noteUser(values.storage()); // the result may come from the cache of another journal

@@ -103,7 +103,10 @@ public final class Run<O extends @Nullable Object> {
                 .toList();
     }
 
-    /** The artifacts of the steps that have succeeded, in the order of the steps' ends. Reads the run's whole journal. */
+    /**
+     * The artifacts of the steps that have succeeded, and those that failed steps have kept, in the order of the steps' ends.
+     * Reads the run's whole journal.
+     */
     public List<ArtifactStatus> artifacts() {
         stored();
         return new ArtifactLineage(store).artifacts(id);

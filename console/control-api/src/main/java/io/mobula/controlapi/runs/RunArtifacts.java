@@ -4,10 +4,12 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Page;
+import io.mobula.controlapi.operation.Reply;
 import io.mobula.controlapi.operation.Texts;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.ArtifactStatus;
 import io.mobula.workflow.Run;
+import io.mobula.workflow.artifact.KeptArtifacts;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +25,7 @@ record RunArtifacts(RunReader reader) {
             Optional<String> run,
             Optional<String> step,
             boolean cached,
+            boolean downloadable,
             List<String> inputs) {
         static Json of(ArtifactStatus artifact) {
             return new Json(
@@ -33,6 +36,7 @@ record RunArtifacts(RunReader reader) {
                     Texts.unlessEmpty(artifact.run()),
                     Texts.unlessEmpty(artifact.step()),
                     artifact.cached(),
+                    KeptArtifacts.isKept(artifact.location()),
                     artifact.inputs().stream()
                             .limit(MOST_INPUTS)
                             .map(Artifact.Input::name)
@@ -50,14 +54,26 @@ record RunArtifacts(RunReader reader) {
 
     Page<Json> lineage(ApiRequest request) {
         Run<?> run = reader.handle(request.path("id"));
+        return Page.of(run.lineage(find(run, request)), request.paging()).map(Json::of);
+    }
+
+    /** A store has its own permissions, so the server reads only what the run keeps. */
+    Reply download(ApiRequest request) {
+        ArtifactStatus artifact = find(reader.handle(request.path("id")), request);
+        if (!KeptArtifacts.isKept(artifact.location()))
+            throw ApiException.conflict(
+                    "The run does not keep this artifact. Read it at " + PrintableText.of(artifact.location()) + ".");
+        return RunValues.download(artifact.name(), out -> KeptArtifacts.write(reader.client(), artifact, out));
+    }
+
+    private static ArtifactStatus find(Run<?> run, ApiRequest request) {
         String name = request.query("name").orElseThrow();
         Optional<String> step = request.query("step");
-        ArtifactStatus artifact = run.artifacts().reversed().stream()
+        return run.artifacts().reversed().stream()
                 .filter(saved ->
                         saved.name().equals(name) && step.orElse(saved.step()).equals(saved.step()))
                 .findFirst()
                 .orElseThrow(() -> ApiException.notFound("Run " + run.id() + " has no artifact '"
                         + PrintableText.of(name) + "'. /api/v1/runs/{id}/artifacts lists those that it has."));
-        return Page.of(run.lineage(artifact), request.paging()).map(Json::of);
     }
 }

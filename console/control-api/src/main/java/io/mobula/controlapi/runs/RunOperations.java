@@ -51,6 +51,7 @@ public final class RunOperations implements Operations {
         all.put("downloadRunValue", request -> new RunValues(reader()).download(request));
         all.put("getRunLogs", request -> Reply.json(new RunLogs(reader()).read(request)));
         all.put("listRunArtifacts", request -> Reply.json(new RunArtifacts(reader()).list(request)));
+        all.put("downloadRunArtifact", request -> new RunArtifacts(reader()).download(request));
         all.put("listRunAssets", request -> Reply.json(new RunAssets(reader()).list(request)));
         all.put("getArtifactLineage", request -> Reply.json(new RunArtifacts(reader()).lineage(request)));
         all.put("exportRun", this::export);

@@ -2,6 +2,7 @@ package io.mobula.controlapi.runs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.api.spi.AtomicFile;
 import io.mobula.api.spi.MaskedStream;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SecretMask;
@@ -72,17 +73,20 @@ record RunValues(RunReader reader) {
         if (value.sizeBytes() > ValueOutline.MOST_BYTES)
             throw ApiException.conflict("The value has " + (value.sizeBytes() >> 20) + " MiB, and downloads end at "
                     + (ValueOutline.MOST_BYTES >> 20) + " MiB. Read it in a program, or save it as an artifact.");
-        String name = found.name().replaceAll("[^A-Za-z0-9._-]+", "-");
         String type = value.isList() ? LIST : outline(value, TYPE_ONLY, 0).type();
         String ending = switch (type) {
             case BYTES -> ".bin";
             case TEXT -> found.jsonType().isPresent() ? ".json" : ".txt";
             default -> ".json";
         };
-        return Reply.download(name + ending, BINARY, out -> {
+        return download(found.name() + ending, out -> write(value, type, out));
+    }
+
+    static Reply download(String name, AtomicFile.Content contents) {
+        return Reply.download(name.replaceAll("[^A-Za-z0-9._-]+", "-"), BINARY, out -> {
             DOWNLOADS.acquire();
             try {
-                write(value, type, out);
+                contents.writeTo(out);
             } finally {
                 DOWNLOADS.release();
             }

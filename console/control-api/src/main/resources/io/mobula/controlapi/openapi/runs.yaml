@@ -282,6 +282,20 @@ paths:
         "200":
           description: One page of artifacts.
           content: { application/json: { schema: { $ref: "#/components/schemas/RunArtifactPage" } } }
+  /api/v1/runs/{id}/artifacts/download:
+    get:
+      operationId: downloadRunArtifact
+      tags: [runs]
+      summary: Download an artifact that the run keeps, such as an executed notebook
+      x-role: viewer
+      parameters:
+        - $ref: "#/components/parameters/RunId"
+        - $ref: "#/components/parameters/ArtifactName"
+        - $ref: "#/components/parameters/ArtifactStep"
+      responses:
+        "200":
+          description: The file, with its secrets masked.
+          content: { application/octet-stream: { schema: { type: string, format: binary } } }
   /api/v1/runs/{id}/assets:
     get:
       operationId: listRunAssets
@@ -304,15 +318,8 @@ paths:
       x-role: viewer
       parameters:
         - $ref: "#/components/parameters/RunId"
-        - name: name
-          in: query
-          required: true
-          description: The name of the artifact.
-          schema: { type: string, minLength: 1, maxLength: 1000 }
-        - name: step
-          in: query
-          description: The step that saved it. The default is the last one that saved an artifact of this name.
-          schema: { type: string, maxLength: 4000 }
+        - $ref: "#/components/parameters/ArtifactName"
+        - $ref: "#/components/parameters/ArtifactStep"
         - $ref: "common.yaml#/components/parameters/Limit"
         - $ref: "common.yaml#/components/parameters/Cursor"
       responses:
@@ -457,6 +464,17 @@ paths:
           content: { application/json: { schema: { $ref: "#/components/schemas/Run" } } }
 components:
   parameters:
+    ArtifactName:
+      name: name
+      in: query
+      required: true
+      description: The name of the artifact.
+      schema: { type: string, minLength: 1, maxLength: 1000 }
+    ArtifactStep:
+      name: step
+      in: query
+      description: The step that saved it. The default is the last one that saved an artifact of this name.
+      schema: { type: string, maxLength: 4000 }
     RunId:
       name: id
       in: path
@@ -837,6 +855,7 @@ components:
         run: { type: string }
         step: { type: string }
         cached: { type: boolean }
+        downloadable: { type: boolean, description: Whether the run itself keeps the contents. }
         inputs:
           type: array
           description: The names of the first 100 artifacts that the step has read.

@@ -229,11 +229,9 @@ public final class TaskStep {
         result.usage()
                 .ifPresent(used -> run.writer.append(new RunEvent.Usage(
                         scope.path(), scope.options.demand().amounts(), used.cpuMillis(), used.allocatedBytes())));
+        for (ArtifactUse use : result.artifacts()) run.writer.append(new RunEvent.Used(scope.path(), use));
         RunEvent end = switch (result.ending()) {
-            case Ending.Succeeded(Value value) -> {
-                for (ArtifactUse use : result.artifacts()) run.writer.append(new RunEvent.Used(scope.path(), use));
-                yield scope.success(scope.path(), value);
-            }
+            case Ending.Succeeded(Value value) -> scope.success(scope.path(), value);
             case Ending.Failed(Failure failure, var _) ->
                 failure.reason() == Failure.Reason.LOST ? lost(step, failure) : failed(step, failure);
         };

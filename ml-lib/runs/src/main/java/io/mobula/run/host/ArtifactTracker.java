@@ -28,6 +28,7 @@ public final class ArtifactTracker {
     private final Set<ArtifactUse> uses = new LinkedHashSet<>();
     private final Map<String, AssetReport> reports = new LinkedHashMap<>();
     private boolean isResultEmpty;
+    private boolean keepsAfterFailure;
 
     ArtifactTracker(AttemptId attempt, Values values, StepPartitions partitions, Map<String, Double> resources) {
         this.resources = resources;
@@ -65,6 +66,15 @@ public final class ArtifactTracker {
     /** The uses so far, in their order. */
     public synchronized List<ArtifactUse> uses() {
         return List.copyOf(uses);
+    }
+
+    /** Lets the run list the artifacts of this attempt even if it fails, times out or is cancelled. */
+    public synchronized void keepAfterFailure() {
+        keepsAfterFailure = true;
+    }
+
+    synchronized List<ArtifactUse> usesAfterFailure() {
+        return keepsAfterFailure ? uses() : List.of();
     }
 
     public synchronized void report(String asset, UnaryOperator<AssetReport> change) {

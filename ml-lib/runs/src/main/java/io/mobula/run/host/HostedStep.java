@@ -94,6 +94,7 @@ final class HostedStep {
             assets = tracker.reports();
             ended.accept(new Ending.Succeeded(save(values, value)));
         } catch (Exception | Error thrown) {
+            artifacts = tracker.usesAfterFailure();
             ended.accept(new Ending.Failed(values.failure(id.path(), thrown)));
             if (thrown instanceof OutOfMemoryError) throw thrown;
             Failure why = stopped;

@@ -5,7 +5,8 @@ package io.mobula.run.log;
  *
  * @param location the path or URL of its contents
  * @param origin the step that saved the contents; both texts are empty if that is unknown
- * @param store the saved store if the step has saved the artifact; {@link Value#NOTHING} if it has read it
+ * @param store the saved store if the step has saved the artifact, or the contents if the run keeps them;
+ *     {@link Value#NOTHING} if it has read it
  */
 public record ArtifactUse(String name, String sha256, long sizeBytes, String location, Origin origin, Value store) {
 

@@ -87,7 +87,12 @@ public sealed interface RunEvent {
     }
 
     /** The attempt has saved or read an artifact. After a crash the event may be written twice. */
-    record Used(String path, ArtifactUse artifact) implements RunEvent {}
+    record Used(String path, ArtifactUse artifact) implements RunEvent {
+        @Override
+        public List<SavedValue.File> files() {
+            return artifact.store().saved().files();
+        }
+    }
 
     /**
      * The resources of the attempt that ends next. Written for people only, and not for short bodies.

@@ -66,8 +66,9 @@ public final class ArtifactLineage {
         // The step of this run that has saved an artifact. The store names only the latest one of all runs.
         var savers = new HashMap<List<String>, Origin>();
         uses.forEach((path, ofStep) -> {
-            Optional<StepHistory> step = history.take(path);
-            if (!(step.map(StepHistory::last).orElse(null) instanceof RunEvent.Succeeded success)) return;
+            RunEvent end = history.take(path).map(StepHistory::last).orElse(null);
+            if (!(end instanceof RunEvent.Succeeded || end instanceof RunEvent.Failed)) return;
+            boolean isCached = end instanceof RunEvent.Succeeded success && success.cached();
             var inputs = new LinkedHashSet<Artifact.Input>();
             var saved = new ArrayList<ArtifactUse>();
             for (ArtifactUse use : ofStep) {
@@ -78,7 +79,7 @@ public final class ArtifactLineage {
             List<Artifact.Input> shared = List.copyOf(inputs);
             for (ArtifactUse use : saved) {
                 var own = input(use, new Origin(run, path));
-                artifacts.put(own, status(own, success.cached(), shared));
+                artifacts.put(own, status(own, isCached, shared));
                 savers.put(identity(use), new Origin(run, path));
             }
         });

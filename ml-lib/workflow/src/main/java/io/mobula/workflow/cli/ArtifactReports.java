@@ -1,13 +1,21 @@
 package io.mobula.workflow.cli;
 
+import io.mobula.api.spi.AtomicFile;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.RunClient;
 import io.mobula.run.cli.Console;
 import io.mobula.run.view.RunHints;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.ArtifactStatus;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.artifact.ArtifactLineage;
+import io.mobula.workflow.artifact.KeptArtifacts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,6 +42,29 @@ record ArtifactReports(Console console, boolean json) {
                             .map(artifact ->
                                     List.of(artifact.name(), step(artifact), size(artifact), artifact.location()))
                             .toList());
+    }
+
+    /** Copies the artifacts that the run itself keeps, each into a folder for its step. */
+    void save(RunClient client, Run<?> run, Path folder) {
+        var files = new ArrayList<String>();
+        for (ArtifactStatus artifact : run.artifacts()) {
+            if (!KeptArtifacts.isKept(artifact.location())) continue;
+            Path file = folder;
+            for (String name : (artifact.step() + "/" + artifact.name()).split("/", -1))
+                file = file.resolve(name.matches("\\.*") ? "_" + name : name);
+            try {
+                Files.createDirectories(file.resolveSibling(""));
+                AtomicFile.shared(file).write(out -> KeptArtifacts.write(client, artifact, out));
+            } catch (IOException failure) {
+                throw new UncheckedIOException("Could not write " + file + ": " + failure, failure);
+            }
+            files.add(file.toString());
+        }
+        if (files.isEmpty())
+            throw new IllegalArgumentException("Run " + run.id()
+                    + " keeps no notebook. Without --save, this command lists where its artifacts are");
+        if (json) console.printJson(files);
+        else files.forEach(console::print);
     }
 
     /** @param name selects artifacts; without it, all that no other artifact of the run was made from */

@@ -96,8 +96,13 @@ public record RunsActions(Console console, RunsAccess access) {
     @Command(name = "artifacts", description = "List the artifacts that the steps of a run have saved.")
     void artifacts(
             @Parameters(paramLabel = "RUN", description = RUN) String id,
+            @Option(names = "--save", paramLabel = "FOLDER", description = "Copy the executed notebooks there.")
+                    Optional<Path> folder,
             @Option(names = "--json", description = Actions.JSON) boolean json) {
-        new ArtifactReports(console, json).list(connect().find(id));
+        RunReports reports = connect();
+        var artifacts = new ArtifactReports(console, json);
+        if (folder.isPresent()) artifacts.save(reports.client(), reports.find(id), folder.get());
+        else artifacts.list(reports.find(id));
     }
 
     @Command(name = "lineage", description = "Show what the artifacts of a run were made from.")

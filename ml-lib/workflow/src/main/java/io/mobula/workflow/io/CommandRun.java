@@ -3,15 +3,12 @@ package io.mobula.workflow.io;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.Gpus;
-import io.mobula.api.Secret;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.run.host.KeptFolders;
 import io.mobula.run.host.ProcessGroup;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Content;
-import io.mobula.workflow.StepContext;
-import io.mobula.workflow.catalog.StepLocations;
 import io.mobula.workflow.container.Container;
 import io.mobula.workflow.internal.MapWithContents;
 import java.io.File;
@@ -98,13 +95,10 @@ public final class CommandRun {
         Map<String, String> variables = image.isPresent() ? new TreeMap<>() : builder.environment();
         variables.putIfAbsent(
                 "PYTHONUNBUFFERED", "1"); // Python would hold its output back, and lose it when it is killed
-        StepContext.find().ifPresent(step -> variables.put("MOBULA_IDEMPOTENCY_KEY", step.idempotencyKey()));
-        PartitionVariables.set(variables, group.folder());
-        StepLocations.setVariables(variables, group.folder());
+        StepVariables.set(variables, group.folder());
         variables.putAll(Gpus.current().environment());
         variables.putAll(CommandOptions.variables(command));
-        secrets.forEach(
-                (name, secret) -> variables.put(name, Secret.read(secret).reveal()));
+        StepVariables.setSecrets(variables, secrets);
         if (image.isPresent()) container = Optional.of(Container.prepare(image.get(), folder, variables));
         return builder;
     }

@@ -1,0 +1,26 @@
+package io.mobula.workflow.io;
+
+import io.mobula.api.Secret;
+import io.mobula.workflow.StepContext;
+import io.mobula.workflow.catalog.StepLocations;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** The environment variables that tell a process about the step that runs on this thread. */
+public final class StepVariables {
+    private StepVariables() {}
+
+    /** @param folder takes the lists that are too long for a variable */
+    public static void set(Map<String, String> variables, Path folder) throws IOException {
+        StepContext.find().ifPresent(step -> variables.put("MOBULA_IDEMPOTENCY_KEY", step.idempotencyKey()));
+        PartitionVariables.set(variables, folder);
+        StepLocations.setVariables(variables, folder);
+    }
+
+    /** @param secrets the name of the secret for each variable */
+    public static void setSecrets(Map<String, String> variables, Map<String, String> secrets) {
+        secrets.forEach(
+                (name, secret) -> variables.put(name, Secret.read(secret).reveal()));
+    }
+}
