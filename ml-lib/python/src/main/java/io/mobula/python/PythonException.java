@@ -18,6 +18,8 @@ public final class PythonException extends CodedException implements RetryAdvice
         PYTHON_ENVIRONMENT_FAILED,
         /** The code has raised an exception. The message has its traceback. */
         PYTHON_FAILED,
+        /** A workflow has asked for another step when its function ran again. */
+        PYTHON_WORKFLOW_DIFFERS,
         /** {@code module:name} names nothing that can be called. */
         PYTHON_TARGET_NOT_FOUND,
         /** A value cannot pass between Java and Python, or does not fit the Java type. */

@@ -1,7 +1,9 @@
 package io.mobula.python;
 
 import io.mobula.api.ActorFactory;
+import io.mobula.python.flow.PythonFlow;
 import io.mobula.python.project.ProjectSource;
+import io.mobula.workflow.Workflow;
 import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
@@ -34,5 +36,17 @@ public record PythonProject(ProjectSource source) implements Serializable {
     /** The exact packages that the nodes install, as a {@code pylock.toml}. Empty if they use their own interpreter. */
     public Optional<String> lock() {
         return source.lock();
+    }
+
+    /**
+     * The durable workflow of a function with {@code @mobula.workflow}. It has the function's name, and its input has the
+     * function's arguments by their names.
+     *
+     * @param target {@code module:name}
+     */
+    @SuppressWarnings("unchecked") // the function checks its input itself
+    public Workflow<Map<String, Object>, @Nullable Object> workflow(String target) {
+        Workflow<?, ?> workflow = new PythonFlow(source, target).workflow();
+        return (Workflow<Map<String, Object>, @Nullable Object>) workflow;
     }
 }

@@ -4,6 +4,7 @@ import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.SetUse;
 import io.mobula.run.exec.Digest;
+import io.mobula.run.exec.ForeignCode;
 import io.mobula.run.exec.LoadedBody;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.log.Ending;
@@ -50,6 +51,7 @@ final class BodyValues {
         for (int i = 0; i < values.length; i++) {
             Object value = values[i];
             if (value instanceof Serializable inner && Body.isBody(inner)) collect(Body.of(inner), isRecipe);
+            else if (value instanceof ForeignCode foreign) recipe.add(foreign.version());
             else if (isRecipe && !(value instanceof WiredOut)) recipe.add(value);
             else held.add(new Held(body, i, value));
         }

@@ -25,7 +25,7 @@ paths:
         - name: file
           in: query
           required: true
-          description: The path of a YAML file in the zip file.
+          description: The path of a YAML file in the zip file, or `module:name` of a workflow that is a Python function.
           schema: { type: string, maxLength: 500, pattern: "^[^-@\\x00-\\x1f][^\\x00-\\x1f]*$" }
         - name: input
           in: query

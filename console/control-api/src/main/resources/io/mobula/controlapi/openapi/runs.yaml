@@ -233,7 +233,7 @@ paths:
       operationId: downloadRunValue
       tags: [runs]
       summary: Download a whole value
-      description: A text or a byte array is sent as it is, any other value as JSON. The limit is 32 MiB and 1,000,000 items.
+      description: A text or a byte array is sent as it is, any other value as JSON. Binary output and pickles in it are objects with the field `base64`. The limit is 32 MiB and 1,000,000 items.
       x-role: viewer
       parameters:
         - $ref: "#/components/parameters/RunId"

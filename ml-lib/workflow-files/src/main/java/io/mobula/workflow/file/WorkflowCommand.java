@@ -3,6 +3,9 @@ package io.mobula.workflow.file;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.run.cli.Actions;
 import io.mobula.workflow.file.cli.WorkflowActions;
+import io.mobula.workflow.file.loaded.FileJars;
+import io.mobula.workflow.file.loaded.LoadedFile;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,11 +37,13 @@ public final class WorkflowCommand implements CommandProvider {
     }
 
     private Actions<?> actions() {
-        return Actions.of(
-                this,
-                WorkflowActions.class,
-                console -> new WorkflowActions(
-                        console,
-                        (path, jars, environment) -> WorkflowFile.read(path, new ProgramLoader(jars), environment)));
+        return Actions.of(this, WorkflowActions.class, console -> new WorkflowActions(console, WorkflowCommand::read));
+    }
+
+    private static LoadedFile read(Path path, FileJars jars, Optional<String> environment) {
+        if (!PythonDefinition.isNamedBy(path)) return WorkflowFile.read(path, new ProgramLoader(jars), environment);
+        if (environment.isPresent())
+            throw new IllegalArgumentException("A Python function has no catalog. Leave out --env");
+        return PythonDefinition.read(path);
     }
 }

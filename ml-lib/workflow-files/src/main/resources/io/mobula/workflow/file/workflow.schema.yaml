@@ -301,7 +301,7 @@ definitions:
           type: {enum: [text, integer, number, boolean, list, object, any]}
           at-most: *time
       sleep: *time
-      workflow: {type: string, description: "Another workflow file, which runs as a part of this run."}
+      workflow: {type: string, description: "Another workflow file, or `module:name` of a workflow in Python. It runs as a part of this run."}
       input: {type: object}
       value: {description: A step whose result is this value.}
       assert: {$ref: "#/definitions/condition", description: Fails unless the condition holds.}

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -202,8 +203,8 @@ public final class OutlineReader {
         };
     }
 
-    /** Shows the bytes if they are text, as the output of a command usually is. */
-    private String segment() {
+    /** Shows the bytes if they are text, as the output of a command usually is. An outline with whole texts also has other bytes, unless they may hold a secret. */
+    private Object segment() {
         named("java.lang.foreign.MemorySegment");
         var _ = source.u8();
         long size = source.i64();
@@ -212,7 +213,9 @@ public final class OutlineReader {
         byte[] bytes = new byte[Math.toIntExact(size)];
         source.into(MemorySegment.ofArray(bytes));
         String text = new String(bytes, StandardCharsets.UTF_8);
-        return Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8)) ? text(text) : gap(size + " bytes");
+        if (Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8))) return text(text);
+        if (limits.charsEach() < Integer.MAX_VALUE || !mask.isEmpty()) return gap(size + " bytes");
+        return Map.of("base64", Base64.getEncoder().encodeToString(bytes));
     }
 
     /** Masks before it cuts, so that no part of a secret is left. */

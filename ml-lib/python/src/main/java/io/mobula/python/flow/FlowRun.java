@@ -1,0 +1,163 @@
+package io.mobula.python.flow;
+
+import io.mobula.python.PythonException;
+import io.mobula.python.PythonValue;
+import io.mobula.python.worker.PythonWorker;
+import io.mobula.python.worker.Received;
+import io.mobula.python.worker.WorkerLostException;
+import io.mobula.workflow.Signal;
+import io.mobula.workflow.Steps;
+import io.mobula.workflow.WorkflowException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One execution of a Python workflow by a decider. It keeps the answers to all steps so far. So it can end the worker
+ * during a long step, and afterwards lead a new one to the same place without the engine.
+ *
+ * <p>Thread safety: the thread of the workflow.
+ */
+final class FlowRun {
+    /** After these times within one step the worker ends. Tasks get longer, because a new worker must import the code again. */
+    private static final Duration IDLE_IN_WAIT = Duration.ofSeconds(1);
+
+    private static final Duration IDLE_IN_TASK = Duration.ofSeconds(30);
+
+    /** The workers that may die between two steps. */
+    private static final int MAX_LOSSES = 3;
+
+    private record Answered(StepRequest request, Map<String, ?> answer) {}
+
+    private final PythonFlow flow;
+    private final Steps w;
+    private final List<Answered> history = new ArrayList<>();
+    private final List<WorkflowException> failures = new ArrayList<>();
+    /** The number of steps for which the present worker has asked. */
+    private int position;
+
+    private int losses;
+    /** Ends the execution whatever the function does: a cancel, a wrong request, or a failure that it did not catch. */
+    private @Nullable Throwable ending;
+
+    FlowRun(PythonFlow flow, Steps w) {
+        this.flow = flow;
+        this.w = w;
+    }
+
+    @Nullable
+    Object execute(@Nullable Object input) throws Exception {
+        while (true) {
+            position = 0;
+            try (var worker = PythonWorker.start(flow.source(), Map.of())) {
+                Object result = worker.call(
+                        (kind, values) -> answerOrEnd(worker, kind, values),
+                        Object.class,
+                        "mobula._worker.flow:run",
+                        flow.target(),
+                        w.runId(),
+                        input);
+                if (position < history.size()) throw differs("returns");
+                return result;
+            } catch (WorkerLostException lost) {
+                if (ending instanceof Error error) throw error;
+                if (ending instanceof RuntimeException exception) throw exception;
+                if (++losses > MAX_LOSSES) throw lost;
+            }
+        }
+    }
+
+    private Map<String, ?> answerOrEnd(PythonWorker worker, String kind, List<Received> values) {
+        try {
+            if (kind.equals("rethrow")) throw failures.get(values.getFirst().as(Integer.class));
+            StepRequest request = values.getFirst().as(StepRequest.class);
+            if (position == history.size()) {
+                history.add(new Answered(request, whileIdle(worker, request, values.subList(1, values.size()))));
+                losses = 0;
+            }
+            Answered step = history.get(position);
+            if (!isSame(step.request, request))
+                throw differs("asks for " + request
+                        + (step.request.toString().equals(request.toString()) ? " with other arguments" : ""));
+            position++;
+            return step.answer;
+        } catch (RuntimeException | Error thrown) {
+            ending = thrown;
+            worker.kill();
+            return Map.of();
+        }
+    }
+
+    /** Like the engine, it does not compare options and the lengths of waits. */
+    private static boolean isSame(StepRequest one, StepRequest other) {
+        return one.kind().equals(other.kind())
+                && one.name().equals(other.name())
+                && one.call().equals(other.call());
+    }
+
+    private Map<String, ?> whileIdle(PythonWorker worker, StepRequest request, List<Received> values) {
+        var isLong = new CompletableFuture<Boolean>()
+                .completeOnTimeout(
+                        true, (request.hasBody() ? IDLE_IN_TASK : IDLE_IN_WAIT).toMillis(), TimeUnit.MILLISECONDS);
+        var _ = isLong.thenAccept(ends -> {
+            if (ends) Thread.startVirtualThread(worker::kill);
+        });
+        try {
+            return Collections.singletonMap("value", perform(request, values));
+        } catch (WorkflowException failure) {
+            failures.add(failure);
+            return describe(failure);
+        } finally {
+            if (!isLong.complete(false)) worker.kill(); // so that the code after the step runs only once
+        }
+    }
+
+    private @Nullable Object perform(StepRequest request, List<Received> values) {
+        String name = request.name();
+        Optional<Duration> time = request.millis().map(Duration::ofMillis);
+        return switch (request.kind()) {
+            case "sleep" -> {
+                w.sleep(name, time.orElseThrow());
+                yield null;
+            }
+            case "signal" -> {
+                Signal<Object> signal = Signal.of(name, Object.class);
+                yield time.isPresent() ? w.signal(signal, time.get()).orElse(null) : w.signal(signal);
+            }
+            case "now" -> w.now().toEpochMilli();
+            case "random" -> w.random();
+            case "patched" -> w.patched(name);
+            default ->
+                request.runBodies(
+                        w,
+                        flow.source(),
+                        values.stream()
+                                .map(value -> value.as(PythonValue.class))
+                                .toList());
+        };
+    }
+
+    private Map<String, ?> describe(WorkflowException failure) {
+        return Map.of(
+                "number", failures.size() - 1,
+                "code", failure.codeName(),
+                "message", String.valueOf(failure.getMessage()),
+                "step", failure.step().orElse(""),
+                "types", failure.getCause() instanceof PythonException raised ? raised.pythonTypes() : List.of());
+    }
+
+    private PythonException differs(String now) {
+        return new PythonException(
+                PythonException.Code.PYTHON_WORKFLOW_DIFFERS,
+                ("The workflow %s does not do the same each time: in a replay it %s, where it had asked for %s."
+                                + " Use w.now() and w.random(), sort sets, and read files and services inside tasks")
+                        .formatted(flow.target(), now, history.get(position).request),
+                null);
+    }
+}

@@ -1,0 +1,49 @@
+package io.mobula.python.flow;
+
+import io.mobula.python.project.ProjectSource;
+import io.mobula.python.worker.PythonWorker;
+import io.mobula.workflow.Steps;
+import io.mobula.workflow.Workflow;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The code of a workflow that is a Python function. Runs store this record, so its name and components stay.
+ *
+ * @param target {@code module:name}
+ */
+public record PythonFlow(ProjectSource source, String target) implements Workflow.Durable<Object, @Nullable Object> {
+    /** @param mistake {@code file:line:column: message}, if the module cannot be imported */
+    public record Description(List<Input> inputs, Optional<String> mistake) {}
+
+    /**
+     * A parameter of the function.
+     *
+     * @param type the name of a type of the inputs of workflow files, in capitals
+     */
+    public record Input(String name, String type, boolean required, Optional<Object> fallback) {}
+
+    /** The name of the function, which is also that of the workflow. */
+    public String name() {
+        return target.substring(target.indexOf(':') + 1);
+    }
+
+    /** The workflow of this code, which takes a map or null. */
+    public Workflow<Object, @Nullable Object> workflow() {
+        return Workflow.<Object, @Nullable Object>durable(name(), Object.class, this);
+    }
+
+    /** Imports the function in a new worker. */
+    public Description describe() throws InterruptedException {
+        try (var worker = PythonWorker.start(source, Map.of())) {
+            return worker.call(Description.class, "mobula._worker.flow:describe", target);
+        }
+    }
+
+    @Override
+    public @Nullable Object run(Steps w, @Nullable Object input) throws Exception {
+        return new FlowRun(this, w).execute(input);
+    }
+}

@@ -1,0 +1,120 @@
+"""Packs a project's folder. It chooses the same files as `ProjectFiles` and `IgnoreRules` in Java."""
+
+import re
+import tempfile
+import zipfile
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from itertools import islice
+from pathlib import Path
+from typing import IO, NamedTuple
+
+from mobula._errors import MobulaError
+
+_MAX_BYTES = 512 << 20
+_MAX_FILES = 20_000
+_NEVER = (
+    ".git .hg .svn .venv .env .mobula __pycache__ *.pyc .mypy_cache .pytest_cache .ruff_cache .tox .nox"
+    " .ipynb_checkpoints node_modules .idea .vscode .DS_Store"
+)
+_ALWAYS = ("pyproject.toml", "requirements.txt", ".python-version", "uv.lock", "uv.toml")
+_MARKS_OF_ENVIRONMENTS = ("pyvenv.cfg", "conda-meta", "CACHEDIR.TAG")
+_GLOB_PARTS = re.compile(r"(?<![^/])\*\*(?:/|$)|\[.[^]]*]|\\?.", re.DOTALL)
+_WILDCARDS = {"**/": "(?:.*/)?", "**": ".+", "*": "[^/]*", "?": "[^/]"}
+
+
+class _Rule(NamedTuple):
+    base: Path
+    path: re.Pattern[str]
+    only_folders: bool
+    includes: bool
+
+
+@contextmanager
+def pack(folder: Path, extra: Mapping[str, bytes]) -> Iterator[IO[bytes]]:
+    """A temporary zip file with the folder's files and the extra ones."""
+    folder = folder.resolve(strict=True)
+    files = set(islice(_walk(folder, _rules_above(folder), ()), _MAX_FILES + 1))
+    files |= {folder / name for name in _ALWAYS if (folder / name).is_file()}
+    sizes = {file.relative_to(folder).as_posix(): file.stat().st_size for file in files}
+    if len(sizes) > _MAX_FILES:
+        raise _refusal(folder, f"it has more than {_MAX_FILES:,} files")
+    if sum(sizes.values()) > _MAX_BYTES:
+        largest = ", ".join(
+            f"{name} ({sizes[name] >> 20:,} MiB)" for name in sorted(sizes, key=lambda name: -sizes[name])[:5]
+        )
+        raise _refusal(folder, f"it has more than {_MAX_BYTES >> 20} MiB. Its largest files are {largest}")
+    with tempfile.TemporaryFile() as file:
+        with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED, compresslevel=1, strict_timestamps=False) as archive:
+            for name in sorted(sizes.keys() - extra.keys()):
+                archive.write(folder / name, name)
+            for name, content in extra.items():
+                archive.writestr(name, content)
+        yield file
+
+
+def _walk(folder: Path, outer: list[_Rule], open_folders: tuple[Path, ...]) -> Iterator[Path]:
+    """Follows links, because their targets are not on the nodes."""
+    if folder.resolve() in open_folders:
+        raise _refusal(open_folders[0], f"the link {folder} leads to a folder that contains it")
+    rules = outer + _rules_in(folder)
+    for entry in folder.iterdir():
+        if _is_ignored(entry, rules):
+            continue
+        if entry.is_file():
+            yield entry
+        elif entry.is_dir() and not any((entry / mark).exists() for mark in _MARKS_OF_ENVIRONMENTS):
+            yield from _walk(entry, rules, (*open_folders, folder.resolve()))
+
+
+def _rules_above(project: Path) -> list[_Rule]:
+    """The defaults, and the rules up to the top of the Git repository, unless they ignore the project."""
+    defaults = list(_parse(project, _NEVER.split()))
+    chain = [project, *project.parents]
+    top = next((index for index, folder in enumerate(chain) if (folder / ".git").exists()), 0)
+    rules = defaults
+    for index in range(top, 0, -1):
+        rules = rules + _rules_in(chain[index])
+        if _is_ignored(chain[index - 1], rules):
+            return defaults
+    return rules
+
+
+def _rules_in(folder: Path) -> list[_Rule]:
+    files = [file for file in (folder / ".gitignore", folder / ".mobulaignore") if file.is_file()]
+    return [rule for file in files for rule in _parse(folder, file.read_text("utf-8-sig", "replace").splitlines())]
+
+
+def _parse(base: Path, lines: Iterable[str]) -> Iterator[_Rule]:
+    for line in lines:
+        if line.strip() and not line.startswith("#"):
+            written = re.sub(r"(?<!\\) +$", "", line).removeprefix("!")
+            glob = written.removesuffix("/")
+            regex = _GLOB_PARTS.sub(_translate, glob.removeprefix("/") if "/" in glob else f"**/{glob}")
+            with suppress(re.error):  # as in Git, a range such as [z-a] matches nothing
+                yield _Rule(base, re.compile(regex, re.DOTALL), written.endswith("/"), line.startswith("!"))
+
+
+def _translate(part: re.Match[str]) -> str:
+    text = part.group()
+    if len(text) > 2 and text.startswith("["):
+        return "[" + re.sub("^!", "^", text[1:]).replace("[", r"\[")
+    return _WILDCARDS.get(text) or re.escape(text[-1])
+
+
+def _is_ignored(path: Path, rules: list[_Rule]) -> bool:
+    text = path.as_posix()
+    for rule in reversed(rules):
+        base = rule.base.as_posix().rstrip("/") + "/"
+        if (
+            text.startswith(base)
+            and rule.path.fullmatch(text[len(base) :])
+            and (not rule.only_folders or path.is_dir())
+        ):
+            return not rule.includes
+    return False
+
+
+def _refusal(folder: Path, why: str) -> MobulaError:
+    remedy = "Give the code a folder of its own, or name what to leave out in a file .mobulaignore"
+    return MobulaError("PYTHON_PROJECT_INVALID", f"Could not pack the project {folder}: {why}. {remedy}")

@@ -1,0 +1,206 @@
+"""Starts workflows, sweeps, training runs and deployments."""
+
+import json
+import sys
+import time
+from collections.abc import Callable, Mapping
+from os import PathLike
+from pathlib import Path
+from typing import Any, ParamSpec, TypeVar
+
+from mobula._client import cluster
+from mobula._client.api import Api, path_of
+from mobula._client.archive import pack
+from mobula._client.run import Run
+from mobula._errors import DefinitionError, Mistake, MobulaError
+from mobula._flow.plain import check_json
+from mobula._flow.workflow import Workflow
+from mobula._names import folder_of, target_of
+
+P = ParamSpec("P")
+R = TypeVar("R")
+
+File = str | PathLike[str]
+Code = Callable[..., object] | str
+
+_INPUT_FILE = ".mobula-input.json"
+_OWN_FILE = "mobula-client.yaml"
+_QUIET_SECONDS = 15
+
+
+def connect(address: str | None = None, *, token: str | None = None, project: File | None = None) -> "Client":
+    """Connects to a cluster. If none is named and none runs, starts one, which runs until `mobula cluster down`.
+
+    Args:
+        address: the URL of the control API, or `host:port` of a node. Default: MOBULA_ADDRESS, or else the cluster
+            that runs from MOBULA_DIR or ~/.mobula.
+        token: default: MOBULA_TOKEN, or else the file `token` in that folder.
+        project: the folder to upload. Default: the folder of each function's module, or of each file.
+    """
+    if _is_imported_by_worker():
+        raise RuntimeError(
+            "A worker imports this module, and would start the work again. Put the code that calls mobula.connect()"
+            ' under `if __name__ == "__main__":`'
+        )
+    api = cluster.find(address, token)
+    api.request("GET", "/workflows", {"limit": 1})  # a wrong address or token fails here, and at once
+    return Client(api, None if project is None else Path(project))
+
+
+class Client:
+    """A connection to a cluster, from `connect`. It holds nothing open, and any thread can use it."""
+
+    def __init__(self, api: Api, project: Path | None) -> None:
+        self._api = api
+        self._project = project
+        self.url = api.url
+        """The address of the control API and the dashboard."""
+
+    def start(self, workflow: Workflow[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Run[R]:
+        """Uploads the project and starts a new run. Returns when the run is on disk."""
+        return self._start(workflow, workflow.input(*args, **kwargs))
+
+    def start_once(self, key: str, workflow: Workflow[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Run[R]:
+        """Like `start`, but returns the workflow's run with this key if there is one."""
+        return self._start(workflow, workflow.input(*args, **kwargs), key=key)
+
+    def start_file(self, file: File, input: Mapping[str, object] | None = None, *, key: str | None = None) -> Run[Any]:
+        """Uploads a workflow file with its folder, and starts it."""
+        return self._start(file, input, key=key)
+
+    def retry(self, id: str, workflow: Workflow[..., Any] | File, *, from_step: str | None = None) -> Run[Any]:
+        """Continues an ended run with the code as it is now. Finished steps keep their results, except `from_step`
+        and those after it."""
+        return self._start(workflow, None, **{"retry": id, "from": from_step})
+
+    def register(self, workflow: Workflow[..., Any] | File) -> None:
+        """Stores a workflow under its name, with the triggers of its file, so that anybody can start it."""
+        self._upload("register", *self._locate(workflow), {})
+
+    def start_registered(self, name: str, input: object = None, *, key: str | None = None) -> Run[Any]:
+        """Starts a registered workflow, whatever its language. Uploads nothing."""
+        check_json(input, "The input")
+        body = {"input": input} | ({} if key is None else {"key": key})
+        return self.run(self._api.change("POST", path_of("workflows", name, "runs"), body)["id"])
+
+    def run(self, id: str, *, allow_pickle: bool = False) -> Run[Any]:
+        """Finds a run. Its results can be pickles only with `allow_pickle`, because loading one can run code."""
+        self._api.get(path_of("runs", id))
+        return Run(self._api, id, allow_pickle=allow_pickle)
+
+    def sweep(self, name: str, function: Code, /, **options: object) -> Run[Any]:
+        """Starts a sweep. The options are the keys of the step `sweep`, with `_` for `-`."""
+        return self._start_step("sweep", name, function, options)
+
+    def train(self, name: str, function: Code, /, **options: object) -> Run[Any]:
+        """Starts a training run. The options are the keys of the step `train`, with `_` for `-`."""
+        return self._start_step("train", name, function, options)
+
+    def deploy(
+        self, name: str, model: Code, /, *, listen: Mapping[str, object] | None = None, **options: object
+    ) -> "Deployment":
+        """Deploys a class, and returns when it serves. The options are the keys of a deployment, with `_` for `-`.
+
+        Without `listen`, the cluster's listeners serve it, or else a new one on port 8000 of the loopback address.
+        """
+        file: dict[str, object] = {"deployments": {name: _entry(model, options)}}
+        if listen is not None or not self._api.get("/serving")["listeners"]:
+            file["listen"] = listen or {"port": 8000}
+        self._upload("deploy", self._folder(model), _OWN_FILE, {_OWN_FILE: _json(file, "The definition")})
+        return self.deployment(name)
+
+    def deploy_file(self, file: File) -> None:
+        """Uploads a file of deployments with its folder, and returns when they serve."""
+        self._upload("deploy", *self._locate(file), {})
+
+    def deployment(self, name: str) -> "Deployment":
+        self._api.get(path_of("deployments", name))
+        return Deployment(self._api, name)
+
+    def _start(
+        self, workflow: Workflow[..., Any] | File, input: Mapping[str, object] | None, **query: str | None
+    ) -> Run[Any]:
+        extra = {} if input is None else {_INPUT_FILE: _json(dict(input), "The input")}
+        folder, file = self._locate(workflow)
+        return Run(self._api, self._upload("start", folder, file, extra, **query)["run"], allow_pickle=True)
+
+    def _start_step(self, verb: str, name: str, function: Code, options: Mapping[str, object]) -> Run[Any]:
+        file = {"name": name, "steps": {verb: {verb: _entry(function, options)}}, "result": f"${{{{ steps.{verb} }}}}"}
+        outcome = self._upload("start", self._folder(function), _OWN_FILE, {_OWN_FILE: _json(file, "The definition")})
+        return Run(self._api, outcome["run"], allow_pickle=True)
+
+    def _folder(self, code: Code) -> Path:
+        return self._project or (Path.cwd() if isinstance(code, str) else folder_of(code))
+
+    def _locate(self, workflow: Workflow[..., Any] | File) -> tuple[Path, str]:
+        """The folder to upload, and the name of the definition in it."""
+        if isinstance(workflow, Workflow):
+            return self._folder(workflow), target_of(workflow)
+        file = Path(workflow).resolve(strict=True)
+        folder = (self._project or file.parent).resolve()
+        if not file.is_relative_to(folder):
+            raise ValueError(f"{file} is not in the project {folder}. Move it, or give connect() another project")
+        return folder, file.relative_to(folder).as_posix()
+
+    def _upload(self, action: str, folder: Path, file: str, extra: Mapping[str, bytes], /, **query: str | None) -> Any:
+        with pack(folder, extra) as archive:
+            outcome = self._api.change("POST", "/definitions", archive, action=action, file=file, **query)
+        told_at = time.monotonic()
+        while outcome["state"] == "running":
+            if time.monotonic() - told_at > _QUIET_SECONDS:
+                last = "".join(f" Its last line: {line}" for line in outcome["output"][-1:])
+                print(f"mobula: Waiting for {outcome['id']} to {action} {file}.{last}", file=sys.stderr, flush=True)
+                told_at = time.monotonic()
+            outcome = self._api.get(path_of("definitions", outcome["id"]), waitMillis=5000)
+        if outcome["state"] == "failed":
+            mistakes = [Mistake(*(one[field] for field in Mistake._fields)) for one in outcome["mistakes"]]
+            raise DefinitionError(outcome["code"], "\n".join(outcome["output"]), mistakes)
+        for line in outcome["output"][: -1 if action == "start" else None]:
+            print(f"mobula: {line}", file=sys.stderr)
+        return outcome
+
+
+class Deployment:
+    """A model that the cluster serves."""
+
+    def __init__(self, api: Api, name: str) -> None:
+        self.name = name
+        self._api = api
+        self._path = path_of("deployments", name)
+
+    def url(self) -> str:
+        """The address of the newest listener. Add the path of a route."""
+        for listener in reversed(self.status()["listeners"]):
+            return str(listener).rstrip("/")
+        raise MobulaError("NOT_FOUND", f"No listener serves {self.name}. Deploy it with `listen`")
+
+    def status(self) -> dict[str, Any]:
+        """Its state, replicas, versions and traffic."""
+        return dict(self._api.get(self._path))
+
+    def rollback(self) -> None:
+        """Returns to the previous version. Needs the role admin."""
+        self._api.change("POST", f"{self._path}/rollback")
+
+    def remove(self) -> None:
+        """Removes it after its open requests. Needs the role admin."""
+        self._api.change("DELETE", self._path)
+
+
+def _entry(code: Code, options: Mapping[str, object]) -> dict[str, object]:
+    keys = {name.replace("_", "-"): value for name, value in options.items()}
+    return {"python": code if isinstance(code, str) else target_of(code), **keys}
+
+
+def _json(value: object, place: str) -> bytes:
+    check_json(value, place)
+    return json.dumps(value, indent=1, ensure_ascii=False).encode()
+
+
+def _is_imported_by_worker() -> bool:
+    """Whether the top level of a module calls this while a worker looks for a function."""
+    frame, names = sys._getframe(), set()
+    while frame.f_back is not None:
+        frame = frame.f_back
+        names.add(frame.f_globals.get("__name__"))
+    return {"mobula._worker.targets", "importlib._bootstrap"} <= names

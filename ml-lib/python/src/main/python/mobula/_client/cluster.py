@@ -1,0 +1,101 @@
+"""Finds the control API of a cluster, and starts a cluster if there is none."""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+from mobula._client.api import Api
+from mobula._errors import MobulaError
+
+
+def find(address: str | None, token: str | None) -> Api:
+    folder = Path(os.environ.get("MOBULA_DIR") or Path.home() / ".mobula")
+    address = address or os.environ.get("MOBULA_ADDRESS")
+    token = token or os.environ.get("MOBULA_TOKEN")
+    url = address if address and address.startswith(("http://", "https://")) else _url(address, token, folder)
+    ca = Path(os.environ["MOBULA_CA"]) if os.environ.get("MOBULA_CA") else folder / "tls" / "ca.crt"
+    has_ca = ca.exists() or bool(os.environ.get("MOBULA_CA"))
+    return Api(url, token or _read_token(folder / "token"), ca if has_ca else None)
+
+
+def launcher() -> list[str]:
+    """The `mobula` script: that of the wheel, of the clone that holds this package, or else the one on PATH."""
+    package = Path(__file__).resolve().parents[1]
+    for root in (package / "_dist", *package.parents[4:5]):
+        if (root / "bin" / "common.sh").is_file():
+            return ["bash", str(root / "mobula")]
+    on_path = shutil.which("mobula")
+    if on_path is None or Path(on_path) == Path(sys.argv[0]):
+        raise MobulaError(
+            "NO_CLUSTER",
+            "This package has no `mobula` command. Install the wheel, or give connect() the URL of the control API",
+        )
+    return [on_path]
+
+
+def environment() -> dict[str, str]:
+    """Puts this interpreter first on PATH, so that nodes which start from here have its packages."""
+    return {**os.environ, "PATH": os.pathsep.join([os.path.dirname(sys.executable), *os.get_exec_path()])}
+
+
+def _url(address: str | None, token: str | None, folder: Path) -> str:
+    """Asks the command, which knows the nodes' protocol and all places where an address can be."""
+    arguments = ["status", "--json", *([f"--address={address}"] if address else [])]
+    status = _command(arguments, token)
+    if not address and "No cluster runs from" in status.stderr:
+        started = _start(folder)
+        status = _command(arguments, token)
+        if status.returncode:  # else this or another program has started it
+            raise _error(started if started.returncode else status)
+    if status.returncode:
+        raise _error(status)
+    for node in json.loads(status.stdout)["nodes"]:
+        if url := node.get("status", node).get("apiUrl"):
+            return str(url)
+    raise MobulaError(
+        "UNAVAILABLE", "No control node serves the control API. Check that the setting api.port is not off"
+    )
+
+
+def _start(folder: Path) -> subprocess.CompletedProcess[str]:
+    print(
+        f"mobula: No cluster is running, so one starts in {folder}. It keeps running after this program,"
+        " with its runs and deployments, until you call `mobula cluster down`.",
+        file=sys.stderr,
+        flush=True,
+    )
+    return _command(["cluster", "up", *([] if (folder / "nodes").exists() else ["--nodes", "1"])], None)
+
+
+def _command(arguments: list[str], token: str | None) -> subprocess.CompletedProcess[str]:
+    variables = environment() | ({"MOBULA_TOKEN": token} if token else {})
+    return subprocess.run(
+        [*launcher(), *arguments],
+        env=variables,
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        encoding="utf-8",
+        errors="replace",
+    )
+
+
+def _error(command: subprocess.CompletedProcess[str]) -> MobulaError:
+    message = command.stderr.strip().removeprefix("mobula: ")
+    if "Found no JDK" in message:
+        message += " A client needs none if connect() gets the URL of a cluster's control API."
+    code = message.rpartition("[")[2].rstrip("]").partition(" ")[0]
+    return MobulaError(code if code.isupper() and code.isidentifier() else "NO_CLUSTER", message)
+
+
+def _read_token(file: Path) -> str:
+    try:
+        return file.read_text().strip()
+    except OSError as error:
+        raise MobulaError(
+            "TOKEN_NEEDED",
+            f"There is no token: {file} cannot be read ({error.strerror}). Set MOBULA_TOKEN to one from"
+            " `mobula token create NAME --role runner`, or MOBULA_DIR to the cluster's folder",
+        ) from None

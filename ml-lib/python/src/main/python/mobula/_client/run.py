@@ -1,0 +1,168 @@
+"""A run on the cluster."""
+
+import json
+import sys
+import time
+from collections.abc import Iterator
+from typing import Any, Generic, Literal, NamedTuple, TypeVar
+
+from mobula._client.api import WAIT_MILLIS, Api, path_of
+from mobula._client.values import read_result
+from mobula._errors import MobulaError, RunFailed
+from mobula._flow.plain import check_json
+
+R = TypeVar("R")
+
+State = Literal["running", "paused", "cancelling", "succeeded", "failed", "cancelled"]
+
+_ENDED = ("succeeded", "failed", "cancelled")
+_WATCH_MILLIS = 1_000
+_CODES = {
+    "timedOut": "STEP_TIMED_OUT",
+    "lost": "STEP_LOST",
+    "unknown": "STEP_OUTCOME_UNKNOWN",
+    "codeChanged": "STEP_CODE_CHANGED",
+}
+
+
+class LogEntry(NamedTuple):
+    """Output of a step, or its exception."""
+
+    step: str
+    kind: Literal["output", "failure", "notice"]
+    text: str
+
+
+class Run(Generic[R]):
+    """One execution of a workflow, a sweep or a training run. It continues without this program."""
+
+    def __init__(self, api: Api, id: str, *, allow_pickle: bool) -> None:
+        self.id = id
+        self._api = api
+        self._path = path_of("runs", id)
+        self._allow_pickle = allow_pickle
+
+    def __repr__(self) -> str:
+        return f"Run({self.id!r})"
+
+    def state(self) -> State:
+        state: State = self._api.get(self._path)["run"]["state"]
+        return state
+
+    def steps(self) -> list[dict[str, Any]]:
+        """The steps that have begun, each with `path`, `state`, `attempts` and more."""
+        return list(self._api.pages(f"{self._path}/steps", limit=1000))
+
+    def result(self, timeout: float | None = None) -> R:
+        """Waits for the end. Raises RunFailed, or TimeoutError after this many seconds; the run then continues."""
+        began = time.monotonic()
+        after = self._api.get("/run-events")["next"]
+        while (details := self._api.get(self._path))["run"]["state"] not in _ENDED:
+            left = WAIT_MILLIS if timeout is None else round((timeout + began - time.monotonic()) * 1000)
+            if left <= 0:
+                raise TimeoutError(
+                    f"Run {self.id} has not ended in {timeout} s, and continues. steps() shows its waits"
+                )
+            workflow = details["run"]["workflow"]
+            after = self._api.get("/run-events", after=after, workflow=workflow, waitMillis=min(left, WAIT_MILLIS))[
+                "next"
+            ]
+        if details["run"]["state"] != "succeeded":
+            raise self._failure(details)
+        result: R = read_result(self._api, self.id, None, self._allow_pickle)
+        return result
+
+    def step_result(self, path: str) -> Any:
+        """The result of a step that has succeeded, such as `score[2]/score`."""
+        return read_result(self._api, self.id, path, self._allow_pickle)
+
+    def logs(self, *, follow: bool = False, step: str | None = None) -> Iterator[LogEntry]:
+        """The output and the exceptions of the steps so far, or with `follow` until the run's end."""
+        for entries in self._log_parts(step, WAIT_MILLIS if follow else 0):
+            yield from entries
+
+    def watch(self) -> R:
+        """Like `result`, and meanwhile prints the progress and the output of the steps to standard error."""
+        shown: set[str] = set()
+        shown_at = 0.0
+        for entries in self._log_parts(None, _WATCH_MILLIS):
+            for entry in entries:
+                for line in entry.text.splitlines():
+                    print(f"({entry.step or self.id}) {line}", file=sys.stderr)
+            if time.monotonic() - shown_at >= _WATCH_MILLIS / 1000:
+                shown, shown_at = self._show_progress(shown), time.monotonic()
+        self._show_progress(shown)
+        return self.result()
+
+    def signal(self, name: str, payload: object = True, *, id: str | None = None) -> None:
+        """Sends JSON, also before the run waits for it. A signal with the name and id of an earlier one is ignored."""
+        check_json(payload, "The payload")
+        self._api.change(
+            "POST", f"{self._path}/signal", {"name": name, "payload": payload} | ({"id": id} if id else {})
+        )
+
+    def cancel(self) -> None:
+        """Interrupts the running tasks, and starts no more."""
+        self._api.change("POST", f"{self._path}/cancel")
+
+    def retry(self, *, from_step: str | None = None) -> None:
+        """Continues an ended run with its own code. `Client.retry` does it with changed code."""
+        self._api.change("POST", f"{self._path}/retry", None, **{"from": from_step})
+
+    def trials(self) -> list[dict[str, Any]]:
+        """The trials of the run's newest sweep, the best first, each with `config`, `metrics` and `status`."""
+        return list(self._api.pages(self._newest("sweeps") + "/trials", limit=1000))
+
+    def curves(self) -> dict[str, dict[int, float]]:
+        """For each metric of the newest training run, its mean over the ranks by step; at most 2,000 points."""
+        curves = self._api.get(self._newest("training") + "/curves", points=2000)["curves"]
+        return {curve["name"]: dict(zip(curve["steps"], curve["values"], strict=True)) for curve in curves}
+
+    def _newest(self, kind: str) -> str:
+        if self._api.get(self._path)["run"]["kind"] != "workflow":
+            return path_of(kind, self.id)
+        for child in self._api.get(path_of(kind), parent=self.id, limit=1)["items"]:
+            return path_of(kind, child["run"]["id"])
+        raise MobulaError("NOT_FOUND", f"No step of run {self.id} has started {kind}. steps() shows how far it is")
+
+    def _log_parts(self, step: str | None, wait_millis: int) -> Iterator[list[LogEntry]]:
+        offset = 0
+        while True:
+            part = self._api.get(f"{self._path}/logs", step=step, offset=offset, waitMillis=wait_millis)
+            yield [LogEntry(entry["step"], entry["kind"], entry["text"]) for entry in part["entries"]]
+            if part["ended"] or not (wait_millis or part["more"]):
+                return
+            offset = part["nextOffset"]
+
+    def _show_progress(self, shown: set[str]) -> set[str]:
+        """Prints the lines that have changed, and returns all."""
+        lines = [
+            f"{self.id} {step['name']}: " + ", ".join(f"{count} {state}" for state, count in step["states"].items())
+            for step in self._api.get(f"{self._path}/progress")["names"]
+        ]
+        for kind in ("sweeps", "training"):
+            for child in self._api.get(path_of(kind), parent=self.id)["items"]:
+                done = (
+                    f"{child.get('done', 0)} of {child.get('size', '?')} trials"
+                    if kind == "sweeps"
+                    else f"step {child.get('done', 0)}"
+                )
+                lines.append(f"{child['run']['id']}: {done}, {json.dumps(child['metrics'])}")
+        for line in lines:
+            if line not in shown:
+                print(line, file=sys.stderr, flush=True)
+        return set(lines)
+
+    def _failure(self, details: dict[str, Any]) -> RunFailed:
+        failure = details.get("failure", {})
+        step = failure.get("step")
+        if details["run"]["state"] == "cancelled":
+            return RunFailed("RUN_CANCELLED", f"Run {self.id} was cancelled. Run.retry() continues it", step)
+        code = _CODES.get(failure.get("reason", ""), "STEP_FAILED")
+        remedy = (
+            "Run.logs() has the details. Run.retry() continues the run, and Client.retry() does so with changed code"
+        )
+        if code == "STEP_CODE_CHANGED":
+            remedy = f"Restore the code, or run the step again with from_step={step!r} in Client.retry()"
+        cause = failure.get("message", details["run"].get("note", ""))
+        return RunFailed(code, f"Run {self.id} has failed{f' in step {step}' if step else ''}: {cause}\n{remedy}", step)

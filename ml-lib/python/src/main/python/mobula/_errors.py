@@ -1,0 +1,54 @@
+"""The exceptions of the client and of workflows."""
+
+from collections.abc import Sequence
+from typing import Any, NamedTuple
+
+
+class MobulaError(Exception):
+    """A request has failed. The message names the cause and the remedy, and `code` is listed in docs/errors.md."""
+
+    def __init__(self, code: str, message: str) -> None:
+        super().__init__(message if f"[{code}" in message else f"{message} [{code}]")
+        self.code = code
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        # Unlike the default, this does not call a constructor with the wrong arguments.
+        return Exception.__new__, (type(self), *self.args), self.__dict__
+
+
+class Mistake(NamedTuple):
+    """A mistake in an uploaded file."""
+
+    file: str
+    line: int
+    column: int
+    message: str
+
+
+class DefinitionError(MobulaError):
+    """The cluster could not start, register or deploy a definition."""
+
+    def __init__(self, code: str, message: str, mistakes: Sequence[Mistake]) -> None:
+        super().__init__(code, message)
+        self.mistakes = list(mistakes)
+
+
+class RunFailed(MobulaError):
+    """A run has failed or was cancelled. `step` is None if no step was the cause."""
+
+    def __init__(self, code: str, message: str, step: str | None) -> None:
+        super().__init__(code, message)
+        self.step = step
+
+
+class StepFailed(MobulaError):
+    """Raised inside a workflow when a step has no result after all its attempts.
+
+    `types` has the names of the class that the step raised and of its bases, such as `KeyError` and `LookupError`.
+    It is empty after a timeout or a crash.
+    """
+
+    def __init__(self, code: str, message: str, step: str, types: Sequence[str]) -> None:
+        super().__init__(code, message)
+        self.step = step
+        self.types = list(types)

@@ -1,0 +1,105 @@
+"""The version of a function: a hash of its source, and of all that it names in the project's modules."""
+
+import ast
+import hashlib
+import sys
+from collections import defaultdict
+from collections.abc import Iterator
+from functools import cache
+from pathlib import Path
+
+_DEFINITIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef)
+_ALL = "*"
+
+
+@cache
+def code_hash(target: str, roots: tuple[Path, ...]) -> str:
+    """Comments, docstrings and layout do not count. Code outside the roots counts only by its name."""
+    module, _, name = target.partition(":")
+    texts, due = {target}, [(module, name.partition(".")[0])]
+    seen = set(due)
+    while due:
+        module, name = due.pop()
+        source = _read(module, roots)
+        for node in source.defining(name) if source else ():
+            assert source
+            texts.add(f"{module} {ast.unparse(node)}")
+            new = set(source.used_by(node, name)) - seen
+            seen |= new
+            due += new
+    return hashlib.sha256("\0".join(sorted(texts)).encode()).hexdigest()[:32]
+
+
+def project_roots() -> tuple[Path, ...]:
+    """The folders of a worker's module path that belong to its project, which is its working folder."""
+    project = Path.cwd()
+    return tuple(root for root in (project, project / "src") if any(Path(p).resolve() == root for p in sys.path))
+
+
+class _Source:
+    """The statements at the top of a module, by the names that they set or change."""
+
+    def __init__(self, module: str, file: Path) -> None:
+        self._module = module
+        self._package = module if file.name == "__init__.py" else module.rpartition(".")[0]
+        self._by_name: dict[str, list[ast.stmt]] = defaultdict(list)
+        tree = ast.parse(file.read_bytes())
+        for node in ast.walk(tree):
+            if isinstance(node, (ast.Module, *_DEFINITIONS)) and ast.get_docstring(node) is not None:
+                node.body = node.body[1:] or [ast.Pass()]
+        for statement in tree.body:
+            for part in _parts(statement):
+                for name in set(_names_set_by(part)):
+                    self._by_name[name].append(part)
+
+    def defining(self, name: str) -> list[ast.stmt]:
+        if name == _ALL:
+            return [node for nodes in self._by_name.values() for node in nodes]
+        return self._by_name.get(name) or self._by_name.get(_ALL, [])
+
+    def used_by(self, statement: ast.stmt, wanted: str) -> Iterator[tuple[str, str]]:
+        """Pairs of module and name. A module that is imported as a whole counts as a whole."""
+        for node in ast.walk(statement):
+            if isinstance(node, ast.Name):
+                yield self._module, node.id
+            elif isinstance(node, ast.Import):
+                yield from ((alias.name, _ALL) for alias in node.names)
+            elif isinstance(node, ast.ImportFrom):
+                base = self._package.rsplit(".", node.level - 1)[0] if node.level else None
+                module = ".".join(filter(None, (base, node.module)))
+                for alias in node.names:
+                    yield module, wanted if alias.name == _ALL else alias.name
+                    yield f"{module}.{alias.name}", _ALL
+
+
+@cache
+def _read(module: str, roots: tuple[Path, ...]) -> _Source | None:
+    path = module.replace(".", "/")
+    files = (root / name for root in roots for name in (f"{path}/__init__.py", f"{path}.py"))
+    return next((_Source(module, file) for file in files if file.is_file()), None)
+
+
+def _parts(statement: ast.stmt) -> list[ast.stmt]:
+    """Splits imports, so that a further name in one changes nothing. Leaves out the code of the main program."""
+    if isinstance(statement, ast.Import):
+        return [ast.Import([alias]) for alias in statement.names]
+    if isinstance(statement, ast.ImportFrom):
+        return [ast.ImportFrom(statement.module, [alias], statement.level) for alias in statement.names]
+    if isinstance(statement, ast.If) and ast.unparse(statement.test) == "__name__ == '__main__'":
+        return statement.orelse
+    return [statement]
+
+
+def _names_set_by(node: ast.AST) -> Iterator[str]:
+    """Also finds `a` in `a[0] = 1` and in `a.append(1)`."""
+    if isinstance(node, _DEFINITIONS):
+        yield node.name
+    elif isinstance(node, ast.alias):
+        yield node.asname or node.name.partition(".")[0]
+    elif isinstance(getattr(node, "ctx", None), ast.Store):
+        yield from (inner.id for inner in ast.walk(node) if isinstance(inner, ast.Name))
+    elif isinstance(node, ast.Expr) and isinstance(node.value, ast.Call) and isinstance(node.value.func, ast.Attribute):
+        yield from (inner.id for inner in ast.walk(node.value.func) if isinstance(inner, ast.Name))
+    else:
+        for child in ast.iter_child_nodes(node):
+            yield from _names_set_by(child)

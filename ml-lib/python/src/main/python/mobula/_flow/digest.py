@@ -1,0 +1,46 @@
+"""Digests of the arguments of steps. Equal values must have equal digests in every process."""
+
+import hashlib
+import pickle
+import sys
+from typing import Any
+
+
+def digest(value: object) -> str:
+    """Does not depend on the order of sets, on which parts are the same object, or on where an array lies."""
+    try:
+        return _Digester(follows_cycles=False).of(value)
+    except (RecursionError, ValueError):
+        return _Digester(follows_cycles=True).of(value)
+
+
+class _Hash:
+    def __init__(self) -> None:
+        self.sha = hashlib.sha256()
+
+    def write(self, data: Any) -> None:
+        self.sha.update(data)
+
+
+class _Digester(pickle.Pickler):
+    def __init__(self, follows_cycles: bool) -> None:
+        self._hash = _Hash()
+        super().__init__(self._hash, 5)
+        self.fast = not follows_cycles
+
+    def of(self, value: object) -> str:
+        self.dump(value)
+        return self._hash.sha.hexdigest()[:32]
+
+    def persistent_id(self, value: Any) -> str | None:
+        kind = type(value)
+        if kind in (set, frozenset) and self.fast:
+            return "set " + " ".join(sorted(_Digester(follows_cycles=False).of(item) for item in value))
+        if kind is pickle.PickleBuffer:
+            return "buffer " + hashlib.sha256(value.raw()).hexdigest()
+        torch = sys.modules.get("torch")
+        if torch is not None and isinstance(value, torch.Tensor) and value.layout == torch.strided:
+            # PyTorch writes the address of the memory into its pickles.
+            raw = value.detach().cpu().contiguous().reshape(-1).view(torch.uint8).numpy()
+            return f"tensor {value.dtype} {tuple(value.shape)} {hashlib.sha256(raw).hexdigest()}"
+        return None

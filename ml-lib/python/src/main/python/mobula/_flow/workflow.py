@@ -1,0 +1,51 @@
+"""The decorator that makes a function a workflow."""
+
+from __future__ import annotations
+
+import functools
+import inspect
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, Concatenate, Generic, ParamSpec, TypeVar
+
+if TYPE_CHECKING:
+    from mobula._flow.steps import Steps
+
+P = ParamSpec("P")
+R = TypeVar("R")
+
+
+class Workflow(Generic[P, R]):
+    """A function whose progress is on disk. `Client.start` starts it, and another workflow can call it with its `w`."""
+
+    def __init__(self, function: Callable[Concatenate[Steps, P], R]) -> None:
+        if not inspect.isfunction(function) or "<" in function.__qualname__:
+            raise TypeError(
+                "A workflow cannot be a lambda or a nested function, because workers import it by its name."
+                " Define it with `def` at the top level of a module"
+            )
+        name = function.__name__
+        if inspect.iscoroutinefunction(function) or inspect.isgeneratorfunction(function):
+            raise TypeError(
+                f"The workflow {name} must be a plain function. Remove `async` or `yield`; w.map runs steps at once"
+            )
+        parameters = list(inspect.signature(function).parameters.values())
+        if not parameters or any(p.kind not in (p.POSITIONAL_OR_KEYWORD, p.KEYWORD_ONLY) for p in parameters[1:]):
+            raise TypeError(f"The workflow {name} must take `w` and then inputs with names, as in `def {name}(w, day)`")
+        self._function: Callable[Concatenate[Steps, P], R] = function
+        self.signature = inspect.Signature(parameters[1:])
+        functools.update_wrapper(self, function)
+
+    def __call__(self, w: Steps, /, *args: P.args, **kwargs: P.kwargs) -> R:
+        return self._function(w, *args, **kwargs)
+
+    def input(self, *args: P.args, **kwargs: P.kwargs) -> dict[str, Any]:
+        """The arguments by the names of their parameters."""
+        return dict(self.signature.bind(*args, **kwargs).arguments)
+
+
+def workflow(function: Callable[Concatenate[Steps, P], R]) -> Workflow[P, R]:
+    """Makes a function durable: its run continues after a crash, and repeats no step that has finished.
+
+    The function gets `Steps`, and then its inputs, which are JSON.
+    """
+    return Workflow(function)

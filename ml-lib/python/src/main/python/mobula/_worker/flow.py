@@ -1,0 +1,91 @@
+"""The roles of durable workflows: the workflow's function, and one of its tasks."""
+
+import inspect
+import os
+import traceback
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from mobula._errors import StepFailed
+from mobula._flow.plain import check_json
+from mobula._flow.steps import Steps
+from mobula._flow.workflow import Workflow
+from mobula._worker import ask, pickled, resolve
+
+_TYPES = {"str": "TEXT", "int": "INTEGER", "float": "NUMBER", "bool": "BOOLEAN", "list": "LIST", "dict": "OBJECT"}
+
+
+def describe(target: str) -> dict[str, object]:
+    """The inputs of a workflow, or the place in the project at which its import fails."""
+    try:
+        workflow = _load(target)
+    except Exception as error:
+        mistake = _mistake(error)
+        if mistake is None:
+            raise
+        return {"inputs": [], "mistake": mistake}
+    return {"inputs": [_input(parameter) for parameter in workflow.signature.parameters.values()], "mistake": None}
+
+
+def run(target: str, run_id: str, inputs: Mapping[str, object] | None) -> object:
+    try:
+        return _exact(_load(target)(Steps(run_id), **(inputs or {})))
+    except StepFailed as failure:
+        if "_number" in failure.__dict__:
+            ask("rethrow", failure.__dict__["_number"])  # Java's own exception tells a retry which steps to repeat
+        raise
+
+
+def task(target: str, arguments: tuple[Sequence[object], Mapping[str, object]], *item: object) -> object:
+    result = resolve(target)(*item, *arguments[0], **arguments[1])
+    if inspect.iscoroutine(result):
+        import asyncio
+
+        result = asyncio.run(result)
+    return _exact(result)
+
+
+def _exact(result: object) -> object:
+    """Pickles the parts that a download as JSON would change, such as NaN and bytes."""
+    if type(result) is dict and all(type(key) is str for key in result):
+        return {key: item if _is_json(item) else pickled(item) for key, item in result.items()}
+    return result if _is_json(result) else pickled(result)
+
+
+def _is_json(value: object) -> bool:
+    try:
+        check_json(value, "")
+    except (TypeError, RecursionError):
+        return False
+    return True
+
+
+def _load(target: str) -> Workflow[..., Any]:
+    found = resolve(target)
+    if not isinstance(found, Workflow):
+        raise TypeError(f"{target} is not a workflow. Put @mobula.workflow before its definition")
+    return found
+
+
+def _input(parameter: inspect.Parameter) -> dict[str, object]:
+    annotation = parameter.annotation
+    text = annotation if isinstance(annotation, str) else getattr(annotation, "__name__", "")
+    is_required = parameter.default is parameter.empty
+    fallback = parameter.default if _is_json(parameter.default) else None
+    kind = "ANY" if "|" in text else _TYPES.get(text.partition("[")[0], "ANY")
+    return {"name": parameter.name, "type": kind, "required": is_required, "fallback": fallback}
+
+
+def _mistake(error: BaseException | None) -> str | None:
+    """`file:line:column: message` for the innermost place in the project."""
+    if error is None:
+        return None
+    places = [(frame.filename, frame.lineno, 1) for frame in traceback.extract_tb(error.__traceback__)]
+    if isinstance(error, SyntaxError) and error.filename:
+        places.append((error.filename, error.lineno, error.offset or 1))
+    for file, line, column in reversed(places):
+        if Path(file).is_file() and Path(file).resolve().is_relative_to(Path.cwd()) and "/mobula/_" not in file:
+            message = error.msg if isinstance(error, SyntaxError) else error
+            return f"{os.path.relpath(file)}:{line}:{column}: {type(error).__name__}: {message}"
+    return _mistake(error.__cause__ or error.__context__)

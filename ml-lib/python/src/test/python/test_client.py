@@ -1,0 +1,94 @@
+import io
+import json
+import pickle
+import subprocess
+import threading
+import zipfile
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from urllib.parse import urlsplit
+
+import pytest
+
+import mobula
+from mobula._client.archive import pack
+
+
+class Handler(BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.server.bodies.append(self.rfile.read(int(self.headers.get("Content-Length", 0))))
+        known = self.headers["Authorization"] == "Bearer secret"
+        problem = {"code": "TOKEN_INVALID", "detail": "Get a new one."}
+        answer = self.server.answers.get(urlsplit(self.path).path.removeprefix("/api/v1"), {}) if known else problem
+        self.send_response(200 if known else 401)
+        self.end_headers()
+        self.wfile.write(json.dumps(answer).encode())
+
+    do_POST = do_GET
+
+
+@pytest.fixture
+def server(monkeypatch, tmp_path):
+    with HTTPServer(("127.0.0.1", 0), Handler) as server:
+        server.answers, server.bodies = {}, []
+        threading.Thread(target=server.serve_forever, args=(0.01,)).start()
+        monkeypatch.setenv("MOBULA_ADDRESS", f"http://127.0.0.1:{server.server_port}")
+        monkeypatch.setenv("MOBULA_DIR", str(tmp_path))
+        monkeypatch.delenv("MOBULA_TOKEN", raising=False)
+        (tmp_path / "token").write_text("secret\n")
+        yield server
+        server.shutdown()
+
+
+def test_an_error_has_the_code_and_the_remedy_of_the_server(server):
+    with pytest.raises(mobula.MobulaError, match=r"Get a new one. \[TOKEN_INVALID]") as caught:
+        mobula.connect(token="old")
+    assert pickle.loads(pickle.dumps(caught.value)).code == "TOKEN_INVALID"
+
+
+def test_a_sweep_is_a_workflow_file_and_its_mistakes_come_back(server, tmp_path):
+    mistake = {"file": "a.yaml", "line": 2, "column": 3, "message": "wrong"}
+    outcome = {"state": "failed", "code": "DEFINITION_INVALID", "mistakes": [mistake], "output": ["a.yaml:2:3: wrong"]}
+    server.answers["/definitions"] = outcome
+    (tmp_path / "code").mkdir()
+
+    with pytest.raises(mobula.DefinitionError) as caught:
+        mobula.connect(project=tmp_path / "code").sweep("digits", "digits:train", max_failures=1, space={"a_b": [1]})
+
+    assert caught.value.mistakes == [("a.yaml", 2, 3, "wrong")]
+    file = json.loads(zipfile.ZipFile(io.BytesIO(server.bodies[-1])).read("mobula-client.yaml"))
+    assert file["steps"]["sweep"]["sweep"] == {"python": "digits:train", "max-failures": 1, "space": {"a_b": [1]}}
+
+
+@pytest.mark.parametrize("value", [(1, 2), {1: 2}, float("nan"), b""])
+def test_an_input_that_json_would_change_is_refused(server, value):
+    with pytest.raises(TypeError, match=r"The input\['rows']\[0]"):
+        mobula.connect().start_registered("nightly", {"rows": [value]})
+
+
+def test_the_archive_has_the_files_that_git_keeps(tmp_path):
+    rules = ["*.log", "!keep.log", "/top", "data/", "a/**/z", "[x-y]?.txt", r"\#1", "deep/**"]
+    (tmp_path / ".gitignore").write_text("\n".join(rules))
+    names = [
+        "m.log",
+        "s/keep.log",
+        "top",
+        "s/top",
+        "s/data/f",
+        "t/data",
+        "a/z",
+        "a/b/c/z",
+        "x1.txt",
+        "w1.txt",
+        "#1",
+        "deep/e/f",
+    ]
+    for name in names:
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).touch()
+    subprocess.run(["git", "init", "-q"], cwd=tmp_path, check=True)
+    listing = ["git", "ls-files", "--others", "--exclude-per-directory=.gitignore"]
+    kept = subprocess.check_output(listing, cwd=tmp_path, text=True).split()
+    (tmp_path / ".env").touch()
+
+    with pack(tmp_path, {}) as archive:
+        assert zipfile.ZipFile(archive).namelist() == sorted(kept)
