@@ -3,6 +3,7 @@
 from typing import TYPE_CHECKING
 
 from mobula._errors import DefinitionError, Mistake, MobulaError, RunFailed, StepFailed
+from mobula.training import Worker, current_worker
 
 if TYPE_CHECKING:
     from mobula._client.client import Client, Deployment, connect
@@ -36,7 +37,9 @@ __all__ = [
     "RunFailed",
     "StepFailed",
     "Steps",
+    "Worker",
     "Workflow",
     "connect",
+    "current_worker",
     "workflow",
 ]

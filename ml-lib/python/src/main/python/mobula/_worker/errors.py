@@ -63,4 +63,6 @@ def _trim(first: traceback.TracebackException) -> None:
 
 
 def _is_machinery(file: str) -> bool:
-    return file.startswith((_OWN_FOLDER, "<frozen importlib")) or file.endswith("/importlib/__init__.py")
+    return file.startswith((_OWN_FOLDER, "<frozen importlib", "<frozen runpy")) or file.endswith(
+        "/importlib/__init__.py"
+    )

@@ -78,8 +78,12 @@ public final class Actors<M> implements Serializable {
 
     /** The amount of any resource that each actor needs, such as one that the nodes' configuration defines. */
     public Actors<M> resource(String name, double amount) {
-        var resources = new Resources(pool.resources()).and(name, amount);
-        return new Actors<>(new ActorSet(pool.factory(), pool.size(), resources.amounts()), batchSize);
+        return resources(new Resources(pool.resources()).and(name, amount));
+    }
+
+    /** All resources of each actor, in place of those set so far. They may also choose nodes by label. */
+    public Actors<M> resources(Resources each) {
+        return new Actors<>(new ActorSet(pool.factory(), pool.size(), each.amounts()), batchSize);
     }
 
     /** The most rows in one call. The last batch of a shard has fewer, and so has a batch of records above 64 MiB. */

@@ -9,6 +9,7 @@ import io.mobula.data.batch.DriverRows;
 import io.mobula.data.batch.JavaStep;
 import io.mobula.data.batch.JavaStep.Effect;
 import io.mobula.data.batch.ListSource;
+import io.mobula.data.batch.PythonStep;
 import io.mobula.data.batch.RowWriter;
 import io.mobula.data.csv.CsvFormat;
 import io.mobula.data.csv.CsvSource;
@@ -38,6 +39,7 @@ import io.mobula.data.plan.Plan;
 import io.mobula.data.plan.Source;
 import io.mobula.data.plan.Stage;
 import io.mobula.data.plan.Step;
+import io.mobula.python.PythonBatches;
 import io.mobula.train.feature.EncodedData;
 import io.mobula.train.feature.FeatureEncoder;
 import io.mobula.train.feature.Features;
@@ -70,7 +72,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataTable implements Serializable {
     private static final long serialVersionUID = 1L;
-
     private static final int DEFAULT_MAX_ROWS = 1_000_000;
 
     private final Plan plan;
@@ -105,11 +106,7 @@ public final class DataTable implements Serializable {
         return from(new CsvSource(pattern, options.options()));
     }
 
-    /**
-     * The rows of JSON Lines files, with a column for each key that any row has.
-     *
-     * @param textColumns keys whose values are read as text, whatever their types
-     */
+    /** The rows of JSON Lines files, with a column for each key of any row. {@code textColumns} are read as text. */
     public static DataTable jsonLines(String pattern, String... textColumns) {
         return from(new JsonSource(pattern, List.of(textColumns)));
     }
@@ -226,6 +223,11 @@ public final class DataTable implements Serializable {
     public <M, A, B extends Record> DataTable mapBatches(
             Class<A> in, Class<B> out, Actors<M> actors, Actors.Function<M, A, B> function) {
         return with(actors.running(Effect.MAP, in, out, function));
+    }
+
+    /** Replaces each batch by the rows with these columns that a Python object returns for it. */
+    public DataTable mapBatches(Schema out, Actors<PythonBatches> actors) {
+        return with(actors.running(new PythonStep(out, actors.batchSize())));
     }
 
     /** Adds or replaces a column with a model's prediction: a {@code FLOAT}, or a list of them for several classes. */

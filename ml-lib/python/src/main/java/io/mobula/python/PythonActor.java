@@ -4,7 +4,6 @@ import io.mobula.api.ActorFactory;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.worker.PythonWorker;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,14 +48,8 @@ public final class PythonActor implements AutoCloseable {
             ProjectSource source, String target, @Nullable Arguments arguments) implements ActorFactory<PythonActor> {
         @Override
         public PythonActor create() throws InterruptedException {
-            PythonWorker worker = PythonWorker.start(source, Map.of());
-            try {
-                worker.keep(target, Arguments.values(arguments).toArray());
-                return new PythonActor(worker);
-            } catch (InterruptedException | RuntimeException | Error failure) {
-                worker.kill();
-                throw failure;
-            }
+            return new PythonActor(PythonWorker.keeping(
+                    source, target, Arguments.values(arguments).toArray()));
         }
     }
 }

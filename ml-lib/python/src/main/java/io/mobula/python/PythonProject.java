@@ -3,9 +3,12 @@ package io.mobula.python;
 import io.mobula.api.ActorFactory;
 import io.mobula.python.flow.PythonFlow;
 import io.mobula.python.project.ProjectSource;
+import io.mobula.python.train.PythonLoop;
+import io.mobula.train.TrainLoop;
 import io.mobula.workflow.Workflow;
 import java.io.Serializable;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +29,31 @@ public record PythonProject(ProjectSource source) implements Serializable {
     /** Creates an actor from the class that {@code module:Name} names, with these arguments for its constructor. */
     public ActorFactory<PythonActor> actor(String target, @Nullable Object... arguments) {
         return new PythonActor.Factory(source, target, Arguments.of(Arrays.asList(arguments)));
+    }
+
+    /** A loop for a {@code Trainer}: each rank calls the function with a {@code mobula.Worker}, as under torchrun. */
+    public TrainLoop<@Nullable Object> trainLoop(String target) {
+        return trainLoop(target, Map.of());
+    }
+
+    /** The same with further keyword arguments for the function. */
+    public TrainLoop<@Nullable Object> trainLoop(String target, Map<String, ?> arguments) {
+        return PythonLoop.function(source, target, arguments);
+    }
+
+    /** A loop for a {@code Trainer}: each rank runs this script of the project, as under torchrun. */
+    public TrainLoop<@Nullable Object> trainScript(String path, String... arguments) {
+        return PythonLoop.script(source, path, List.of(arguments));
+    }
+
+    /** Creates the model of a table's pool from a class or function that takes a batch as a {@code pyarrow.Table}. */
+    public ActorFactory<PythonBatches> batches(String target) {
+        return batches(target, Map.of());
+    }
+
+    /** The same with keyword arguments for the constructor or the function. */
+    public ActorFactory<PythonBatches> batches(String target, Map<String, ?> arguments) {
+        return new PythonBatches.Factory(source, target, new LinkedHashMap<>(arguments));
     }
 
     /** This project with modules that a node imports once for all its workers. They must not start CUDA or threads. */

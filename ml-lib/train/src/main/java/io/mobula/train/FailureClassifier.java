@@ -5,6 +5,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.PlacementException;
 import io.mobula.api.error.TaskFailedException;
+import io.mobula.api.spi.RetryAdvice;
 import io.mobula.api.spi.RetryRule;
 import io.mobula.train.checkpoint.CheckpointException;
 import io.mobula.train.collective.CollectiveException;
@@ -72,7 +73,9 @@ final class FailureClassifier {
     }
 
     private static boolean isLasting(Throwable cause) {
-        return cause instanceof RestartAdvice advice && !advice.restartMayHelp();
+        return cause instanceof RestartAdvice advice
+                ? !advice.restartMayHelp()
+                : cause instanceof RetryAdvice retry && !retry.retryMayHelp();
     }
 
     /** The remedy for the failure that has ended a run, as a sentence without its full stop. */

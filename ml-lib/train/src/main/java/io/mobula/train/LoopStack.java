@@ -40,6 +40,11 @@ final class LoopStack {
                 .toList();
     }
 
+    /** Whether the loop runs in a Python process, about which this thread's frames and collective calls say nothing. */
+    static boolean isInPython(StackTraceElement[] stack) {
+        return own(stack).limit(1).anyMatch(frame -> frame.getClassName().startsWith("io.mobula.python.worker."));
+    }
+
     /** The innermost frame of the loop, {@code app.Loop.run(Loop.java:7)}. Empty if the stack has none. */
     static Optional<String> line(StackTraceElement[] stack) {
         return own(stack).findFirst().map(LoopStack::text);

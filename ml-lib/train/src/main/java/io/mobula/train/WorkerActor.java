@@ -129,7 +129,9 @@ class WorkerActor implements AutoCloseable {
 
     synchronized RankPosition rankPosition() {
         Thread thread = runner;
-        List<String> stack = thread == null ? List.of() : LoopStack.frames(thread.getStackTrace());
+        StackTraceElement[] frames = thread == null ? new StackTraceElement[0] : thread.getStackTrace();
+        if (LoopStack.isInPython(frames)) return new RankPosition(Optional.empty(), OptionalLong.empty(), List.of());
+        List<String> stack = LoopStack.frames(frames);
         RankWorker rank = worker;
         return new RankPosition(
                 Optional.ofNullable(membership).map(Membership::position),

@@ -2,7 +2,6 @@ package io.mobula.data.batch;
 
 import io.mobula.data.ArrowFunction;
 import io.mobula.data.Schema;
-import io.mobula.data.arrow.ArrowArray;
 import io.mobula.data.arrow.ArrowType;
 import io.mobula.data.arrow.QueryStream.Types;
 import io.mobula.data.plan.ShardRun;
@@ -33,6 +32,11 @@ public record ArrowStep(Schema out, int batchRows, ArrowFunction.WithModel<Optio
 
     @Override
     public Schema schema(Session session, Schema input) {
+        return checked(session, input, out);
+    }
+
+    /** Returns the output's columns, if Arrow can hold them and those of the input. */
+    static Schema checked(Session session, Schema input, Schema out) {
         VectorTypes.check(JavaRows.arrowTypes(session, input, Types.LOSSLESS));
         VectorTypes.check(JavaRows.arrowTypes(session, out, Types.LOSSLESS));
         return session.describe(Sql.empty(out));
@@ -45,14 +49,8 @@ public record ArrowStep(Schema out, int batchRows, ArrowFunction.WithModel<Optio
         var slices = new Slices(session, input.query(), batchRows, Types.PLAIN);
         var vectors = new VectorBatches(slices.type().children(), made);
         ArrowFunction call = (in, rows) -> function.apply(run.actor(), in, rows);
-        String view = JavaRows.register(session, made, buffers -> {
-            for (ArrowArray batch = slices.nextWhole(); batch != null; batch = slices.nextWhole()) {
-                ArrowArray result = vectors.map(batch, call, buffers);
-                if (result.length() > 0) return result;
-                buffers.close();
-            }
-            return null;
-        });
+        String view = JavaRows.register(
+                session, made, slices.mapWhole((batch, buffers) -> vectors.map(batch, call, buffers)));
         return JavaRows.select(view, out, i -> i);
     }
 

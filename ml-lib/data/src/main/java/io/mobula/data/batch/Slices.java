@@ -4,6 +4,7 @@ import io.mobula.data.arrow.ArrowArray;
 import io.mobula.data.arrow.ArrowType;
 import io.mobula.data.arrow.Buffers;
 import io.mobula.data.arrow.InputBatch;
+import io.mobula.data.arrow.JavaStream;
 import io.mobula.data.arrow.QueryStream;
 import io.mobula.data.sql.Session;
 import io.mobula.data.value.Sizes;
@@ -61,13 +62,23 @@ public final class Slices {
         return true;
     }
 
-    /** Moves to the next batch, and takes it as one slice, whatever its size. Null after the last one. */
-    @Nullable
-    ArrowArray nextWhole() {
-        if (!next()) return null;
-        ArrowArray whole = Objects.requireNonNull(batch).array();
-        count = whole.length();
-        return whole;
+    /** Computes a struct array in these buffers from a batch. */
+    interface BatchMapper {
+        ArrowArray apply(ArrowArray batch, Buffers buffers) throws Exception;
+    }
+
+    /** Maps each batch as a whole, whatever its size, and leaves out empty results. */
+    JavaStream.Producer mapWhole(BatchMapper mapper) {
+        return buffers -> {
+            while (next()) {
+                ArrowArray whole = Objects.requireNonNull(batch).array();
+                count = whole.length();
+                ArrowArray result = mapper.apply(whole, buffers);
+                if (result.length() > 0) return result;
+                buffers.close();
+            }
+            return null;
+        };
     }
 
     ArrowArray column(int index) {

@@ -94,29 +94,43 @@ public final class VectorBatches {
         vector.getChildrenFromFields().forEach(VectorBatches::validate);
     }
 
-    private void load(ArrowArray array, FieldVector vector) {
+    static int nullCount(ArrowArray array) {
+        return array.length() == 0 ? 0 : array.nulls(0, array.length()).cardinality();
+    }
+
+    /** The buffers of an array of DuckDB, without those of its children. */
+    static List<MemorySegment> buffersOf(ArrowArray array, Field field, int nulls) {
         if (array.offset() != 0) throw new IllegalStateException("DuckDB has sent a column with an offset");
         int rows = array.length();
-        int nulls = rows == 0 ? 0 : array.nulls(0, rows).cardinality();
+        List<MemorySegment> buffers = new ArrayList<>();
+        long values = rows;
+        for (BufferLayout layout : TypeLayout.getTypeLayout(field.getType()).getBufferLayouts()) {
+            long bytes = switch (layout.getType()) {
+                case VALIDITY -> nulls == 0 ? 0 : Math.ceilDiv(rows, Byte.SIZE);
+                case OFFSET -> rows == 0 ? 0 : (rows + 1L) * Integer.BYTES;
+                default -> Math.ceilDiv(values * layout.getTypeBitWidth(), Byte.SIZE);
+            };
+            MemorySegment buffer = bytes == 0 ? MemorySegment.NULL : array.bytes(buffers.size(), 0, bytes);
+            buffers.add(buffer);
+            if (bytes > 0 && layout.getType() == BufferLayout.BufferType.OFFSET)
+                values = buffer.get(ValueLayout.JAVA_INT_UNALIGNED, bytes - Integer.BYTES);
+        }
+        return buffers;
+    }
+
+    private void load(ArrowArray array, FieldVector vector) {
+        int nulls = nullCount(array);
         List<ArrowBuf> copies = new ArrayList<>();
         try {
-            long values = rows;
-            for (BufferLayout layout :
-                    TypeLayout.getTypeLayout(vector.getField().getType()).getBufferLayouts()) {
-                int index = copies.size();
-                long bytes = switch (layout.getType()) {
-                    case VALIDITY -> nulls == 0 ? 0 : Math.ceilDiv(rows, Byte.SIZE);
-                    case OFFSET -> rows == 0 ? 0 : (rows + 1L) * Integer.BYTES;
-                    default -> Math.ceilDiv(values * layout.getTypeBitWidth(), Byte.SIZE);
-                };
+            for (MemorySegment buffer : buffersOf(array, vector.getField(), nulls)) {
+                long bytes = buffer.byteSize();
                 ArrowBuf copy = allocator.buffer(bytes);
                 copies.add(copy);
                 if (bytes == 0) continue;
-                Buffers.at(copy.memoryAddress(), bytes).copyFrom(array.bytes(index, 0, bytes));
+                Buffers.at(copy.memoryAddress(), bytes).copyFrom(buffer);
                 copy.writerIndex(bytes);
-                if (layout.getType() == BufferLayout.BufferType.OFFSET) values = copy.getInt(bytes - Integer.BYTES);
             }
-            vector.loadFieldBuffers(new ArrowFieldNode(rows, nulls), copies);
+            vector.loadFieldBuffers(new ArrowFieldNode(array.length(), nulls), copies);
         } finally {
             copies.forEach(ArrowBuf::close);
         }

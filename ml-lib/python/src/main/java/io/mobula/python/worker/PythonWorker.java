@@ -53,6 +53,19 @@ public final class PythonWorker implements AutoCloseable {
         }
     }
 
+    /** Starts a process that {@linkplain #keep keeps} the result of the target. If that fails, the process ends. */
+    public static PythonWorker keeping(ProjectSource source, String target, @Nullable Object... arguments)
+            throws InterruptedException {
+        PythonWorker worker = start(source, Map.of());
+        try {
+            worker.keep(target, arguments);
+            return worker;
+        } catch (InterruptedException | RuntimeException | Error failure) {
+            worker.kill();
+            throw failure;
+        }
+    }
+
     /**
      * Borrows a process that may have run other calls of the project. {@link #close} gives it back. Work on a GPU gets a
      * new process, because only its end frees the device.

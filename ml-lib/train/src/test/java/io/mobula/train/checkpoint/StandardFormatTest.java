@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.train.checkpoint.CheckpointException.Reason;
 import java.io.Serializable;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -130,6 +131,13 @@ class StandardFormatTest {
         Model read = FORMAT.read(Model.class, FORMAT.write(model));
         assertEquals(model, read);
         assertEquals(List.of("z", "a"), List.copyOf(read.counts().keySet()));
+    }
+
+    @Test
+    void aBufferComesBackAlthoughItsBytesAreAligned() {
+        ByteBuffer buffer = ByteBuffer.wrap(new byte[] {1, 2, 3});
+        CheckpointFormat format = CheckpointFormat.standard();
+        assertEquals(buffer, format.read(ByteBuffer.class, format.write(buffer)));
     }
 
     @Test

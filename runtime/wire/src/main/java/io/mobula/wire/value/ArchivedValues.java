@@ -24,12 +24,11 @@ public final class ArchivedValues implements ArchiveCodec {
 
     @Override
     public @Nullable Object read(byte[] bytes, ClassLoader classes) {
-        var source = new ByteSource(bytes);
-        if (bytes.length == 0 || (byte) source.u8() != MARK)
+        if (bytes.length == 0 || bytes[0] != MARK)
             throw new ValueException(
                     ErrorCode.VALUE_CORRUPT,
                     "The bytes are not an archived value. Use the format that wrote them",
                     null);
-        return ValueCodec.forArchives(classes).decode(source, RefsPort.NONE);
+        return ValueCodec.forArchives(classes).decode(new ByteSource(bytes, 1), RefsPort.NONE);
     }
 }

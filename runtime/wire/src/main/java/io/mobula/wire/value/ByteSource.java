@@ -44,9 +44,16 @@ final class ByteSource {
     }
 
     ByteSource(byte[] bytes) {
+        this(bytes, 0);
+    }
+
+    /** Reads a value that begins at this index. Its padding is counted from there. */
+    ByteSource(byte[] bytes, int start) {
         memory = null;
         all = null;
-        size = bytes.length;
+        size = (long) bytes.length - start;
+        at = start;
+        before = -start;
         window = bytes;
         end = bytes.length;
     }

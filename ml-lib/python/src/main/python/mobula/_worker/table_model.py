@@ -1,0 +1,120 @@
+"""The model of a table's pool. Batches arrive and leave in Arrow's streaming format."""
+
+from __future__ import annotations
+
+import importlib
+import sys
+from collections.abc import Mapping
+from functools import partial
+from typing import Any
+
+from mobula._worker import resolve
+
+
+class TableModel:
+    """Makes the user's object once, and calls it with each batch."""
+
+    def __init__(self, target: str, arguments: dict[str, Any]) -> None:
+        try:
+            self._pa: Any = importlib.import_module("pyarrow")
+        except ModuleNotFoundError:
+            raise ModuleNotFoundError("A table's batches need pyarrow. Add it to the project's requirements") from None
+        self._target = target
+        found = resolve(target)
+        self._model = found(**arguments) if isinstance(found, type) else partial(found, **arguments)
+        if not callable(self._model):
+            raise TypeError(f"{target} needs a method __call__(self, batch)")
+
+    def map(self, batch: bytes, columns: bytes) -> memoryview:
+        """Returns one record batch with exactly the declared columns, without a schema."""
+        pa = self._pa
+        schema = pa.ipc.read_schema(pa.py_buffer(columns))
+        result = self._columns(self._model(pa.ipc.open_stream(batch).read_all()))
+        if sorted(result) != sorted(schema.names):
+            raise ValueError(
+                f"{self._target} has returned the columns {list(result)}, but the table declares {schema.names}"
+            )
+        arrays = [self._array(field, result[field.name]) for field in schema]
+        lengths = {name: len(array) for name, array in zip(schema.names, arrays, strict=True)}
+        if len(set(lengths.values())) > 1:
+            raise ValueError(f"{self._target} has returned columns of different lengths: {lengths}")
+        rows = pa.RecordBatch.from_arrays(arrays, names=schema.names)
+        rows.validate(full=True)  # DuckDB trusts these bytes
+        return memoryview(rows.serialize()).cast("B")
+
+    def close(self) -> None:
+        getattr(self._model, "close", lambda: None)()
+
+    def _columns(self, result: Any) -> Mapping[str, Any]:
+        pa = self._pa
+        if "pandas" in sys.modules and isinstance(result, sys.modules["pandas"].DataFrame):
+            result = pa.Table.from_pandas(result, preserve_index=False)
+        if isinstance(result, pa.Table | pa.RecordBatch):
+            if len(set(result.column_names)) < result.num_columns:
+                raise ValueError(f"{self._target} has returned two columns of one name: {result.column_names}")
+            return dict(zip(result.column_names, result.columns, strict=True))
+        if isinstance(result, Mapping):
+            return result
+        raise TypeError(
+            f"{self._target} has returned a {type(result).__name__}."
+            " Return an Arrow table, a pandas DataFrame, or a dict with an array for each column"
+        )
+
+    def _array(self, field: Any, values: Any) -> Any:
+        """Converts the values to the declared type, unless that would change their meaning."""
+        pa = self._pa
+        try:
+            array = self._arrow(values)
+            if len(array) == 0:
+                return pa.array([], field.type)
+            if pa.types.is_dictionary(array.type):
+                array = array.dictionary_decode()
+            if not self._fits(array.type, field.type):
+                raise TypeError(f"its values have the type {array.type}")
+            return array.cast(field.type)
+        except (TypeError, ValueError, OverflowError, pa.ArrowException) as error:
+            raise ValueError(
+                f"The column {field.name} of {self._target} does not fit its declared type {field.type}: {error}"
+            ) from None
+
+    def _arrow(self, values: Any) -> Any:
+        pa = self._pa
+        if isinstance(values, pa.ChunkedArray):
+            return values.combine_chunks()
+        if isinstance(values, str | bytes | Mapping):
+            raise TypeError(f"it is one {type(values).__name__}, not an array")
+        if hasattr(values, "detach"):  # a tensor of PyTorch
+            values = values.detach().cpu().numpy()
+        if getattr(values, "ndim", 1) > 1:
+            inner = self._arrow(values.reshape(values.shape[0] * values.shape[1], *values.shape[2:]))
+            return pa.FixedSizeListArray.from_arrays(inner, values.shape[1])
+        return values if isinstance(values, pa.Array) else pa.array(values)
+
+    def _fits(self, given: Any, declared: Any) -> bool:
+        """Whether both types hold the same kind of values. Arrow would also cast a time to a date, or 7 to true."""
+        types = self._pa.types
+        if types.is_null(given) or given == declared:
+            return True
+        if types.is_struct(given) and types.is_struct(declared):
+            names = [[field.name for field in struct] for struct in (given, declared)]
+            return names[0] == names[1] and all(
+                self._fits(one.type, other.type) for one, other in zip(given, declared, strict=True)
+            )
+        if types.is_timestamp(given) and types.is_timestamp(declared):
+            return (given.tz is None) == (declared.tz is None)
+        if types.is_map(given) and types.is_map(declared):
+            return self._fits(given.key_type, declared.key_type) and self._fits(given.item_type, declared.item_type)
+
+        def both(*kinds: str) -> bool:
+            return all(any(getattr(types, f"is_{kind}")(one) for kind in kinds) for one in (given, declared))
+
+        if both("list", "large_list", "fixed_size_list"):
+            return self._fits(given.value_type, declared.value_type)
+        return (
+            both("integer", "floating")
+            or both("integer", "decimal")
+            or both("string", "large_string")
+            or both("binary", "large_binary", "fixed_size_binary")
+            or both("date")
+            or both("time")
+        )

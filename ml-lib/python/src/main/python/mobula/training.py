@@ -1,0 +1,49 @@
+"""The view that a training loop has of its run."""
+
+from __future__ import annotations
+
+import os
+from functools import cached_property
+from typing import Any
+
+
+class Worker:
+    """One rank of a training run. A function gets it as its first argument; a script calls `current_worker`.
+
+    Attributes:
+        rank: the number of this rank, from 0.
+        size: the number of ranks.
+        local_rank: the number of this rank on its node. With one GPU for each rank, it is the number of that GPU.
+        iteration: the number of reports that the run has completed, including those before a restart.
+    """
+
+    _current: Worker | None = None
+
+    def __init__(self, iteration: int) -> None:
+        self.rank = int(os.environ["RANK"])
+        self.size = int(os.environ["WORLD_SIZE"])
+        self.local_rank = int(os.environ["LOCAL_RANK"])
+        self.iteration = iteration
+
+    @cached_property
+    def checkpoint(self) -> Any:
+        """The checkpoint from which this attempt continues, or None at the start of the run."""
+        from mobula._worker import ask
+
+        return ask("checkpoint")
+
+    def report(self, *, checkpoint: object = None, **metrics: object) -> None:
+        """Reports the metrics of a step, and waits until all ranks have done so.
+
+        The checkpoint is any value that pickle takes. That of rank 0 is saved before this method returns.
+        """
+        from mobula._worker import ask, pickled
+        from mobula._worker.metrics import plain_metrics
+
+        ask("report", plain_metrics(metrics), *([] if checkpoint is None else [pickled(checkpoint)]))
+        self.iteration += 1
+
+
+def current_worker() -> Worker | None:
+    """The rank that this process runs, or None if no training run of Mobula has started it, as under torchrun."""
+    return Worker._current

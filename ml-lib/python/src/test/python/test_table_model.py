@@ -1,0 +1,69 @@
+import datetime
+
+import numpy as np
+import pyarrow as pa
+import pytest
+
+from mobula._worker.table_model import TableModel
+
+
+def constant(batch, result):
+    return result
+
+
+def mapped(result, **columns):
+    schema = pa.schema(columns)
+    stream = pa.BufferOutputStream()
+    pa.ipc.new_stream(stream, schema).close()
+    model = TableModel(f"{__name__}:constant", {"result": result})
+    message = model.map(stream.getvalue().to_pybytes(), schema.serialize().to_pybytes())
+    return pa.ipc.read_record_batch(pa.py_buffer(message), schema).to_pydict()
+
+
+@pytest.mark.parametrize(
+    ("values", "declared", "expected"),
+    [
+        (np.arange(4.0).reshape(2, 2).T, pa.list_(pa.float32(), 2), [[0, 2], [1, 3]]),
+        (np.zeros((0, 2)), pa.list_(pa.float32(), 2), []),
+        ([np.ones(1), np.zeros(2)], pa.list_(pa.float32()), [[1], [0, 0]]),
+        (np.array(["a", "bc"]), pa.string(), ["a", "bc"]),
+        (pa.array(["a", "a"]).dictionary_encode(), pa.string(), ["a", "a"]),
+        ([None], pa.int32(), [None]),
+    ],
+)
+def test_values_take_the_declared_type(values, declared, expected):
+    assert mapped({"x": values}, x=declared) == {"x": expected}
+
+
+@pytest.mark.parametrize(
+    ("values", "declared"),
+    [
+        ([1.5], pa.int64()),
+        ([300], pa.int8()),
+        ([7], pa.bool_()),
+        (["7"], pa.int64()),
+        ("text", pa.string()),
+        (np.ones((1, 3)), pa.list_(pa.float32(), 2)),
+        ([datetime.datetime(2026, 1, 1, 12)], pa.date32()),
+        ([datetime.datetime(2026, 1, 1, 12)], pa.timestamp("us", "UTC")),
+        ([{"a": 1, "b": 2}], pa.struct({"a": pa.int64()})),
+    ],
+)
+def test_values_that_would_change_are_refused(values, declared):
+    with pytest.raises(ValueError, match=r"column x of .* does not fit"):
+        mapped({"x": values}, x=declared)
+
+
+@pytest.mark.parametrize(
+    ("result", "message"),
+    [
+        (None, "returned a NoneType"),
+        ({"x": [1]}, "the table declares"),
+        ({"x": [1], "y": [1], "z": [1]}, "the table declares"),
+        ({"x": [1], "y": [1, 2]}, "different lengths"),
+        (pa.table([[1], [2], [3]], names=["x", "y", "y"]), "two columns of one name"),
+    ],
+)
+def test_results_of_another_form_are_refused(result, message):
+    with pytest.raises((TypeError, ValueError), match=message):
+        mapped(result, x=pa.int64(), y=pa.int64())
