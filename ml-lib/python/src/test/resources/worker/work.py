@@ -169,9 +169,6 @@ class Counter:
     def kept(self):
         return [self.view.min(), self.view.max()]
 
-    def drop(self):
-        del self.view
-
     def note_exit(self, note):
         atexit.register(Path(note).touch)
 

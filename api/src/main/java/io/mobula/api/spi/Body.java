@@ -90,6 +90,11 @@ public final class Body {
         return value == null ? resolved.returnType() : value.returnType();
     }
 
+    /** The name of a task with this body, unless its caller gives one. */
+    public String taskName() {
+        return value != null && self() instanceof NamedBody named ? named.taskName() : code().taskName();
+    }
+
     /** Facts from the class file, for messages. The file is read at the first call. */
     public BodyFacts facts() {
         return resolved.facts();

@@ -2,6 +2,7 @@ package io.mobula.python;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Task;
+import io.mobula.api.spi.NamedBody;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.worker.Keywords;
 import io.mobula.python.worker.PythonWorker;
@@ -62,7 +63,12 @@ public record PythonFunction(ProjectSource source, String target, Map<String, @N
             String target,
             Class<T> result,
             List<String> names,
-            @Nullable Arguments arguments) implements Task<T> {
+            @Nullable Arguments arguments) implements Task<T>, NamedBody {
+        @Override
+        public String taskName() {
+            return target;
+        }
+
         @Override
         public T call() throws InterruptedException {
             List<@Nullable Object> values = Arguments.values(arguments);

@@ -27,6 +27,7 @@ final class ProgramClasses {
             "io/mobula/tune/Tuner",
             "io/mobula/train/Trainer",
             "io/mobula/serve/Serve",
+            "io/mobula/python/Python",
             "io/mobula/json/JsonBinder",
             "io/mobula/yaml/YamlParser");
 

@@ -11,6 +11,7 @@ import io.mobula.api.spi.MobulaProvider;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.Outlet;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.SharedMemory;
 import io.mobula.api.spi.Tracer;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
@@ -18,6 +19,7 @@ import io.mobula.driver.ConnectTarget;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.CellRef;
 import io.mobula.session.JobRuntime;
+import io.mobula.session.RunningTask;
 import io.mobula.session.SessionBound;
 import io.mobula.session.host.Sessions;
 import java.util.Map;
@@ -57,6 +59,20 @@ public final class RuntimeProvider implements MobulaProvider {
     @Override
     public TaskContext context() {
         return Sessions.context();
+    }
+
+    @Override
+    public SharedMemory sharedMemory() {
+        RunningTask running = RunningTask.current();
+        return running == null
+                ? SharedMemory.NONE
+                : running.runtime().payloads().sharedMemory();
+    }
+
+    @Override
+    public double reservedCpus() {
+        RunningTask running = RunningTask.current();
+        return running == null ? 0 : running.reservedCpus();
     }
 
     @Override

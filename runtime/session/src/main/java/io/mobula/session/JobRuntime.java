@@ -6,8 +6,11 @@ import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Tracer;
 import io.mobula.core.control.ClusterView;
+import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.id.RefKey;
 import io.mobula.core.id.TaskId;
+import io.mobula.core.id.TaskId.ObjectKind;
 import io.mobula.core.message.Share;
 import io.mobula.core.waiting.CapacityUse;
 import io.mobula.output.TaskOutputs;
@@ -169,6 +172,12 @@ public final class JobRuntime {
 
     public ProcessId self() {
         return process.self();
+    }
+
+    /** A key for bytes that the store keeps without a ref. */
+    public CopyKey unusedKey() {
+        long number = process.nextNumber();
+        return new CopyKey(new RefKey(root.nextId(number).object(ObjectKind.PUT, 0), self(), number), 0);
     }
 
     public ProcessId job() {

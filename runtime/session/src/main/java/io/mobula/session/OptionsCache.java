@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The options of the task submitted last: loops submit the same body with the same settings again and again. */
 final class OptionsCache {
-    private record Entry(TaskSettings settings, InheritedSettings inherited, BodyCode code, TaskOptions options) {}
+    private record Entry(
+            TaskSettings settings, InheritedSettings inherited, BodyCode code, String name, TaskOptions options) {}
 
     private final Shapes shapes;
     private final Optional<Share> share;
@@ -31,13 +32,14 @@ final class OptionsCache {
         if (entry != null
                 && entry.settings == settings
                 && entry.inherited.equals(inherited)
-                && entry.code == body.code()) {
+                && entry.code == body.code()
+                && entry.name.equals(body.taskName())) {
             warnings.checkCaptures(body);
             return entry.options;
         }
         warnings.check(body);
         TaskOptions options = settings.options(new RemoteSettings.JobShapes(shapes, share), inherited, body);
-        last = new Entry(settings, inherited, body.code(), options);
+        last = new Entry(settings, inherited, body.code(), body.taskName(), options);
         return options;
     }
 }

@@ -2,6 +2,7 @@ package io.mobula.session;
 
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.SharedMemory;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.DurableValue;
@@ -80,6 +81,11 @@ public interface Payloads {
      */
     @Nullable
     Object open(Outcome outcome, MobulaSession session);
+
+    /** The places that the store of large values can lend to child processes. */
+    default SharedMemory sharedMemory() {
+        return SharedMemory.NONE;
+    }
 
     Failure.Application thrown(Thrown thrown);
 

@@ -10,6 +10,7 @@ import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.id.TaskId;
+import io.mobula.core.message.Demand;
 import io.mobula.core.message.Lifetime;
 import io.mobula.core.message.Message;
 import io.mobula.core.message.Precedence;
@@ -18,6 +19,7 @@ import io.mobula.output.TaskOutputStream;
 import io.mobula.output.TaskOutputs;
 import io.mobula.session.error.ActorNames;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -140,6 +142,14 @@ public final class RunningTask implements TaskContext {
     /** The hosted task or call; null while an actor is created. */
     public @Nullable HostedTask task() {
         return task;
+    }
+
+    /** The CPUs of the task or its actor. */
+    public double reservedCpus() {
+        Demand demand = task != null
+                ? task.demand()
+                : Objects.requireNonNull(actor).spec().demand();
+        return (double) demand.units("cpu") / Demand.UNIT;
     }
 
     public boolean isMaking() {

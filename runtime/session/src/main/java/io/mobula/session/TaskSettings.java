@@ -46,7 +46,7 @@ record TaskSettings(
 
     /** The settings with the name of the body's code, unless the user gave a name. */
     TaskSettings named(Body body) {
-        return remote.name().isPresent() ? this : with(remote.named(body.code().taskName()));
+        return remote.name().isPresent() ? this : with(remote.named(body.taskName()));
     }
 
     TaskSettings with(RemoteSettings next) {
@@ -56,7 +56,7 @@ record TaskSettings(
     }
 
     TaskOptions options(RemoteSettings.JobShapes jobShapes, InheritedSettings inherited, Body body) {
-        String name = remote.name().orElseGet(() -> body.code().taskName());
+        String name = remote.name().orElseGet(body::taskName);
         return new TaskOptions(
                 name,
                 remote.shape(jobShapes, anywhere, name),

@@ -2,9 +2,11 @@ package io.mobula.store;
 
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.resource.Bytes;
+import io.mobula.api.spi.SharedMemory;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.store.SpillPolicy;
+import io.mobula.store.memory.ArenaMemory;
 import io.mobula.store.memory.NativeMemory;
 import io.mobula.store.spill.SpillFiles;
 import io.mobula.store.spill.SpillRecord;
@@ -92,6 +94,22 @@ public final class ObjectStore implements AutoCloseable {
     public Optional<Pin> pin(CopyKey key) {
         synchronized (state) {
             return state.sealed(key).map(this::pinned);
+        }
+    }
+
+    /** Whether child processes can map the store's memory. */
+    public boolean isShareable() {
+        return state.memory instanceof ArenaMemory;
+    }
+
+    /** The place of pinned bytes in the store's file; empty if they lie elsewhere. */
+    public Optional<SharedMemory.Place> placeOf(MemorySegment bytes) {
+        return state.memory instanceof ArenaMemory arena ? arena.placeOf(bytes) : Optional.empty();
+    }
+
+    public long capacityBytes() {
+        synchronized (state) {
+            return state.memory.capacityBytes();
         }
     }
 

@@ -278,7 +278,8 @@ public final class TaskStep {
         int losses = step.losses().all() + 1;
         if (losses < MOST_LOSSES && step.losses().running() + (mayHaveRun ? 1 : 0) < MOST_RUNNING_LOSSES)
             return failure(loss, Optional.of(Duration.ZERO));
-        String why = losses + " processes have ended while they had the step. `mobula events` says why they ended";
+        String why = losses + " processes have ended while they had the step. `mobula events` says why they ended"
+                + ". The last time: " + loss.message();
         return failure(new Failure(scope.path(), Failure.Reason.LOST, why), Optional.empty());
     }
 

@@ -2,6 +2,7 @@ package io.mobula.run.host;
 
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ObjectStoreFullException;
+import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.MaskedStream;
 import io.mobula.api.spi.OutputTap;
 import io.mobula.api.spi.PrintableError;
@@ -95,7 +96,9 @@ final class HostedStep {
             ended.accept(new Ending.Succeeded(save(values, value)));
         } catch (Exception | Error thrown) {
             artifacts = tracker.usesAfterFailure();
-            ended.accept(new Ending.Failed(values.failure(id.path(), thrown)));
+            ended.accept(new Ending.Failed(LostProcess.in(thrown)
+                    .map(why -> new Failure(id.path(), Failure.Reason.LOST, why))
+                    .orElseGet(() -> values.failure(id.path(), thrown))));
             if (thrown instanceof OutOfMemoryError) throw thrown;
             Failure why = stopped;
             if (why != null && why.reason() == Failure.Reason.CANCELLED) return;

@@ -105,7 +105,7 @@ final class ActorSteps {
         if (actor.isEmpty() || actor.get().state() instanceof ActorRecord.Waiting) return new Done();
         switch (ended.cause()) {
             case MOVED -> update.endLife(actor.get().spared(), ActorEnd.NODE_DIED, ended.detail());
-            case NODE_DIED -> update.endLife(actor.get(), ended.cause(), ended.detail()); // written by earlier releases
+            case NODE_DIED -> update.endLife(actor.get(), ended.cause(), ended.detail());
             case KILLED, STOPPED, UNREACHABLE, CREATION_FAILED, OWNER_ENDED, GROUP_REMOVED, INFEASIBLE, FORGOTTEN ->
                 update.endForGood(actor.get(), ended.cause(), ended.detail(), ended.failure());
         }

@@ -70,7 +70,8 @@ final class HostAnswers {
 
     /** If a body was interrupted because its group or its actor was removed, reports that removal as its failure. */
     private static Outcome evicted(HostedTask task, Outcome ended) {
-        if (!task.evicted || !(ended instanceof Outcome.Failed)) return ended;
+        if (!task.evicted || !(ended instanceof Outcome.Failed(Failure own))) return ended;
+        if (own instanceof Failure.MayHaveRun && task.actor != null) return ended; // the call itself has ended the life
         Failure why = switch (task.shape) {
             case CallShape call -> call.actor.callFailure;
             case TaskShape slots

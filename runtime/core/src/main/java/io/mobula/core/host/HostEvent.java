@@ -94,6 +94,9 @@ public sealed interface HostEvent {
 
     record ActorFailed(HostedActor actor, ActorEnd end, String detail, Opaque failure) implements HostEvent {}
 
+    /** The child process that held the actor's state has died. */
+    record ActorLost(HostedActor actor, String why) implements HostEvent {}
+
     /** The actor has asked for its own end. Running calls finish, and no others start. */
     record ActorExits(HostedActor actor) implements HostEvent {}
 

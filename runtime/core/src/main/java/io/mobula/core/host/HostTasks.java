@@ -127,6 +127,7 @@ public final class HostTasks {
             }
             case HostEvent.ActorFailed(HostedActor actor, ActorEnd end, String detail, Opaque failure) ->
                 actors.failed(actor, end, detail, failure);
+            case HostEvent.ActorLost(HostedActor actor, String why) -> actors.lost(actor, why);
             case HostEvent.MakingOverdue(HostedActor actor) -> actors.makingOverdue(actor);
             case HostEvent.ActorsEnd() -> actors.endAll();
             case HostEvent.ActorExits(HostedActor actor) -> actors.exits(actor);

@@ -2,6 +2,7 @@ package io.mobula.core.host;
 
 import io.mobula.api.spi.Transitions;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.Demand;
 import io.mobula.core.message.Message;
 import java.util.EnumSet;
 import java.util.Map;
@@ -71,6 +72,12 @@ public final class HostedTask {
         this.deadlineNanos = push.budgetNanos() == Long.MAX_VALUE ? Long.MAX_VALUE : nowNanos + push.budgetNanos();
         this.shape = shape;
         this.actor = shape instanceof CallShape call ? call.actor : null;
+    }
+
+    /** The resources of the task, or of the actor whose call it is. */
+    public Demand demand() {
+        if (actor != null) return actor.spec.demand();
+        return shape instanceof TaskShape tasks ? tasks.declared.demand() : Demand.NONE;
     }
 
     void spareChildren() {

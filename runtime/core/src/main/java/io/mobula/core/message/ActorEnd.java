@@ -10,7 +10,7 @@ public enum ActorEnd {
     UNREACHABLE(3),
     /** The factory threw, or {@code restore} did, or the directory refused to create the actor. */
     CREATION_FAILED(4),
-    /** Its node died, and it may not be restarted (again). */
+    /** Its node or its process died, and it may not be restarted (again). */
     NODE_DIED(5),
     /** The process that started it died, or its job ended. */
     OWNER_ENDED(6),

@@ -57,7 +57,10 @@ public sealed interface Failure {
      */
     record OutOfMemory(ProcessId last, String why) implements Failure {}
 
-    /** The process of an at-most-once task died, and the task may have run (TASK-6). */
+    /**
+     * The process of an at-most-once task died, and the task may have run (TASK-6). As a host's answer it says that a child
+     * process of the body has died; the owner may then try again.
+     */
     record MayHaveRun(ProcessId last, String why) implements Failure {}
 
     record OwnerDied(RefKey ref) implements Failure {}

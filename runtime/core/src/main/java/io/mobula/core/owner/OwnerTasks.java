@@ -143,25 +143,14 @@ public final class OwnerTasks {
         OwnedTask task = tasks.get(ended.task());
         if (task == null || (task.state != State.WAITING && task.state != State.DELAYED)) return;
         if (!task.resolve(ended.index(), ended.outcome())) return;
-        if (ended.outcome() instanceof Outcome.Failed(Failure failure) && concerns(task, ended.index(), failure))
+        if (ended.outcome() instanceof Outcome.Failed(Failure failure)
+                && TaskFailures.concerns(task, ended.index(), failure))
             end(
                     task,
-                    new Outcome.Failed(
-                            task.lostAt().map(at -> ofArgument(failure, at)).orElse(failure)));
+                    new Outcome.Failed(task.lostAt()
+                            .map(at -> TaskFailures.ofArgument(failure, at))
+                            .orElse(failure)));
         else if (task.missing == 0 && task.state == State.WAITING) queueWhenWhole(task);
-    }
-
-    private static boolean concerns(OwnedTask task, int index, Failure failure) {
-        return !task.isCarriedRef(index) || failure instanceof Failure.OwnerDied || failure instanceof Failure.CopyLost;
-    }
-
-    /** Translates the failure of an argument for a task that recomputes a value: the reader of that value does not know the argument. */
-    private static Failure ofArgument(Failure failure, ProcessId lostAt) {
-        return switch (failure) {
-            case Failure.Freed(RefKey ref) -> new Failure.CopyLost(ref, lostAt, Why.ARGUMENT_GONE);
-            case Failure.OwnerDied(RefKey ref) -> new Failure.CopyLost(ref, lostAt, Why.ARGUMENT_GONE);
-            default -> failure;
-        };
     }
 
     private void assigned(OwnedTask task, ProcessId host) {
@@ -201,7 +190,12 @@ public final class OwnerTasks {
             return;
         }
         boolean closing = task.state == State.CLOSING;
-        RefKey lost = closing ? null : lostWithItsOwner(task, result);
+        if (!closing && result.outcome() instanceof Outcome.Failed(Failure.MayHaveRun death)) {
+            out.acknowledge(task, from, result, Verdict.STALE);
+            childDied(task, from, death);
+            return;
+        }
+        RefKey lost = closing ? null : TaskFailures.lostWithItsOwner(task, result);
         if (closing || lost != null || retries(task, result)) {
             out.acknowledge(task, from, result, Verdict.STALE);
             out.pushAnswered(task, from);
@@ -219,17 +213,29 @@ public final class OwnerTasks {
         out.complete(task, result.outcome());
     }
 
+    /** The process that did the body's work has died, but the host lives (TASK-6). */
+    private void childDied(OwnedTask task, ProcessId host, Failure.MayHaveRun death) {
+        task.host = null;
+        if (task.isCall()) {
+            out.lifeEnded(task);
+            callLost(task, host);
+            return;
+        }
+        out.pushAnswered(task, host);
+        if (task.options.maxRetries() == 0) {
+            end(task, new Outcome.Failed(death));
+        } else if (task.isExhausted()) {
+            end(task, new Outcome.Failed(new Failure.RetriesExhausted(task.attempt, host, death.why())));
+        } else {
+            task.attempt++;
+            queueWhenWhole(task);
+        }
+    }
+
     static boolean isCurrent(OwnedTask task, ProcessId from, int push) {
         return (task.state == State.PUSHED || task.state == State.CLOSING)
                 && task.push == push
                 && from.equals(task.host);
-    }
-
-    /** The ref that the body failed to read because its owner has died, if the task may run again for this reason. This process may get the ref from another task (REF-11). */
-    private static @Nullable RefKey lostWithItsOwner(OwnedTask task, Message.Result result) {
-        boolean lost = result.outcome() instanceof Outcome.Failed(Failure.OwnerDied _);
-        if (!lost || task.isCall() || task.isExhausted()) return null;
-        return ((Failure.OwnerDied) ((Outcome.Failed) result.outcome()).failure()).ref();
     }
 
     private void runAgain(OwnedTask task, RefKey lost) {
@@ -244,12 +250,8 @@ public final class OwnerTasks {
         queueWhenWhole(task);
     }
 
-    private static Failure.@Nullable Application applicationFailure(Message.Result result) {
-        return result.outcome() instanceof Outcome.Failed(Failure.Application failure) ? failure : null;
-    }
-
     private boolean retries(OwnedTask task, Message.Result result) {
-        Failure.Application failure = applicationFailure(result);
+        Failure.Application failure = TaskFailures.applicationFailure(result);
         RetryRule rule = task.options.retry();
         if (failure == null || !rule.appliesTo(failure.types())) return false;
         long nowNanos = out.shell().nowNanos();
@@ -332,7 +334,7 @@ public final class OwnerTasks {
                 callLost(task, process);
             } else if (task.options.maxRetries() == 0) {
                 end(task, new Outcome.Failed(new Failure.MayHaveRun(process, died.why())));
-            } else if (isInnocent(task, died) && task.isSpared()) {
+            } else if (TaskFailures.isInnocent(task, died) && task.isSpared()) {
                 queueWhenWhole(task); // this costs no attempt
             } else if (died.ran().contains(task.pushId()) && task.isPoisonous()) {
                 end(task, new Outcome.Failed(new Failure.Poisonous(process, died.why())));
@@ -357,12 +359,6 @@ public final class OwnerTasks {
             task.attempt++;
             queueWhenWhole(task);
         }
-    }
-
-    /** Whether something other than this task's body ended the process. */
-    private static boolean isInnocent(OwnedTask task, TaskEvent.ProcessDied died) {
-        return died.blame() == TaskEvent.Blame.NONE
-                || (!died.ran().isEmpty() && !died.ran().contains(task.pushId()));
     }
 
     /** Resolves arguments again that were lost before the task was sent. If it was sent, the host reports missing arguments. */

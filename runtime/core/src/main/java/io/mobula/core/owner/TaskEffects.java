@@ -40,6 +40,9 @@ public interface TaskEffects extends MessageSender {
     /** Returns the credit of a push after the host has sent its result. */
     void pushAnswered(OwnedTask task, ProcessId host);
 
+    /** Reports that a call has ended its actor's life, so that calls wait for news from the directory. */
+    void lifeEnded(OwnedTask call);
+
     /** Ends the pins of a refused push, and reports the reason. */
     void pushRefused(OwnedTask task, ProcessId host, Message.Refused refused);
 

@@ -122,6 +122,11 @@ final class TaskRouter extends Router implements TaskEffects {
         }
     }
 
+    @Override
+    public void lifeEnded(OwnedTask call) {
+        bounced(call);
+    }
+
     private void bounced(OwnedTask task) {
         switch (task.options.shape().target()) {
             case Shape.ActorLane _ -> core.calls.accept(new CallEvent.Bounced(task));

@@ -112,6 +112,9 @@ abstract class OwnerTasksFixture {
         }
 
         @Override
+        public void lifeEnded(OwnedTask call) {}
+
+        @Override
         public void pushRefused(OwnedTask task, ProcessId host, Message.Refused refused) {
             orders.add("refused push " + refused.push());
         }

@@ -2,6 +2,7 @@ package io.mobula.session.host;
 
 import io.mobula.api.Restorable;
 import io.mobula.api.spi.Bodies;
+import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.core.directory.ActorSpec;
@@ -112,7 +113,8 @@ final class ActorInstance implements RunningTask.Actor {
 
     private void failed(Throwable thrown, Opaque kept) {
         String how = "its " + step + " failed on " + host.node() + ": " + thrown;
-        host.process().core().host().accept(new HostEvent.ActorFailed(hosted, ActorEnd.CREATION_FAILED, how, kept));
+        ActorEnd end = LostProcess.in(thrown).isPresent() ? ActorEnd.NODE_DIED : ActorEnd.CREATION_FAILED;
+        host.process().core().host().accept(new HostEvent.ActorFailed(hosted, end, how, kept));
     }
 
     /** Interrupts a factory whose actor is no longer needed. */
@@ -147,7 +149,7 @@ final class ActorInstance implements RunningTask.Actor {
         // was done.
         try {
             Outcome outcome = outcome(answer, running, run, saving);
-            if (outcome == null) return null;
+            if (outcome == null || CallAnswer.isLoss(outcome)) return outcome;
             rest = saving.ended(call, outcome, answer::give);
         } finally {
             saving.gate().callEnds();

@@ -2,6 +2,7 @@ package io.mobula.session.host;
 
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
+import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
 import io.mobula.executor.BodyRun;
 import io.mobula.session.JobRuntime;
@@ -23,6 +24,11 @@ record CallAnswer(ActorInstance life, HostedTask call, JobRuntime runtime, long 
 
     Outcome failed(Throwable thrown) {
         return Invoker.failed(runtime, call, life.node(), thrown);
+    }
+
+    /** Whether the call has ended the actor's life. No snapshot may record such a call as done. */
+    static boolean isLoss(Outcome outcome) {
+        return outcome instanceof Outcome.Failed(Failure.MayHaveRun _);
     }
 
     /** Passes the outcome to the core. */
@@ -59,7 +65,7 @@ record CallAnswer(ActorInstance life, HostedTask call, JobRuntime runtime, long 
      */
     private @Nullable Outcome ended(@Nullable Object value, @Nullable Throwable failure, @Nullable Snapshots saving) {
         Outcome outcome = failure == null ? of(value) : failed(cause(failure));
-        if (saving == null) return outcome;
+        if (saving == null || isLoss(outcome)) return outcome;
         saving.stageEnded(call, outcome, this::give);
         return null;
     }

@@ -1,7 +1,9 @@
 package io.mobula.session.host;
 
+import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Failure;
@@ -44,6 +46,12 @@ public record Invoker(String node, JobRuntimes runtimes) implements BodyInvoker 
 
     static Outcome failed(JobRuntime runtime, HostedTask task, String node, Throwable thrown) {
         try {
+            Optional<String> lost = LostProcess.in(thrown);
+            if (lost.isPresent()) {
+                if (task.actor != null)
+                    runtime.process().core().host().accept(new HostEvent.ActorLost(task.actor, lost.get()));
+                return new Outcome.Failed(new Failure.MayHaveRun(runtime.self(), lost.get()));
+            }
             return encodeFailure(runtime, task, node, thrown);
         } catch (RuntimeException | StackOverflowError ofItsOwnCode) {
             return encodeFailure(runtime, task, node, PrintableError.of(thrown));

@@ -4,6 +4,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.error.ObjectStoreFullException;
+import io.mobula.api.spi.SharedMemory;
 import io.mobula.code.Blob;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
@@ -129,6 +130,11 @@ public final class StoredValues implements Arguments {
         } catch (InterruptedException e) {
             throw InterruptedWaits.exception("Saving object " + stored.copy().ref());
         }
+    }
+
+    /** @param keys gives keys that no object has */
+    public SharedMemory sharedMemory(Supplier<CopyKey> keys) {
+        return store.isShareable() ? new LentMemory(store, keys) : SharedMemory.NONE;
     }
 
     /** Sets the receiver of events about stored values. */

@@ -1,8 +1,6 @@
 package io.mobula.session.value;
 
-import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.RefKey;
-import io.mobula.core.id.TaskId.ObjectKind;
 import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Outcome;
 import io.mobula.session.CellRef;
@@ -57,9 +55,7 @@ final class DurableCaptures {
 
     /** Saves the factory's captures as a durable value, because they are too large to travel with the factory. */
     DurableValue save(Layout captures, String name) {
-        long number = runtime.process().nextNumber();
-        RefKey key = new RefKey(runtime.root().nextId(number).object(ObjectKind.PUT, 0), runtime.self(), number);
-        return large(store.save(new CopyKey(key, 0), captures, name + " captures"))
+        return large(store.save(runtime.unusedKey(), captures, name + " captures"))
                 .value();
     }
 

@@ -7,6 +7,7 @@ import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.BodyLoader;
 import io.mobula.api.spi.CaptureErrors;
+import io.mobula.api.spi.SharedMemory;
 import io.mobula.code.CallerLoader;
 import io.mobula.code.SnippetVariable;
 import io.mobula.core.host.HostedTask;
@@ -237,6 +238,11 @@ public final class EncodedPayloads implements Payloads {
             // keeps the refs in the value alive until the value itself holds them
             Reference.reachabilityFence(port.kept);
         }
+    }
+
+    @Override
+    public SharedMemory sharedMemory() {
+        return store.sharedMemory(runtime()::unusedKey);
     }
 
     private Outcome store(Layout layout, RefKey ref, int push, String maker) {

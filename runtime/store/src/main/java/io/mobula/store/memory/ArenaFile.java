@@ -130,6 +130,11 @@ final class ArenaFile {
         return map;
     }
 
+    /** A path by which other processes of this user can open the file, although it has no name. */
+    String path() {
+        return "/proc/" + ProcessHandle.current().pid() + "/fd/" + descriptor;
+    }
+
     long backedBytes() {
         return backedBytes;
     }

@@ -1,5 +1,6 @@
 package io.mobula.store.memory;
 
+import io.mobula.api.spi.SharedMemory;
 import io.mobula.core.store.Extent;
 import io.mobula.core.store.Extents;
 import java.lang.foreign.MemorySegment;
@@ -47,6 +48,14 @@ public final class ArenaMemory implements Memory {
         if (refused) lower();
         return extents.take(sizeBytes)
                 .map(extent -> new ArenaBlock(extent, file.map().asSlice(extent.offset(), extent.length())));
+    }
+
+    /** Empty unless the bytes lie in this arena. Needs no lock. */
+    public Optional<SharedMemory.Place> placeOf(MemorySegment bytes) {
+        long offset = bytes.address() - file.map().address();
+        boolean isInside =
+                bytes.isNative() && offset >= 0 && offset <= file.map().byteSize() - bytes.byteSize();
+        return isInside ? Optional.of(new SharedMemory.Place(file.path(), offset)) : Optional.empty();
     }
 
     /** Always true, because the arena reserves its pages in advance. */
