@@ -13,6 +13,7 @@ import io.mobula.serve.routing.StreamRelay;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +105,26 @@ sealed interface CallKind {
         public Sent send(ActorHandle<Replica> replica, List<Object> items) {
             byte[] message = (byte[]) items.getFirst();
             return Sent.of(replica.call(r -> r.serveGrpc(message)));
+        }
+    }
+
+    /** A call with requests to a batched model. Each item is an {@link HttpBody}, or the bytes of a message of gRPC. */
+    record BatchedInfer(Repeat repeat) implements CallKind {
+        @Override
+        public Sent send(ActorHandle<Replica> replica, List<Object> items) {
+            Repeat allowed = repeat;
+            var calls = new ArrayList<InferCalls.Call>(items.size());
+            for (Object item : items)
+                calls.add(
+                        item instanceof HttpBody body
+                                ? new InferCalls.Call(OptionalInt.of(body.headerBytes()), body.bytes())
+                                : new InferCalls.Call(OptionalInt.empty(), (byte[]) item));
+            return Sent.of(replica.call(r -> r.serveInferences(calls, allowed)));
+        }
+
+        @Override
+        public List<?> answers(@Nullable Object result) {
+            return list(result);
         }
     }
 

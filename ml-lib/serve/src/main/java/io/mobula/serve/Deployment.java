@@ -212,7 +212,7 @@ public final class Deployment<A> {
     }
 
     /**
-     * Sets the largest number of requests in a batch, for routes of {@link #postBatched} and for {@link Handle#callBatched}. Default 32.
+     * Sets the largest number of requests in a batch, for routes of {@link #postBatched} and {@link #inferenceBatched}, and for {@link Handle#callBatched}. Default 32.
      *
      * <p>Batches grow with the load: a request goes to an idle replica at once, and requests that arrive while all replicas are busy share the next batch.
      */
@@ -263,7 +263,7 @@ public final class Deployment<A> {
     /**
      * Lets only those HTTP requests pass that have the header {@code Authorization: Bearer <token>}; others get status 401. Calls through a {@link Handle} and checks of readiness need no token. Default: the routes are open.
      *
-     * <p>The cluster stores only a hash of the token. The listener does not encrypt, so put a proxy with TLS before it if others can read the network.
+     * <p>The cluster stores only a hash of the token. If others can read the network, open the listener with {@link Serve#tls}.
      *
      * @param token 16 to 512 random characters of ASCII, without spaces
      */
@@ -314,7 +314,17 @@ public final class Deployment<A> {
 
     /** Serves the deployment as a model of the Open Inference Protocol, under {@code /v2/models/<name of the deployment>} and over gRPC on the same port. The signature is the model's metadata, and requests are checked against it. */
     public Deployment<A> inference(ModelSignature signature, Route<? super A, InferRequest, InferResponse> route) {
-        return with(new RouteDraft.Inference(RouteSpec.Inference.PATH, signature, route));
+        return with(new RouteDraft.Inference(RouteSpec.Inference.PATH, signature, route, false));
+    }
+
+    /**
+     * Serves a model like {@link #inference(ModelSignature, Route)}, but joins the requests of all clients along the first axis of their inputs. Each output must have one row for each row of the inputs, and no row may depend on another. {@link #batch} limits the number of requests.
+     *
+     * <p>Failure: {@code IllegalArgumentException} if the first dimension of a declared tensor is not -1.
+     */
+    public Deployment<A> inferenceBatched(
+            ModelSignature signature, Route<? super A, InferRequest, InferResponse> route) {
+        return with(new RouteDraft.Inference(RouteSpec.Inference.PATH, signature, route, true));
     }
 
     /** Serves a model like {@link #inference(ModelSignature, Route)}, as version 1 and without declared inputs and outputs: requests are not checked. */
@@ -385,14 +395,14 @@ public final class Deployment<A> {
         Route<ModelServer, List<?>, List<Object>> rows = ModelServer::answer;
         Route<ModelServer, InferRequest, InferResponse> tensors = ModelServer::infer;
         return with(new RouteDraft.Batched(checked("/" + name), Map.class, rows))
-                .with(new RouteDraft.Inference(RouteSpec.Inference.PATH, model.signature(), tensors));
+                .with(new RouteDraft.Inference(RouteSpec.Inference.PATH, model.signature(), tensors, false));
     }
 
     private Handle<A> start(Serving serving, ActorFactory<? extends A> factory) {
         serving.check(factory);
         for (RouteDraft route : routes) serving.check(route.body());
         List<Facts.Path> paths =
-                routes.stream().flatMap(route -> route.path().stream()).toList();
+                routes.stream().flatMap(route -> route.path(name).stream()).toList();
         List<RouteSpec> specs = routes.stream().map(route -> route.spec(name)).toList();
         Optional<ModelSignature> model =
                 routes.stream().flatMap(route -> route.model().stream()).findFirst();
@@ -418,7 +428,7 @@ public final class Deployment<A> {
         if (type == ModelServer.class && options.model.isEmpty())
             throw new IllegalArgumentException(
                     "Deployment " + name + " has no model. Name one, such as delays@champion");
-        if (options.maxQueued < options.batchMax && routes.stream().anyMatch(r -> r instanceof RouteDraft.Batched)) {
+        if (options.maxQueued < options.batchMax && routes.stream().anyMatch(RouteDraft::batched)) {
             throw new IllegalArgumentException("Deployment " + name + ": maxQueued is " + options.maxQueued
                     + ", which is less than the batch size of " + options.batchMax
                     + ", so a batch could never fill. Raise maxQueued or lower the batch size.");

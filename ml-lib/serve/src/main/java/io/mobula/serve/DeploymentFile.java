@@ -20,16 +20,12 @@ import java.util.Optional;
 
 /** A YAML file that describes deployments, for {@code mobula serve deploy}. The whole file is checked before anything is deployed. */
 final class DeploymentFile implements Closeable {
-    private static final int MOST_PORT = 65_535;
-
-    private record Address(String host, int port) {}
-
     /** @param tokenSecret the name of the secret that has the token */
     private record Entry(
             String name, Deployment<?> deployment, NamedMethod constructor, Optional<YamlNode> tokenSecret) {}
 
     private final URLClassLoader classes;
-    private final Optional<Address> listen;
+    private final Optional<ListenKey> listen;
     private final List<Entry> entries = new ArrayList<>();
 
     /** Throws {@link Mistake} if the file is wrong. */
@@ -37,7 +33,7 @@ final class DeploymentFile implements Closeable {
         Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
         YamlNode root = YamlParser.parse(file.toString(), YamlText.read(file, YamlText.MOST_MIB));
         root.allow(List.of("class-path", "listen", "deployments"));
-        listen = root.find("listen").map(DeploymentFile::address);
+        listen = root.find("listen").map(ListenKey::read);
         classes = new URLClassLoader(
                 root.find("class-path")
                         .map(paths -> ClassPath.of(paths, folder).toArray(URL[]::new))
@@ -49,13 +45,6 @@ final class DeploymentFile implements Closeable {
             classes.close();
             throw e;
         }
-    }
-
-    private static Address address(YamlNode node) {
-        node.allow(List.of("host", "port"));
-        int port = node.get("port").whole();
-        if (port < 0 || port > MOST_PORT) throw node.get("port").mistake("a port must be from 0 to " + MOST_PORT);
-        return new Address(node.find("host").map(YamlNode::text).orElse("127.0.0.1"), port);
     }
 
     private Entry entry(YamlNode.Field field, Path folder) {
@@ -99,7 +88,7 @@ final class DeploymentFile implements Closeable {
         List<Entry> withTokens =
                 chosen.stream().map(entry -> withToken(entry, mobula)).toList();
         try (Serving serving = Serving.on(mobula)) {
-            listen.ifPresent(address -> serving.http(address.host, address.port));
+            listen.ifPresent(key -> key.open(serving));
             for (Entry entry : withTokens) {
                 long version = deploy(entry.deployment.on(serving), entry.constructor)
                         .status()

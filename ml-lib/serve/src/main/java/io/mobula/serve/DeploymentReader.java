@@ -3,6 +3,7 @@ package io.mobula.serve;
 import io.mobula.api.Emitter;
 import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
+import io.mobula.serve.infer.ModelSignature;
 import io.mobula.yaml.YamlNode;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -32,7 +33,9 @@ final class DeploymentReader {
         eachField("post", this::post);
         eachField("post-batched", this::postBatched);
         eachField("post-stream", this::postStream);
-        options.put("inference", this::inference);
+        options.put("inference", (d, name) -> d.inference(inference(name)::answer));
+        options.put(
+                "inference-batched", (d, name) -> d.inferenceBatched(ModelSignature.none(), inference(name)::answer));
         options.put("token-secret", (d, _) -> d); // read when the cluster is connected
         options.put("files", (d, value) -> files(d, value, folder));
         eachField(
@@ -131,12 +134,11 @@ final class DeploymentReader {
         return deployment.postStream(route.key().text(), named.method().getParameterTypes()[0], named::stream);
     }
 
-    private Deployment<?> inference(Deployment<?> deployment, YamlNode name) {
-        NamedMethod named = method(
+    private NamedMethod inference(YamlNode name) {
+        return method(
                 name,
                 "InferResponse NAME(InferRequest)",
                 method -> method.getReturnType() == InferResponse.class && takes(method, InferRequest.class));
-        return deployment.inference(named::answer);
     }
 
     private static boolean takes(Method method, Class<?> parameter) {

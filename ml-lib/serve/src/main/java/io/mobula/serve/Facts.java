@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param name the name of the deployment
  * @param type the name of the deployed class
- * @param routes the routes, without that of inference
+ * @param routes the routes; that of inference only if it takes batches
  * @param model the signature of the model; empty if the deployment has no inference route
  * @param tokenHash see {@link BearerToken}; empty if the routes are open
  */
@@ -29,7 +29,7 @@ record Facts(
         Optional<String> tokenHash,
         Rules rules) {
     /**
-     * A route that is not an inference route.
+     * A route.
      *
      * @param path the text of its {@link RouteKey}
      * @param batched whether its requests are collected into batches
@@ -140,9 +140,24 @@ record Facts(
         return routes.contains(new Path(path, false, true));
     }
 
+    private static String inferPath(String deployment) {
+        return "/v2/models/" + deployment + "/infer";
+    }
+
+    /** The route that marks a model as batched. A new component would be unreadable for earlier releases. */
+    static Path batchedInference(String deployment) {
+        return new Path(inferPath(deployment), true);
+    }
+
+    boolean batchesInference() {
+        for (Path route : routes) if (route.batched && route.path.startsWith("/v2/")) return true;
+        return false;
+    }
+
     /** The keys of all routes. That of inference is its path. */
     List<RouteKey> keys() {
-        return Stream.concat(routes.stream().map(Path::path), model.map(_ -> "/v2/models/" + name + "/infer").stream())
+        return Stream.concat(routes.stream().map(Path::path), model.map(_ -> inferPath(name)).stream())
+                .distinct()
                 .map(RouteKey::parse)
                 .toList();
     }

@@ -58,12 +58,22 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
 
     @Override
     public void infer(int headerBytes, Demands demands, Request request, Exchange exchange) {
-        send(INFER, new CallKind.HttpBody(headerBytes, request.body(), exchange.writer()), demands, request, exchange);
+        send(
+                batchedOr(INFER),
+                new CallKind.HttpBody(headerBytes, request.body(), exchange.writer()),
+                demands,
+                request,
+                exchange);
     }
 
     @Override
     public void inferGrpc(Demands demands, Request call, Exchange exchange) {
-        send(INFER_GRPC, call.body(), demands, call, exchange);
+        send(batchedOr(INFER_GRPC), call.body(), demands, call, exchange);
+    }
+
+    private BatchGroup batchedOr(BatchGroup single) {
+        if (!deployment.facts().batchesInference()) return single;
+        return deployment.batched(new CallKind.BatchedInfer(deployment.repeat()));
     }
 
     Catalog.Target route(Facts.Path route) {

@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import io.mobula.api.ActorFactory;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.Restorable;
@@ -63,7 +64,17 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
         }
     }
 
+    /** Creates a listener with TLS or CORS. */
+    record Secured(Mobula mobula, ActorHandle<Controller> controller, Settings settings, ListenerSecurity security)
+            implements ActorFactory<Ingress> {
+        @Override
+        public Ingress create() throws IOException, InterruptedException {
+            return new Ingress(mobula, controller, settings, security);
+        }
+    }
+
     private final String controller;
+    private final ListenerSecurity security;
     private final Router router;
     private final HttpListener listener;
     private final String uri;
@@ -75,6 +86,12 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
 
     Ingress(Mobula mobula, ActorHandle<Controller> controller, Settings settings)
             throws IOException, InterruptedException {
+        this(mobula, controller, settings, ListenerSecurity.NONE);
+    }
+
+    private Ingress(Mobula mobula, ActorHandle<Controller> controller, Settings settings, ListenerSecurity security)
+            throws IOException, InterruptedException {
+        this.security = security;
         this.controller = controller.id();
         this.limits = settings.limits();
         Optional<ActorHandle<Ingress>> self = RunningActor.self(Ingress.class);
@@ -90,15 +107,16 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
             listener = reopen(
                     here,
                     earlierPort(controller, settings),
-                    new HttpEndpoints(router::catalog),
+                    security.around(new HttpEndpoints(router::catalog), mobula),
                     patience,
                     sockets(mobula, here));
-        } catch (IOException | InterruptedException e) {
+        } catch (IOException | InterruptedException | RuntimeException e) {
             router.close();
             throw e;
         }
         opened.complete(listener);
-        uri = ListenHosts.uri(ListenHosts.meansAnyNode(settings.host()) ? nodeHost : settings.host(), listener.port());
+        uri = security.withScheme(ListenHosts.uri(
+                ListenHosts.meansAnyNode(settings.host()) ? nodeHost : settings.host(), listener.port()));
         var address = new Listener(settings.actor(), uri);
         registered = CompletableFuture.runAsync(() -> register(controller, address), Thread::startVirtualThread);
     }
@@ -210,6 +228,10 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
 
     HttpLimits limits() {
         return limits;
+    }
+
+    ListenerSecurity security() {
+        return security;
     }
 
     /** Answers with the address when the controller has stored it. */

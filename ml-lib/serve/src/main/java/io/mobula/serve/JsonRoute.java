@@ -38,7 +38,8 @@ sealed interface JsonRoute {
             case RouteSpec.Batched batched ->
                 new Batched(batched.path(), RouteInput.of(batched.path(), batched.input()), applied);
             case RouteSpec.Streamed _ -> throw new IllegalArgumentException(spec.path() + " is a stream");
-            case RouteSpec.Inference model -> new Inference(model.model(), model.signature(), applied);
+            case RouteSpec.Inference model -> new Inference(model.model(), model.signature(), applied, false);
+            case RouteSpec.BatchedInference model -> new Inference(model.model(), model.signature(), applied, true);
         };
     }
 
@@ -105,7 +106,7 @@ sealed interface JsonRoute {
         }
     }
 
-    record Inference(String model, ModelSignature signature, Applied applied) implements JsonRoute {
+    record Inference(String model, ModelSignature signature, Applied applied, boolean batched) implements JsonRoute {
         @Override
         public Answer one(int headerBytes, byte[] body) {
             InferDecoder.Decoded asked;
@@ -114,7 +115,7 @@ sealed interface JsonRoute {
             } catch (BadRequest refused) {
                 return Answer.error(400, String.valueOf(refused.getMessage()));
             }
-            return Failures.answered(model, () -> answer(asked));
+            return Failures.answered(model, () -> answer(asked, infer(asked.request())));
         }
 
         InferResponse infer(InferRequest request) throws Exception {
@@ -123,8 +124,7 @@ sealed interface JsonRoute {
                     "Model " + model + " returned null or something other than an InferResponse");
         }
 
-        private Answer answer(InferDecoder.Decoded asked) throws Exception {
-            InferResponse response = infer(asked.request());
+        Answer answer(InferDecoder.Decoded asked, InferResponse response) {
             InferEncoder.Encoded encoded = InferEncoder.encode(model, signature.version(), asked, response);
             if (!encoded.binary()) return Answer.json(200, encoded.body());
             return new Answer(200, "application/octet-stream", List.of(), encoded.body())

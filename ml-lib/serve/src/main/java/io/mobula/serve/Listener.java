@@ -2,6 +2,7 @@ package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
+import io.mobula.api.error.MobulaException;
 import io.mobula.serve.http.HttpLimits;
 import java.net.URI;
 import java.util.List;
@@ -33,12 +34,35 @@ record Listener(String actor, String uri) {
                 .toCompletableFuture()
                 .exceptionally(_ -> wanted)
                 .join();
-        if (actual.equals(wanted)) return;
-        throw new ServeException(
+        if (!actual.equals(wanted)) throw alreadyOpen("the limits " + wanted, actual.toString());
+    }
+
+    /** Throws if this listener is open with other options for TLS and CORS. One of an earlier release has neither. */
+    void requireSecurity(ActorHandle<Ingress> ingress, ListenerSecurity wanted) {
+        ListenerSecurity actual = ListenerSecurity.NONE;
+        try {
+            actual = RetriedCalls.get(() -> ingress.call(Ingress::security));
+        } catch (ServeException failure) {
+            if (failure.code() != ServeException.Code.OTHER_RELEASE) throw failure;
+        }
+        if (!actual.equals(wanted)) throw alreadyOpen(wanted.toString(), actual.toString());
+    }
+
+    private ServeException alreadyOpen(String wanted, String actual) {
+        return new ServeException(
                 ServeException.Code.INGRESS_FAILED,
-                "The listener " + uri + " cannot get the limits " + wanted + ": it is already open with " + actual
+                "The listener " + uri + " cannot get " + wanted + ": it is already open with " + actual
                         + ". Choose another port, or first remove all deployments, which ends the listeners.",
                 null);
+    }
+
+    static ServeException notStarted(Ingress.Settings settings, MobulaException failure) {
+        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+        return new ServeException(
+                ServeException.Code.INGRESS_FAILED,
+                "The listener on " + settings.host() + ":" + settings.port() + " could not start: " + cause.getMessage()
+                        + ". Free the port or choose another one, and check that the host is the address of a node.",
+                cause);
     }
 
     /** Returns the addresses of all listeners on this cluster, in the order in which they were first opened. Starts no controller. */

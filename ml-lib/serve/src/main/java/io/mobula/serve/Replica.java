@@ -8,14 +8,9 @@ import io.mobula.api.spi.SecretMask;
 import io.mobula.serve.Batches.Repeat;
 import io.mobula.serve.core.Histogram;
 import io.mobula.serve.core.Window;
-import io.mobula.serve.endpoint.GrpcInferences;
-import io.mobula.serve.grpc.InferMessages;
 import io.mobula.serve.http.Answer;
-import io.mobula.serve.infer.InferDecoder;
-import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.monitor.RequestCounts;
 import io.mobula.serve.replica.DecodingMemory;
-import io.mobula.serve.replica.Failures;
 import io.mobula.serve.replica.JsonStream;
 import io.mobula.serve.replica.JsonWarmUp;
 import io.mobula.serve.replica.LocalFiles;
@@ -30,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -135,19 +131,18 @@ final class Replica implements AutoCloseable {
 
     /** Answers a {@code ModelInferRequest} of gRPC. */
     Answer serveGrpc(byte[] message) {
-        return metered(1, answer -> failures(List.of(answer)), () -> {
-            if (!(routes.get(RouteSpec.Inference.PATH) instanceof JsonRoute.Inference route))
-                return unknownRoute(RouteSpec.Inference.PATH);
-            return Failures.answered(route.model(), () -> {
-                var call = new InferMessages(message);
-                if (!DecodingMemory.OF_PROCESS.canHold(call.decodedBytes())) return tooLarge(call.decodedBytes());
-                try (var _ = DecodingMemory.OF_PROCESS.take(call.decodedBytes())) {
-                    InferDecoder.Decoded asked = call.request(route.signature());
-                    InferResponse response = route.infer(asked.request());
-                    return GrpcInferences.message(InferMessages.response(
-                            route.model(), route.signature().version(), asked, response));
-                }
-            });
+        return serveInferences(List.of(new InferCalls.Call(OptionalInt.empty(), message)), Repeat.FORBIDDEN)
+                .getFirst();
+    }
+
+    /** Answers inference requests, with one answer for each in the same order. */
+    List<Answer> serveInferences(List<InferCalls.Call> calls, Repeat repeat) {
+        return metered(calls.size(), Replica::failures, () -> {
+            if (routes.get(RouteSpec.Inference.PATH) instanceof JsonRoute.Inference route)
+                return new InferCalls(route, repeat).answer(calls);
+            return calls.stream()
+                    .map(_ -> unknownRoute(RouteSpec.Inference.PATH))
+                    .toList();
         });
     }
 
@@ -189,7 +184,7 @@ final class Replica implements AutoCloseable {
         return answers;
     }
 
-    private static Answer tooLarge(long decodedBytes) {
+    static Answer tooLarge(long decodedBytes) {
         return Answer.error(
                 413,
                 "The body would take about " + decodedBytes / MIB

@@ -2,7 +2,9 @@ package io.mobula.serve;
 
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.ModelSignature;
+import io.mobula.serve.infer.TensorSpec;
 import java.io.Serializable;
+import java.util.List;
 import java.util.Optional;
 
 /** A route with the user's function, before the function is converted for sending. */
@@ -18,7 +20,19 @@ sealed interface RouteDraft {
 
     record Streamed(String key, Class<?> input, StreamRoute<?, ?, ?> body) implements RouteDraft {}
 
-    record Inference(String key, ModelSignature signature, Route<?, ?, ?> body) implements RouteDraft {}
+    record Inference(String key, ModelSignature signature, Route<?, ?, ?> body, boolean batched) implements RouteDraft {
+        public Inference {
+            for (List<TensorSpec> specs : List.of(signature.inputs(), signature.outputs()))
+                for (TensorSpec spec : specs)
+                    if (batched && (spec.shape().isEmpty() || spec.shape().getFirst() != TensorSpec.ANY))
+                        throw new IllegalArgumentException("Tensor " + spec.name() + " has the shape " + spec.shape()
+                                + ". In a batched model, the first dimension counts the rows and must be -1");
+        }
+    }
+
+    default boolean batched() {
+        return this instanceof Batched;
+    }
 
     /** Whether both would answer the same requests. */
     default boolean collidesWith(RouteDraft other) {
@@ -34,15 +48,17 @@ sealed interface RouteDraft {
             case Single route -> new RouteSpec.Single(route.key, route.input, code);
             case Batched route -> new RouteSpec.Batched(route.key, route.input, code);
             case Streamed route -> new RouteSpec.Streamed(route.key, route.input, code);
+            case Inference route
+            when route.batched -> new RouteSpec.BatchedInference(route.key, deployment, route.signature, code);
             case Inference route -> new RouteSpec.Inference(route.key, deployment, route.signature, code);
         };
     }
 
-    /** The route as listeners get it; empty for a model, whose paths follow from its name. */
-    default Optional<Facts.Path> path() {
-        return this instanceof Inference
-                ? Optional.empty()
-                : Optional.of(new Facts.Path(key(), this instanceof Batched, this instanceof Streamed));
+    /** The route as listeners get it; empty for a model without batches, whose paths follow from its name. */
+    default Optional<Facts.Path> path(String deployment) {
+        if (this instanceof Inference)
+            return batched() ? Optional.of(Facts.batchedInference(deployment)) : Optional.empty();
+        return Optional.of(new Facts.Path(key(), batched(), this instanceof Streamed));
     }
 
     default Optional<ModelSignature> model() {

@@ -17,6 +17,7 @@ sealed interface RouteSpec {
             case Batched route -> new Batched(route.path, route.input, filled);
             case Streamed route -> new Streamed(route.path, route.input, filled);
             case Inference route -> new Inference(route.path, route.model, route.signature, filled);
+            case BatchedInference route -> new BatchedInference(route.path, route.model, route.signature, filled);
         };
     }
 
@@ -33,4 +34,7 @@ sealed interface RouteSpec {
     record Inference(String path, String model, ModelSignature signature, Blueprint body) implements RouteSpec {
         static final String PATH = "infer";
     }
+
+    /** Like {@link Inference}, for a model that takes the rows of several requests at once. */
+    record BatchedInference(String path, String model, ModelSignature signature, Blueprint body) implements RouteSpec {}
 }

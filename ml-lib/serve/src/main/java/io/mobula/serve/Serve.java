@@ -49,6 +49,28 @@ public interface Serve extends AutoCloseable {
     Serve limits(HttpLimits limits);
 
     /**
+     * Lets web pages of these origins call the listeners of this object from a browser. Default: none.
+     *
+     * <p>Failure: {@code IllegalArgumentException} for a text that is no origin; {@code IllegalStateException} after {@link #http}.
+     *
+     * @param origins such as {@code https://app.example.org}, or {@code *} for all
+     */
+    default Serve cors(String... origins) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no CORS");
+    }
+
+    /**
+     * Lets the listeners of this object speak only TLS, for HTTP and gRPC. They read the secret again each minute, so a renewed certificate needs no restart.
+     *
+     * <p>Failure: {@code ValueException} if there is no such secret; {@code IllegalArgumentException} if its certificate has expired or does not fit its key; {@code IllegalStateException} after {@link #http}.
+     *
+     * @param secret the name of a {@link io.mobula.api.Secret} that holds, in PEM, the server's certificate, those of intermediate authorities, and the key in PKCS #8
+     */
+    default Serve tls(String secret) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no TLS");
+    }
+
+    /**
      * Opens an HTTP listener on the loopback interface, which only programs on the same host can reach. Port 0 selects a free port; {@link #uri()} returns it.
      *
      * <p>Failure: {@link ServeException} if the port is in use or not permitted.

@@ -1,22 +1,20 @@
 package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
-import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorDiedException;
-import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.ShutdownTask;
-import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.serve.http.HttpLimits;
 import io.mobula.serve.replica.ReplicaVariables;
 import io.mobula.serve.routing.ListenHosts;
 import io.mobula.serve.util.Arguments;
+import io.mobula.serve.util.Waits;
 import java.io.Serializable;
 import java.net.URI;
 import java.nio.file.Path;
@@ -31,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +65,7 @@ final class Serving implements Serve {
     private final Map<String, String> fixedNodes = new HashMap<>();
 
     private HttpLimits limits = HttpLimits.defaults();
+    private volatile ListenerSecurity security = ListenerSecurity.NONE;
     /** The listener that this object opened last. */
     private @Nullable Listener opened;
 
@@ -106,6 +104,24 @@ final class Serving implements Serve {
     }
 
     @Override
+    public Serve cors(String... origins) {
+        return secure(security.withOrigins(List.of(origins)));
+    }
+
+    @Override
+    public Serve tls(String secret) {
+        return secure(security.withTls(mobula, secret));
+    }
+
+    private Serve secure(ListenerSecurity next) {
+        synchronized (lock) {
+            if (opened != null) throw new IllegalStateException("Call tls(…) and cors(…) before http(…)");
+            security = next;
+        }
+        return this;
+    }
+
+    @Override
     public Serve http(int port) {
         return http("127.0.0.1", port);
     }
@@ -125,11 +141,16 @@ final class Serving implements Serve {
                 .maxRestarts(-1)
                 .maxConcurrency(4)
                 .detached()
-                .getOrStart(Ingress.class, () -> new Ingress(session, to, settings));
+                .getOrStart(
+                        Ingress.class,
+                        security.equals(ListenerSecurity.NONE)
+                                ? () -> new Ingress(session, to, settings)
+                                : new Ingress.Secured(session, to, settings, security));
         try {
             var listener = new Listener(
                     settings.actor(), ingress.callAsync(Ingress::registered).get());
             listener.requireLimits(ingress, settings.limits());
+            listener.requireSecurity(ingress, security);
             synchronized (lock) {
                 opened = listener;
                 moves = ListenHosts.meansAnyNode(host)
@@ -141,12 +162,7 @@ final class Serving implements Serve {
         } catch (WaitInterruptedException | ServeException e) {
             throw e;
         } catch (MobulaException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new ServeException(
-                    Code.INGRESS_FAILED,
-                    "The listener on " + host + ":" + port + " could not start: " + cause.getMessage()
-                            + ". Free the port or choose another one, and check that the host is the address of a node.",
-                    cause);
+            throw Listener.notStarted(settings, e);
         }
     }
 
@@ -356,27 +372,15 @@ final class Serving implements Serve {
                             && Collections.disjoint(
                                     deployed.values(), view.deployments().keySet())) break;
                 }
-                following = waitFor(router.reached(view.version() + 1).applyToEither(ended, more -> more));
+                following = Waits.of(router.reached(view.version() + 1).applyToEither(ended, more -> more));
             }
             boolean closing;
             synchronized (lock) {
                 closing = closed;
             }
             // The caller may close the session next, which the other thread's close() still needs.
-            if (closing) waitFor(ended);
+            if (closing) Waits.of(ended);
             else if (!following) Serve.status(mobula); // throws if the session was lost
-        }
-    }
-
-    @CanIgnoreReturnValue
-    private static boolean waitFor(CompletableFuture<Boolean> event) {
-        try {
-            return event.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new WaitInterruptedException(ErrorCode.WAIT_INTERRUPTED, "Serve.await() was interrupted", e);
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
         }
     }
 

@@ -29,6 +29,7 @@ import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -363,7 +364,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (cause instanceof IOException) LOG.debug("The connection to a client broke: {}", cause.toString());
+        if (cause instanceof IOException || cause.getCause() instanceof SSLException)
+            LOG.debug("The connection to a client broke: {}", cause.toString());
         else LOG.warn("Closing the connection to a client after an unexpected error", cause);
         var _ = ctx.close();
     }

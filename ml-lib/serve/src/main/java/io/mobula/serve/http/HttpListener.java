@@ -88,6 +88,7 @@ public final class HttpListener implements AutoCloseable {
                     "Cannot listen on " + address.getHostString() + ":" + address.getPort(), bound.cause());
         }
         channel = bound.channel();
+        if (handler instanceof SecuredHandler secured) secured.keepRenewing(loops);
         HttpWarmUp.start();
     }
 
@@ -156,6 +157,7 @@ public final class HttpListener implements AutoCloseable {
             connection
                     .pipeline()
                     .addLast(new ProtocolChoice(shared), new HttpServerCodec(config), new Connection(shared));
+            if (shared.handler() instanceof SecuredHandler secured) secured.addTo(connection.pipeline());
         }
     }
 }

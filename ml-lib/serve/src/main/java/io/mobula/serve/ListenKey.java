@@ -1,0 +1,32 @@
+package io.mobula.serve;
+
+import io.mobula.yaml.YamlNode;
+import java.util.List;
+import java.util.Optional;
+
+/** The key {@code listen} of a file of deployments. */
+record ListenKey(String host, int port, List<String> origins, Optional<YamlNode> tlsSecret) {
+    private static final int MAX_PORT = 65_535;
+
+    static ListenKey read(YamlNode node) {
+        node.allow(List.of("host", "port", "cors", "tls-secret"));
+        int port = node.get("port").whole();
+        if (port < 0 || port > MAX_PORT) throw node.get("port").mistake("a port must be from 0 to " + MAX_PORT);
+        List<YamlNode> origins = node.find("cors").map(YamlNode::items).orElse(List.of());
+        for (YamlNode origin : origins) {
+            var _ = origin.checked(() -> ListenerSecurity.NONE.withOrigins(List.of(origin.text())));
+        }
+        Optional<YamlNode> secret = node.find("tls-secret");
+        var _ = secret.map(YamlNode::text);
+        return new ListenKey(
+                node.find("host").map(YamlNode::text).orElse("127.0.0.1"),
+                port,
+                origins.stream().map(YamlNode::text).toList(),
+                secret);
+    }
+
+    void open(Serve serve) {
+        tlsSecret.ifPresent(secret -> secret.checked(() -> serve.tls(secret.text())));
+        serve.cors(origins.toArray(String[]::new)).http(host, port);
+    }
+}

@@ -1,0 +1,81 @@
+package io.mobula.serve.http;
+
+import static io.netty.handler.codec.http.HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN;
+import static io.netty.handler.codec.http.HttpHeaderNames.ACCESS_CONTROL_EXPOSE_HEADERS;
+import static io.netty.handler.codec.http.HttpHeaderNames.ACCESS_CONTROL_REQUEST_HEADERS;
+import static io.netty.handler.codec.http.HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD;
+import static io.netty.handler.codec.http.HttpHeaderNames.ORIGIN;
+import static io.netty.handler.codec.http.HttpHeaderNames.VARY;
+
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpStatusClass;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tells browsers which web pages may call a listener.
+ *
+ * @param origins as browsers send them, or {@code *}
+ */
+record Cors(List<String> origins) {
+    private static final String MAX_AGE_SECONDS = "600";
+
+    private boolean allows(String origin) {
+        return origins.contains("*") || origins.contains(origin);
+    }
+
+    /** The answer to a browser that asks before its request; empty for other requests. A preflight has no token. */
+    Optional<Answer> preflight(Request request) {
+        if (!request.method().equals("OPTIONS") || !request.headers().contains(ACCESS_CONTROL_REQUEST_METHOD))
+            return Optional.empty();
+        return request.header(ORIGIN)
+                .map(origin -> allows(origin)
+                        ? permission(request)
+                        : Answer.error(
+                                403, "The origin " + origin + " is not among the CORS origins of this listener"));
+    }
+
+    private static Answer permission(Request request) {
+        Answer answer = Answer.empty(204)
+                .with("Access-Control-Allow-Methods", "GET, HEAD, POST")
+                .with("Access-Control-Max-Age", MAX_AGE_SECONDS);
+        return request.header(ACCESS_CONTROL_REQUEST_HEADERS)
+                .map(names -> answer.with("Access-Control-Allow-Headers", names))
+                .orElse(answer);
+    }
+
+    /** Adds the headers to all answers of one connection, also to refusals and streams. */
+    ChannelHandler forConnection() {
+        return new ChannelDuplexHandler() {
+            // The allowed origin of each unanswered request. Answers have the order of their requests.
+            private final ArrayDeque<Optional<String>> waiting = new ArrayDeque<>();
+
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object message) {
+                if (message instanceof HttpRequest request)
+                    waiting.add(
+                            Optional.ofNullable(request.headers().get(ORIGIN)).filter(Cors.this::allows));
+                context.fireChannelRead(message);
+            }
+
+            @Override
+            public void write(ChannelHandlerContext context, Object message, ChannelPromise written) {
+                if (message instanceof HttpResponse response
+                        && response.status().codeClass() != HttpStatusClass.INFORMATIONAL) {
+                    response.headers().add(VARY, "Origin");
+                    waiting.remove()
+                            .ifPresent(origin -> response.headers()
+                                    .set(ACCESS_CONTROL_ALLOW_ORIGIN, origin)
+                                    .set(ACCESS_CONTROL_EXPOSE_HEADERS, "*"));
+                }
+                var _ = context.write(message, written);
+            }
+        };
+    }
+}
