@@ -204,6 +204,19 @@ public record Command(
     }
 
     /**
+     * Saves the {@linkplain #output(String, ArtifactStore) artifacts} that the program has written also after a failure, a
+     * timeout or a cancel, such as a report of its errors. The run lists those of the step's last attempt. They may be
+     * incomplete.
+     *
+     * <p>Failure: {@link IllegalStateException} if the command has no such output yet.
+     */
+    public Command keepAfterFailure() {
+        if (outputArtifacts.isEmpty())
+            throw new IllegalStateException("The command has nothing to keep. Call output(name, store) first");
+        return environment(CommandOptions.KEEP_AFTER_FAILURE, "true");
+    }
+
+    /**
      * This command with further variables, whose values are {@linkplain Secret secrets}. They are read in each attempt,
      * and masked wherever output is shown. The result is not masked: it is saved encrypted if it contains a secret.
      *

@@ -98,6 +98,29 @@ class CommandStepsTest {
     }
 
     @Test
+    void aFailedCommandCanKeepTheArtifactsThatItHasWritten() {
+        ArtifactStore store = ArtifactStore.at(folder.resolve("store").toString());
+        Command command = Command.of("sh", "-c", "printf half >report; exit 3")
+                .output("model", store)
+                .output("report", store)
+                .keepAfterFailure();
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
+            Workflow<Void, Command.Result> failing = Workflow.define(
+                    "kept", (w, _) -> w.task("a").retry(Retry.none()).run(command));
+            Run<?> run = Workflows.on(mobula).start(failing, null);
+            assertTrue(assertThrows(WorkflowException.class, run::result)
+                    .getMessage()
+                    .contains("exit code 3"));
+            assertEquals(
+                    List.of("report 4"),
+                    run.artifacts().stream()
+                            .map(kept -> kept.name() + " " + kept.sizeBytes())
+                            .toList());
+        }
+        assertThrows(IllegalStateException.class, Command.of("true")::keepAfterFailure);
+    }
+
+    @Test
     void aForgottenGetOrCallIsRefused() {
         assertFails("A word of the command contains an Out", (w, in) -> w.task("a", Command.of("echo", "day=" + in)));
         assertFails(

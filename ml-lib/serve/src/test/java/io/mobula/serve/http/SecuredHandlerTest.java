@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +37,8 @@ class SecuredHandlerTest {
         assumeTrue(shell("openssl version").startsWith("OpenSSL"));
         var secret = new AtomicReference<>(certificate("rsa:2048", "first"));
         var handler = new SecuredHandler((_, _) -> {}, List.of(), Optional.of(secret::get));
-        try (var listener = HttpListener.open(new InetSocketAddress("127.0.0.1", 0), HttpLimits.defaults(), handler)) {
+        try (var listener = HttpListener.open(
+                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), HttpLimits.defaults(), handler)) {
             String client = "openssl s_client -connect 127.0.0.1:" + listener.port();
             secret.set("broken");
             handler.renew();

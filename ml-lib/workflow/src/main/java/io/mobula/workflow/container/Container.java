@@ -24,11 +24,12 @@ public final class Container {
     private final Image image;
     private final Path folder;
     private final Map<String, String> variables;
-    private final List<String> gpus = Gpus.current().ids();
+    private final List<String> gpus;
     private final Map<String, Double> reserved =
             ArtifactTracker.find().map(ArtifactTracker::resources).orElse(Map.of());
 
-    private Container(Engine engine, Image image, Path folder, Map<String, String> variables) {
+    Container(Engine engine, Image image, Path folder, Map<String, String> variables, List<String> gpus) {
+        this.gpus = gpus;
         this.engine = engine;
         this.image = image;
         this.folder = folder;
@@ -50,7 +51,7 @@ public final class Container {
         ArtifactTracker.find().ifPresent(step -> step.add(image.use()));
         System.err.println("Running in the image %s (sha256:%s) with %s"
                 .formatted(imageName, image.sha256(), engine.program().name()));
-        return new Container(engine, image, folder, variables);
+        return new Container(engine, image, folder, variables, Gpus.current().ids());
     }
 
     /** Engines read other names as comments, or as patterns for the node's variables. */

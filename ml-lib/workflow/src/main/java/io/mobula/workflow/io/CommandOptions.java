@@ -11,6 +11,7 @@ import java.util.TreeMap;
  */
 public final class CommandOptions {
     public static final String IMAGE = "=image";
+    public static final String KEEP_AFTER_FAILURE = "=keep-after-failure";
 
     private CommandOptions() {}
 
@@ -22,6 +23,7 @@ public final class CommandOptions {
     static Map<String, String> variables(Command command) {
         var variables = new TreeMap<>(command.environment());
         variables.remove(IMAGE);
+        variables.remove(KEEP_AFTER_FAILURE);
         return variables;
     }
 }

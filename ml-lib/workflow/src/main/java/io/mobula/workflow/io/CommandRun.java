@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.Gpus;
 import io.mobula.api.spi.ProcessVariables;
+import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.host.KeptFolders;
 import io.mobula.run.host.ProcessGroup;
 import io.mobula.workflow.Artifact;
@@ -82,6 +83,7 @@ public final class CommandRun {
                 afterSuccess.read(run.folder);
                 return run.result();
             } catch (IOException | InterruptedException failure) {
+                run.keepArtifacts(failure);
                 run.keepFiles(failure);
                 throw failure;
             }
@@ -230,6 +232,19 @@ public final class CommandRun {
     private Path writtenFile(String name) throws IOException {
         if (Files.isRegularFile(folder.resolve(name))) return folder.resolve(name);
         throw new IOException(program + " did not write its output file " + name);
+    }
+
+    private void keepArtifacts(Exception failure) {
+        if (!command.environment().containsKey(CommandOptions.KEEP_AFTER_FAILURE)) return;
+        ArtifactTracker.find().ifPresent(ArtifactTracker::keepAfterFailure);
+        command.outputArtifacts().forEach((name, store) -> {
+            try {
+                if (Files.isRegularFile(folder.resolve(name))) store.saveFile(artifactName(name), folder.resolve(name));
+            } catch (IOException notSaved) {
+                System.err.println("Could not keep " + name + ": " + notSaved.getMessage());
+                failure.addSuppressed(notSaved);
+            }
+        });
     }
 
     /** Keeps the folder of a failed attempt. Only the log says where, because the message goes into alerts. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
+import io.mobula.api.Gpus;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Bytes;
 import io.mobula.workflow.Artifact;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands with an image, on a {@link StandInEngine}. */
@@ -96,6 +98,25 @@ class ContainersTest {
         assertContains(call, (isFile ? image : "sha256:" + StandInEngine.digest('a')) + " sh -c ");
         assertFalse(call.contains("hunter2") || call.contains("first line"), call);
         if (name.equals("docker")) assertContains(call, "--user=" + Files.getAttribute(folder, "unix:uid") + ":");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            podman    | --device=nvidia.com/gpu=2 --device=nvidia.com/gpu=5 | 0,1
+            docker    | --gpus="device=2,5"                                 | 0,1
+            apptainer | --nv                                                | 2,5
+            """)
+    void devicesArePassedOnUnderTheNumbersThatTheContainerSees(String name, String options, String numbers)
+            throws Exception {
+        Engine engine = Engines.choose(engine(name).program().toString(), "");
+        var image = new Image(IMAGE, "", 0, IMAGE);
+        Path work = Files.createDirectory(folder.resolve("work"));
+        var builder = new ProcessBuilder("sh", "-c", "echo $CUDA_VISIBLE_DEVICES");
+        engine.wrap(builder, new Container(engine, image, work, Map.of(Gpus.VARIABLE, "2,5"), List.of("2", "5")));
+        assertContains(String.join(" ", builder.command()), options);
+        Process process = builder.start();
+        assertEquals(numbers, process.inputReader().readLine());
+        assertEquals(0, process.waitFor());
     }
 
     @Test
