@@ -39,12 +39,10 @@ record Listener(String actor, String uri) {
 
     /** Throws if this listener is open with other options for TLS and CORS. One of an earlier release has neither. */
     void requireSecurity(ActorHandle<Ingress> ingress, ListenerSecurity wanted) {
-        ListenerSecurity actual = ListenerSecurity.NONE;
-        try {
-            actual = RetriedCalls.get(() -> ingress.call(Ingress::security));
-        } catch (ServeException failure) {
-            if (failure.code() != ServeException.Code.OTHER_RELEASE) throw failure;
-        }
+        ListenerSecurity actual = ingress.call(Ingress::security)
+                .toCompletableFuture()
+                .exceptionally(_ -> ListenerSecurity.NONE)
+                .join();
         if (!actual.equals(wanted)) throw alreadyOpen(wanted.toString(), actual.toString());
     }
 
