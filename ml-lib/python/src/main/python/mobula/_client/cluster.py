@@ -1,6 +1,5 @@
 """Finds the control API of a cluster, and starts a cluster if there is none."""
 
-import json
 import os
 import shutil
 import subprocess
@@ -43,21 +42,16 @@ def environment() -> dict[str, str]:
 
 def _url(address: str | None, token: str | None, folder: Path) -> str:
     """Asks the command, which knows the nodes' protocol and all places where an address can be."""
-    arguments = ["status", "--json", *([f"--address={address}"] if address else [])]
-    status = _command(arguments, token)
-    if not address and "No cluster runs from" in status.stderr:
+    arguments = ["ui", "--url", *([f"--address={address}"] if address else [])]
+    answer = _command(arguments, token)
+    if not address and "No cluster runs from" in answer.stderr:
         started = _start(folder)
-        status = _command(arguments, token)
-        if status.returncode:  # else this or another program has started it
-            raise _error(started if started.returncode else status)
-    if status.returncode:
-        raise _error(status)
-    for node in json.loads(status.stdout)["nodes"]:
-        if url := node.get("status", node).get("apiUrl"):
-            return str(url)
-    raise MobulaError(
-        "UNAVAILABLE", "No control node serves the control API. Check that the setting api.port is not off"
-    )
+        answer = _command(arguments, token)
+        if answer.returncode:  # else this or another program has started it
+            raise _error(started if started.returncode else answer)
+    if answer.returncode:
+        raise _error(answer)
+    return answer.stdout.strip()
 
 
 def _start(folder: Path) -> subprocess.CompletedProcess[str]:

@@ -24,14 +24,19 @@ final class ClusterDashboard {
 
     private ClusterDashboard() {}
 
-    /** Tries the control nodes in their order. */
-    static LoginLink loginLink(Target target) {
+    /** The addresses of the control nodes that answer; at least one. */
+    static List<String> urls(Target target) {
         List<String> urls = ApiAddresses.of(target);
         if (urls.isEmpty())
             throw new CommandFailed(
                     "No control node serves the dashboard. Check that api.port is not off, or serve it from here with `mobula ui --port 0`.");
+        return urls;
+    }
+
+    /** Tries the control nodes in their order. */
+    static LoginLink loginLink(Target target) {
         var failures = new ArrayList<String>();
-        for (String url : urls) {
+        for (String url : urls(target)) {
             try {
                 return new LoginLink(URI.create(url), loginCode(url, target));
             } catch (IOException | BadCertificateException e) {

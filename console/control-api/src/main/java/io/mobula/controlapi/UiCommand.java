@@ -20,6 +20,9 @@ public final class UiCommand implements CommandProvider {
         @Option(names = "--no-open")
         boolean noOpen;
 
+        @Option(names = "--url")
+        boolean urlOnly;
+
         @Option(names = "--port")
         Optional<Integer> port = Optional.empty();
 
@@ -45,6 +48,7 @@ public final class UiCommand implements CommandProvider {
                 "Without a cluster, serves the runs of embedded programs until Ctrl-C.",
                 "",
                 "  --no-open         Only print the link.",
+                "  --url             Only print the address of the cluster's control API, without a login.",
                 "  --port N          Serve from this process on the loopback address, also with a cluster.",
                 "  --static FOLDER   The same, with the dashboard's files from FOLDER, to work on them.");
     }
@@ -57,7 +61,12 @@ public final class UiCommand implements CommandProvider {
             throw new IllegalArgumentException(options.files.get() + " is not a folder.");
         if (options.port.filter(port -> port < 0 || port > 65_535).isPresent())
             throw new IllegalArgumentException("--port must be from 0 to 65535.");
-        if (!terminal.hasCluster()) {
+        if (options.urlOnly) {
+            if (options.port.isPresent() || options.files.isPresent())
+                throw new IllegalArgumentException("--url starts no server. Leave out --port and --static.");
+            terminal.out().println(ClusterDashboard.urls(terminal.target()).getFirst());
+            terminal.out().flush();
+        } else if (!terminal.hasCluster()) {
             terminal.err()
                     .println("No cluster runs, so this shows the runs of embedded programs in " + terminal.folder()
                             + ".");
