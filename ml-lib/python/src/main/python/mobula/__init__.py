@@ -10,6 +10,7 @@ if TYPE_CHECKING:
     from mobula._client.run import LogEntry, Run
     from mobula._flow.steps import Steps
     from mobula._flow.workflow import Workflow, workflow
+    from mobula.tuning import Trial, TrialStopped
 else:
     # Each worker imports this package, so the larger parts are imported at their first use.
     _MODULES = {
@@ -17,6 +18,7 @@ else:
         "_client.run": ("LogEntry", "Run"),
         "_flow.steps": ("Steps",),
         "_flow.workflow": ("Workflow", "workflow"),
+        "tuning": ("Trial", "TrialStopped"),
     }
 
     def __getattr__(name):
@@ -38,6 +40,8 @@ __all__ = [
     "StepFailed",
     "Steps",
     "Worker",
+    "Trial",
+    "TrialStopped",
     "Workflow",
     "connect",
     "current_worker",

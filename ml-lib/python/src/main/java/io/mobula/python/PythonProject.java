@@ -4,6 +4,7 @@ import io.mobula.api.ActorFactory;
 import io.mobula.python.flow.PythonFlow;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.train.PythonLoop;
+import io.mobula.python.tune.FunctionTrainable;
 import io.mobula.train.TrainLoop;
 import io.mobula.workflow.Workflow;
 import java.io.Serializable;
@@ -24,6 +25,11 @@ public record PythonProject(ProjectSource source) implements Serializable {
     /** The function that {@code module:name} names, for tasks and steps. */
     public PythonFunction function(String target) {
         return new PythonFunction(source, target, Map.of());
+    }
+
+    /** The function {@code train(config, trial)} that {@code module:name} names, for a sweep. */
+    public PythonTrainable trainable(String target) {
+        return new PythonTrainable(new FunctionTrainable(function(target), Map.of(), Optional.empty()));
     }
 
     /** Creates an actor from the class that {@code module:Name} names, with these arguments for its constructor. */

@@ -1,9 +1,11 @@
 package io.mobula.serve;
 
 import io.mobula.api.Mobula;
+import io.mobula.run.mlflow.Registry;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.replica.LocalFiles;
 import io.mobula.workflow.AssetCheck;
+import io.mobula.workflow.Mlflow;
 import io.mobula.workflow.ModelVersion;
 import io.mobula.workflow.Models;
 import java.io.IOException;
@@ -12,31 +14,66 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The version of a model that a deploy has chosen, with a temporary copy of its files. */
-record DeployedModel(ModelVersion version, Path temporary) implements AutoCloseable {
+/**
+ * The version of a model that a deploy has chosen, with a temporary copy of its files.
+ *
+ * @param reference such as {@code delays@7}, or {@code models:/delays/7} for a version in MLflow
+ */
+record DeployedModel(String reference, Path temporary) implements AutoCloseable {
     /** The name under which replicas find the files. */
     static final String FOLDER = "model";
 
+    private interface Source {
+        /** Writes the files, and returns the reference of their version. */
+        String copyTo(Path folder) throws IOException;
+    }
+
+    static boolean isInMlflow(String reference) {
+        return reference.startsWith(Registry.SCHEME);
+    }
+
+    /** The name of the model in a reference. */
+    static String nameIn(String reference) {
+        return isInMlflow(reference) ? Registry.modelOf(reference) : reference.replaceFirst("@[^@]*$", "");
+    }
+
+    /** Throws {@code IllegalArgumentException} if the options of a deployment are wrong. */
+    static void check(Optional<String> reference, Optional<Mlflow> mlflow) {
+        Optional<String> remote = reference.filter(DeployedModel::isInMlflow).map(Registry::modelOf);
+        if (mlflow.isPresent() && remote.isEmpty())
+            throw new IllegalArgumentException("The option mlflow needs a model such as models:/delays@champion");
+    }
+
     /** Resolves the reference. Throws {@link ServeException} if the version is blocked. */
-    static DeployedModel fetch(Mobula mobula, String reference) {
+    static DeployedModel fetch(Mobula mobula, String reference, Optional<Mlflow> mlflow) {
+        if (isInMlflow(reference)) {
+            Mlflow server = mlflow.orElseGet(Mlflow::fromEnvironment);
+            return copy(reference, folder -> server.download(reference, folder));
+        }
         ModelVersion version = Models.on(mobula).get(reference);
         Optional<AssetCheck> check = version.blockedBy();
         if (check.isPresent())
             throw refusal(
-                    version,
+                    version.reference(),
                     "It has failed the check '" + check.get().name() + "'. Deploy a version that has passed",
                     null);
+        return copy(version.reference(), folder -> {
+            version.copyTo(folder);
+            return version.reference();
+        });
+    }
+
+    private static DeployedModel copy(String reference, Source source) {
         try {
-            var model = new DeployedModel(version, Files.createTempDirectory("mobula-model-"));
+            Path temporary = Files.createTempDirectory("mobula-model-");
             try {
-                version.copyTo(model.folder());
-                return model;
+                return new DeployedModel(source.copyTo(temporary.resolve(FOLDER)), temporary);
             } catch (IOException | RuntimeException failure) {
-                model.close();
+                LocalFiles.delete(temporary);
                 throw failure;
             }
         } catch (IOException failure) {
-            throw refusal(version, "Its files cannot be copied: " + failure, failure);
+            throw refusal(reference, "Its files cannot be copied: " + failure, failure);
         }
     }
 
@@ -47,17 +84,15 @@ record DeployedModel(ModelVersion version, Path temporary) implements AutoClosea
     /** Opens the model once, so that a wrong one fails before anything is deployed. Clients see its number as the version. */
     ModelSignature signature() {
         try (var server = new ModelServer(folder())) {
-            return server.signature().version(Integer.toString(version.number()));
+            return server.signature().version(reference.replaceFirst(".*[@/]", ""));
         } catch (IOException | RuntimeException failure) {
-            throw refusal(version, String.valueOf(failure.getMessage()), failure);
+            throw refusal(reference, String.valueOf(failure.getMessage()), failure);
         }
     }
 
-    private static ServeException refusal(ModelVersion version, String why, @Nullable Throwable cause) {
+    private static ServeException refusal(String reference, String why, @Nullable Throwable cause) {
         return new ServeException(
-                ServeException.Code.MODEL_NOT_SERVABLE,
-                "Model " + version.reference() + " cannot be deployed. " + why,
-                cause);
+                ServeException.Code.MODEL_NOT_SERVABLE, "Model " + reference + " cannot be deployed. " + why, cause);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.routing.BearerToken;
 import io.mobula.serve.util.Arguments;
+import io.mobula.workflow.Mlflow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,10 +153,15 @@ public final class Deployment<A> {
      *
      * <p>Failure: {@code deploy} throws {@code WorkflowException} if there is no such version, and {@link ServeException} if it is blocked.
      *
-     * @param reference such as {@code delays@champion} or {@code delays@7}
+     * @param reference such as {@code delays@champion} or {@code delays@7}; or {@code models:/delays@champion} or {@code models:/delays/7} for a version in {@linkplain #mlflow MLflow}
      */
     public Deployment<A> model(String reference) {
         return with(o -> o.model = Optional.of(reference));
+    }
+
+    /** Sets the server of a {@link #model} whose reference begins with {@code models:/}. Default {@link Mlflow#fromEnvironment}. */
+    public Deployment<A> mlflow(Mlflow server) {
+        return with(o -> o.mlflow = Optional.of(server));
     }
 
     /**
@@ -369,8 +375,8 @@ public final class Deployment<A> {
         Serving serving = Objects.requireNonNull(consistent().cluster);
         if (options.model.isEmpty())
             return serving.pins().around(name, Optional.empty(), () -> start(serving, factory));
-        try (var model = DeployedModel.fetch(serving.pins().mobula(), options.model.get())) {
-            Optional<String> chosen = Optional.of(model.version().reference());
+        try (var model = DeployedModel.fetch(serving.pins().mobula(), options.model.get(), options.mlflow)) {
+            Optional<String> chosen = Optional.of(model.reference());
             Deployment<A> whole = withReadyRoutes(model)
                     .file(model.folder())
                     .with(o -> o.model = chosen)
@@ -428,6 +434,7 @@ public final class Deployment<A> {
         if (type == ModelServer.class && options.model.isEmpty())
             throw new IllegalArgumentException(
                     "Deployment " + name + " has no model. Name one, such as delays@champion");
+        DeployedModel.check(options.model, options.mlflow);
         if (options.maxQueued < options.batchMax && routes.stream().anyMatch(RouteDraft::batched)) {
             throw new IllegalArgumentException("Deployment " + name + ": maxQueued is " + options.maxQueued
                     + ", which is less than the batch size of " + options.batchMax

@@ -4,9 +4,11 @@ import io.mobula.api.Emitter;
 import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.infer.ModelSignature;
+import io.mobula.workflow.Mlflow;
 import io.mobula.yaml.YamlNode;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +29,7 @@ final class DeploymentReader {
     DeploymentReader(Class<?> type, Path folder) {
         this.type = type;
         options.put("class", (d, _) -> d);
+        options.put("mlflow", (d, value) -> d.mlflow(Mlflow.at(URI.create(value.text()))));
         options.put("model", (d, value) -> d.model(value.text()));
         eachField("get", this::get);
         eachField("get-stream", this::getStream);

@@ -79,6 +79,7 @@ record ModelPins(Mobula mobula, ActorHandle<Controller> controller) {
     private void pin(String deployment, Collection<String> before, Collection<String> wanted) {
         var numbers = new TreeMap<String, Set<Integer>>();
         for (String reference : Stream.concat(before.stream(), wanted.stream()).toList()) {
+            if (DeployedModel.isInMlflow(reference)) continue;
             int at = reference.lastIndexOf('@');
             Set<Integer> ofModel = numbers.computeIfAbsent(reference.substring(0, at), _ -> new TreeSet<>());
             if (wanted.contains(reference)) ofModel.add(Integer.valueOf(reference.substring(at + 1)));

@@ -4,6 +4,7 @@ import io.mobula.api.resource.Resources;
 import io.mobula.serve.core.ErrorLimit;
 import io.mobula.serve.core.ScalingRule;
 import io.mobula.serve.core.Split;
+import io.mobula.workflow.Mlflow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +35,8 @@ final class Options implements Cloneable {
 
     /** A reference such as {@code delays@champion}; during a deploy, that of the chosen version. */
     Optional<String> model = Optional.empty();
+
+    Optional<Mlflow> mlflow = Optional.empty();
 
     Options with(Consumer<Options> change) {
         try {

@@ -100,8 +100,7 @@ public interface Serve extends AutoCloseable {
      * @param reference such as {@code delays@champion}; see {@link Deployment#model}
      */
     default Deployment<ModelServer> model(String reference) {
-        return deployment(reference.replaceFirst("@[^@]*$", ""), ModelServer.class)
-                .model(reference);
+        return deployment(DeployedModel.nameIn(reference), ModelServer.class).model(reference);
     }
 
     /**

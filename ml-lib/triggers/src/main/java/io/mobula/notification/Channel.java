@@ -4,6 +4,7 @@ import io.mobula.api.CheckReturnValue;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.notification.log.Target;
 import io.mobula.notification.send.Addresses;
+import io.mobula.run.mlflow.MlflowClient;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,6 +87,23 @@ public final class Channel {
         return of(new Target.Command(List.of(words), new TreeMap<>()));
     }
 
+    /**
+     * Logs each run to an MLflow tracking server, with a nested run for each step and the numbers of its result as
+     * metrics. A rule with this channel has the events {@code FAILED} and {@code SUCCEEDED} by default.
+     *
+     * @param server an address such as {@code http://localhost:5000}
+     */
+    public static Channel mlflow(URI server) {
+        return of(new Target.Mlflow(MlflowClient.address(server), Optional.empty(), new TreeMap<>()));
+    }
+
+    /** For MLflow: sets the name of the experiment. Default: the name of the workflow. */
+    public Channel experiment(String name) {
+        Target.Mlflow mlflow = require(Target.Mlflow.class, "An experiment", "MLflow");
+        if (name.isBlank()) throw new IllegalArgumentException("The name of the experiment is blank");
+        return with(new Target.Mlflow(mlflow.url(), Optional.of(name), mlflow.secrets()));
+    }
+
     /** For a webhook: signs each request as Standard Webhooks specifies, with the key in this secret. */
     public Channel signedWith(String secret) {
         Target.Webhook hook = require(Target.Webhook.class, "A signature", "webhooks");
@@ -108,8 +126,19 @@ public final class Channel {
         return with(new Target.Mail(server, mail.from(), mail.to(), mail.login()));
     }
 
-    /** For a command: adds environment variables. Each key is the name of a variable, and each value that of a secret. */
+    /**
+     * For a command: adds environment variables. Each key is the name of a variable, and each value that of a secret.
+     * For MLflow: sets {@code MLFLOW_TRACKING_TOKEN}, or {@code MLFLOW_TRACKING_USERNAME} and {@code MLFLOW_TRACKING_PASSWORD}.
+     */
     public Channel withSecrets(Map<String, String> variables) {
+        if (target.receiver() instanceof Target.Mlflow mlflow) {
+            if (!MlflowClient.LOGIN.containsAll(variables.keySet()))
+                throw new IllegalArgumentException(
+                        "The variables for MLflow are " + String.join(", ", MlflowClient.LOGIN));
+            var login = new TreeMap<>(mlflow.secrets());
+            variables.forEach((variable, secret) -> login.put(variable, checkSecret(secret)));
+            return with(new Target.Mlflow(mlflow.url(), mlflow.experiment(), login));
+        }
         Target.Command command = require(Target.Command.class, "A variable", "commands");
         var all = new TreeMap<>(command.secrets());
         variables.forEach((variable, secret) -> {
@@ -127,6 +156,8 @@ public final class Channel {
     public Channel trust(Path certificates) {
         if (target.receiver() instanceof Target.Command)
             throw new IllegalArgumentException("Certificates are not an option of commands");
+        if (target.receiver() instanceof Target.Mlflow)
+            throw new IllegalArgumentException("Certificates are not an option of MLflow. Add them to those of Java");
         if (!certificates.isAbsolute())
             throw new IllegalArgumentException(
                     "The certificates need an absolute path, not '" + PrintableText.of(certificates.toString()) + "'");

@@ -3,6 +3,7 @@ package io.mobula.notification;
 import io.mobula.api.CheckReturnValue;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.notification.log.Rule;
+import io.mobula.notification.log.Target;
 import io.mobula.run.view.Words;
 import java.time.Duration;
 import java.util.Arrays;
@@ -45,12 +46,14 @@ public final class Notification {
         this.rule = rule;
     }
 
-    /** A rule for the runs of all workflows that fail, wait for a signal, or are slow. */
+    /** A rule for the runs of all workflows that fail, wait for a signal, or are slow; with {@link Channel#mlflow}, that fail or succeed. */
     public static Notification of(String name, Channel channel) {
         return new Notification(new Rule(
                 checkName("notification", name),
                 Optional.empty(),
-                List.of(Event.FAILED, Event.WAITING, Event.SLOW),
+                channel.target().receiver() instanceof Target.Mlflow
+                        ? List.of(Event.FAILED, Event.SUCCEEDED)
+                        : List.of(Event.FAILED, Event.WAITING, Event.SLOW),
                 Optional.empty(),
                 channel.target()));
     }

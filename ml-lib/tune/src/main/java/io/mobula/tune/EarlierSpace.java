@@ -33,10 +33,10 @@ final class EarlierSpace {
                         .filter(kept -> !kept.isEmpty())
                         .map(kept -> new SpaceNode.Leaf(path, new Domain.Values<>(kept), conversion));
             case SpaceNode.Leaf leaf -> Optional.of(node).filter(_ -> skip(textOf(leaf)));
-            case SpaceNode.Product product ->
-                subset(product.form().type().getSimpleName(), product.parts(), this::match)
-                        .filter(kept -> kept.size() == product.parts().size())
-                        .map(kept -> new SpaceNode.Product(product.form(), kept));
+            case SpaceNode.Group group ->
+                subset(group.type().getSimpleName(), group.parts(), this::match)
+                        .filter(kept -> kept.size() == group.parts().size())
+                        .map(kept -> group.withParts(kept));
             case SpaceNode.Sum(String name, List<SpaceNode> variants) ->
                 subset("oneOf", variants, this::match).map(kept -> new SpaceNode.Sum(name, kept));
         };
@@ -70,9 +70,9 @@ final class EarlierSpace {
     static String textOf(SpaceNode node) {
         return switch (node) {
             case SpaceNode.Leaf leaf -> leaf.path() + "=" + SweepDefinition.domain(leaf.domain());
-            case SpaceNode.Product product ->
-                product.form().type().getSimpleName()
-                        + SweepDefinition.values(product.parts().stream().map(EarlierSpace::textOf));
+            case SpaceNode.Group group ->
+                group.type().getSimpleName()
+                        + SweepDefinition.values(group.parts().stream().map(EarlierSpace::textOf));
             case SpaceNode.Sum sum ->
                 "oneOf" + SweepDefinition.values(sum.variants().stream().map(EarlierSpace::textOf));
         };

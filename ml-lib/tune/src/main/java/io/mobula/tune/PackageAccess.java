@@ -65,12 +65,12 @@ enum PackageAccess implements SweepAccess {
                         ? Stream.of(name)
                         : Stream.empty();
             case SpaceNode.Sum sum -> sum.variants().stream().flatMap(variant -> logScaled(variant, name));
-            case SpaceNode.Product product -> {
-                List<String> components = product.form().names();
+            case SpaceNode.Group group -> {
+                List<String> components = group.names();
                 Stream<String> names = Stream.empty();
                 for (int i = 0; i < components.size(); i++) {
                     String inner = (name.isEmpty() ? "" : name + ".") + components.get(i);
-                    names = Stream.concat(names, logScaled(product.parts().get(i), inner));
+                    names = Stream.concat(names, logScaled(group.parts().get(i), inner));
                 }
                 yield names;
             }

@@ -40,7 +40,6 @@ public final class SearchSpace<C> {
     private final Class<C> type;
     private final Map<Part, Domain<?>> given;
     private final SpaceNode root;
-    private final ClassLoader classes;
     private final List<String> missing;
     private final SpaceCodec codec;
     private final List<Dimension> dimensions;
@@ -50,7 +49,6 @@ public final class SearchSpace<C> {
         this.type = type;
         this.given = given;
         this.root = type == Map.class ? reader.readNamed() : reader.read(type, "");
-        this.classes = type == Map.class ? Thread.currentThread().getContextClassLoader() : type.getClassLoader();
         this.missing = List.copyOf(reader.missing());
         if (!reader.wrong().isEmpty()) {
             throw new IllegalArgumentException(
@@ -64,7 +62,6 @@ public final class SearchSpace<C> {
         this.type = wider.type;
         this.given = wider.given;
         this.root = root;
-        this.classes = wider.classes;
         this.missing = wider.missing;
         this.codec = new SpaceCodec(root);
         this.dimensions = codec.dimensions();
@@ -243,9 +240,9 @@ public final class SearchSpace<C> {
         return new SearchSpace<>(this, narrower);
     }
 
-    /** A map does not tell the class loader of its program, so a named space takes that of its thread. */
+    /** A map does not tell the class loader of its program, so a named space gives that of this thread. */
     ClassLoader classes() {
-        return classes;
+        return type == Map.class ? Thread.currentThread().getContextClassLoader() : type.getClassLoader();
     }
 
     SpaceNode root() {

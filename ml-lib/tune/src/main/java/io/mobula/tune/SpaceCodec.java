@@ -55,7 +55,7 @@ final class SpaceCodec {
 
     private void describe(SpaceNode node, Optional<Dimension.Condition> condition) {
         switch (node) {
-            case SpaceNode.Product product -> product.parts().forEach(part -> describe(part, condition));
+            case SpaceNode.Group group -> group.parts().forEach(part -> describe(part, condition));
             case SpaceNode.Leaf leaf -> {
                 nodes.add(leaf);
                 String name = leaf.path().replaceFirst("^\\.", "");
@@ -92,11 +92,11 @@ final class SpaceCodec {
     private static void read(SpaceNode node, Object value, double[] values, int from) {
         switch (node) {
             case SpaceNode.Leaf leaf -> values[from] = number(leaf, value);
-            case SpaceNode.Product product -> {
+            case SpaceNode.Group group -> {
                 int next = from;
-                for (int i = 0; i < product.parts().size(); i++) {
-                    read(product.parts().get(i), product.form().component(value, i), values, next);
-                    next += product.parts().get(i).dimensions();
+                for (int i = 0; i < group.parts().size(); i++) {
+                    read(group.parts().get(i), group.component(value, i), values, next);
+                    next += group.parts().get(i).dimensions();
                 }
             }
             case SpaceNode.Sum sum -> {
@@ -111,7 +111,7 @@ final class SpaceCodec {
     private static boolean holds(SpaceNode variant, Object value) {
         return variant instanceof SpaceNode.Sum sum
                 ? sum.variants().stream().anyMatch(inner -> holds(inner, value))
-                : ((SpaceNode.Product) variant).form().type().isInstance(value);
+                : ((SpaceNode.Group) variant).type().isInstance(value);
     }
 
     private static double number(SpaceNode.Leaf leaf, Object value) {
@@ -147,14 +147,14 @@ final class SpaceCodec {
                             case Domain.Steps _, Domain.LogWhole _ -> (Object) (int) values[from];
                             case Domain.Values<?> choice -> choice.values().get((int) values[from]);
                         });
-            case SpaceNode.Product product -> {
-                Object[] components = new Object[product.parts().size()];
+            case SpaceNode.Group group -> {
+                Object[] components = new Object[group.parts().size()];
                 int next = from;
                 for (int i = 0; i < components.length; i++) {
-                    components[i] = make(product.parts().get(i), values, next);
-                    next += product.parts().get(i).dimensions();
+                    components[i] = make(group.parts().get(i), values, next);
+                    next += group.parts().get(i).dimensions();
                 }
-                yield product.form().make(components);
+                yield group.make(components);
             }
             case SpaceNode.Sum sum -> {
                 int chosen = (int) values[from];

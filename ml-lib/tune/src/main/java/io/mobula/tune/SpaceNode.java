@@ -1,6 +1,11 @@
 package io.mobula.tune;
 
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A node in the tree of a {@link SearchSpace}: a component, a record or a sealed type. It creates a value from random coordinates or from a position in the grid. */
 sealed interface SpaceNode {
@@ -59,42 +64,129 @@ sealed interface SpaceNode {
         }
     }
 
-    /** A record or a map, whose grid has all combinations of its components. */
-    record Product(ConfigType form, List<SpaceNode> parts) implements SpaceNode {
+    /** A value with named components, whose grid has all their combinations. */
+    sealed interface Group extends SpaceNode {
+        Class<?> type();
+
+        List<String> names();
+
+        List<SpaceNode> parts();
+
+        Group withParts(List<SpaceNode> others);
+
+        /** Throws {@code IllegalArgumentException} if the value lacks the component. */
+        Object component(Object value, int index);
+
+        Object make(Object[] values);
+
         @Override
-        public int dimensions() {
-            return parts.stream().mapToInt(SpaceNode::dimensions).sum();
+        default int dimensions() {
+            return parts().stream().mapToInt(SpaceNode::dimensions).sum();
         }
 
         @Override
-        public Object at(double[] unit, int from) {
-            Object[] values = new Object[parts.size()];
+        default Object at(double[] unit, int from) {
+            Object[] values = new Object[parts().size()];
             int next = from;
             for (int i = 0; i < values.length; i++) {
-                values[i] = parts.get(i).at(unit, next);
-                next += parts.get(i).dimensions();
+                values[i] = parts().get(i).at(unit, next);
+                next += parts().get(i).dimensions();
             }
-            return form.make(values);
+            return make(values);
         }
 
         @Override
-        public long gridSize() {
+        default long gridSize() {
             long size = 1;
-            for (SpaceNode part : parts) size = Math.multiplyExact(size, part.gridSize());
+            for (SpaceNode part : parts()) size = Math.multiplyExact(size, part.gridSize());
             return size;
         }
 
         /** The last component changes fastest. */
         @Override
-        public Object gridAt(long index) {
-            Object[] values = new Object[parts.size()];
+        default Object gridAt(long index) {
+            Object[] values = new Object[parts().size()];
             long rest = index;
             for (int i = values.length - 1; i >= 0; i--) {
-                long size = parts.get(i).gridSize();
-                values[i] = parts.get(i).gridAt(rest % size);
+                long size = parts().get(i).gridSize();
+                values[i] = parts().get(i).gridAt(rest % size);
                 rest /= size;
             }
-            return form.make(values);
+            return make(values);
+        }
+    }
+
+    /** A record. */
+    record Product(Constructor<?> constructor, List<Field> fields, List<SpaceNode> parts) implements Group {
+        @Override
+        public Class<?> type() {
+            return constructor.getDeclaringClass();
+        }
+
+        @Override
+        public List<String> names() {
+            return fields.stream().map(Field::getName).toList();
+        }
+
+        @Override
+        public Group withParts(List<SpaceNode> others) {
+            return new Product(constructor, fields, others);
+        }
+
+        @Override
+        public Object component(Object record, int index) {
+            try {
+                Object value = fields.get(index).get(record);
+                if (value != null) return value;
+                throw new IllegalArgumentException(fields.get(index).getName() + " is null in " + record);
+            } catch (IllegalAccessException e) {
+                throw new IllegalArgumentException("Cannot read a component of " + type() + ": " + e, e);
+            }
+        }
+
+        @Override
+        public Object make(Object[] values) {
+            try {
+                return constructor.newInstance(values);
+            } catch (InvocationTargetException e) {
+                throw new IllegalArgumentException(
+                        constructor.getDeclaringClass().getSimpleName()
+                                + " throws an exception for values of its own search space, "
+                                + List.of(values) + ": " + e.getCause()
+                                + ". Restrict the domains, or accept these values in the constructor and handle them in the trial",
+                        e.getCause());
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalArgumentException(
+                        "Cannot create an object of " + constructor.getDeclaringClass() + ": " + e, e);
+            }
+        }
+    }
+
+    /** A map with exactly these keys. */
+    record Named(List<String> names, List<SpaceNode> parts) implements Group {
+        @Override
+        public Class<?> type() {
+            return Map.class;
+        }
+
+        @Override
+        public Group withParts(List<SpaceNode> others) {
+            return new Named(names, others);
+        }
+
+        @Override
+        public Object component(Object config, int index) {
+            var map = (Map<?, ?>) config;
+            Object value = map.get(names.get(index));
+            if (value != null && map.size() == names.size()) return value;
+            throw new IllegalArgumentException(config + " must have a value for each of " + names + ", and no other");
+        }
+
+        @Override
+        public Object make(Object[] values) {
+            var config = new LinkedHashMap<String, Object>();
+            for (int i = 0; i < values.length; i++) config.put(names.get(i), values[i]);
+            return config;
         }
     }
 

@@ -70,7 +70,7 @@ final class SpaceReader {
         given.forEach((part, domain) -> parts.add(new SpaceNode.Leaf(part.component(), domain, Conversion.NONE)));
         List<String> names =
                 given.keySet().stream().map(SearchSpace.Part::component).toList();
-        return new SpaceNode.Product(new ConfigType.OfMap(names), parts);
+        return new SpaceNode.Named(names, parts);
     }
 
     private SpaceNode product(Class<?> record, String prefix) {
@@ -85,7 +85,7 @@ final class SpaceReader {
             List<Field> fields = new ArrayList<>();
             for (RecordComponent component : components) fields.add(record.getDeclaredField(component.getName()));
             fields.forEach(field -> field.setAccessible(true));
-            return new SpaceNode.Product(new ConfigType.OfRecord(constructor, fields), parts);
+            return new SpaceNode.Product(constructor, fields, parts);
         } catch (NoSuchMethodException | NoSuchFieldException | InaccessibleObjectException e) {
             return wrong(
                     prefix,

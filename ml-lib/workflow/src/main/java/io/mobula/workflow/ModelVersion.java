@@ -26,7 +26,6 @@ public record ModelVersion(
         List<String> aliases,
         List<String> deployments,
         AssetVersion asset) {
-    private static final String METRIC = "metric.";
 
     /** Names exactly this version, such as {@code delays@7}. */
     public String reference() {
@@ -62,21 +61,17 @@ public record ModelVersion(
                     ? Double.parseDouble(small.toString())
                     : metric.getValue().doubleValue();
             marked = marked.withMetadata(
-                    METRIC + AssetTexts.checkName("the name of a metric", metric.getKey()), Double.toString(value));
+                    ModelStore.METRIC + AssetTexts.checkName("the name of a metric", metric.getKey()),
+                    Double.toString(value));
         }
         return marked;
     }
 
     static ModelVersion of(ModelStore.Numbered version) {
-        var metrics = new TreeMap<String, Double>();
-        version.stored().report().metadata().forEach((key, value) -> {
-            if (key.startsWith(METRIC) && value.matches("NaN|-?Infinity|-?\\d+(\\.\\d+)?(E-?\\d+)?"))
-                metrics.put(key.substring(METRIC.length()), Double.valueOf(value));
-        });
         return new ModelVersion(
                 version.stored().asset(),
                 version.number(),
-                Collections.unmodifiableMap(metrics),
+                Collections.unmodifiableMap(ModelStore.metrics(version.stored())),
                 version.pinned(ModelStore.ALIAS),
                 version.pinned(ModelStore.DEPLOYMENT).stream()
                         .map(pin -> pin.substring(0, pin.lastIndexOf(':')))

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.run.cli.TextTerminal;
+import io.mobula.run.mlflow.TestMlflow;
 import io.mobula.workflow.cli.ModelsCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -76,6 +77,34 @@ class ModelsTest {
                 WorkflowException.Code.MODEL_UNKNOWN,
                 assertThrows(WorkflowException.class, () -> models.get("same@4"))
                         .code());
+    }
+
+    @Test
+    void aVersionIsPublishedToMlflowOnceAndComesBackUnchanged() throws IOException {
+        Path files = trained("a");
+        Files.writeString(Files.createDirectory(files.resolve("in ner")).resolve("ü+%?#.txt"), "inner");
+        Files.createFile(files.resolve("empty"));
+        ModelVersion version = models.add("shared", FolderSnapshot.save(store, files), Map.of("auc", 0.5));
+        String name = TestMlflow.unique("shared");
+        try (var server = new TestMlflow()) {
+            String address = server.uri().toString();
+            String said = command(0, "publish", "shared@1", "--mlflow", address, "--as", name, "--alias", "champion");
+            assertEquals("shared@1 is models:/" + name + "/1 at " + address + ".", said.strip());
+            Mlflow mlflow = Mlflow.at(server.uri());
+            assertEquals("models:/" + name + "/2", mlflow.publish(models.get("shared@" + add("shared", "b")), name));
+            assertEquals("models:/" + name + "/1", mlflow.publish(version, name));
+            assertEquals(Map.of("auc", "0.5"), server.runs(name).getFirst().metrics());
+
+            Path back = folder.resolve("back");
+            assertEquals("models:/" + name + "/1", mlflow.download("models:/" + name + "@champion", back));
+            assertEquals(version.files().id(), FolderSnapshot.save(store, back).id());
+            assertThrows(IOException.class, () -> mlflow.download("models:/" + name + "/2", back));
+            var unknown = assertThrows(
+                    IOException.class, () -> mlflow.download("models:/" + name + "@other", folder.resolve("none")));
+            assertTrue(unknown.getMessage().contains("not found"), unknown::getMessage);
+            assertThrows(
+                    IllegalArgumentException.class, () -> mlflow.download("models:/" + name, folder.resolve("none")));
+        }
     }
 
     @Test

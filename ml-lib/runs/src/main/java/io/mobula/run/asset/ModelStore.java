@@ -12,7 +12,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,9 @@ import java.util.stream.Stream;
 public record ModelStore(Journal journal) {
     /** The key of the metadata that makes a version one of a model. */
     public static final String MARK = "mobula.model";
+
+    /** The prefix of the keys of metrics in the metadata of a version. */
+    public static final String METRIC = "metric.";
 
     public static final String ALIAS = "alias:";
     public static final String DEPLOYMENT = "deployment:";
@@ -114,5 +119,14 @@ public record ModelStore(Journal journal) {
         for (Numbered version : missing.isEmpty() ? List.<Numbered>of() : versions(model))
             if (missing.contains(version.number()))
                 pins.move(new Pin(prefix + version.number(), version.stored(), nowMillis, ""));
+    }
+
+    public static Map<String, Double> metrics(StoredVersion version) {
+        var metrics = new TreeMap<String, Double>();
+        version.report().metadata().forEach((key, value) -> {
+            if (key.startsWith(METRIC) && value.matches("NaN|-?Infinity|-?\\d+(\\.\\d+)?(E-?\\d+)?"))
+                metrics.put(key.substring(METRIC.length()), Double.valueOf(value));
+        });
+        return metrics;
     }
 }

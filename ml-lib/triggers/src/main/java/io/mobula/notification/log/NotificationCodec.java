@@ -16,6 +16,7 @@ final class NotificationCodec {
     private static final int SLACK = 1;
     private static final int MAIL = 2;
     private static final int COMMAND = 3;
+    private static final int MLFLOW = 4;
 
     private NotificationCodec() {}
 
@@ -58,6 +59,11 @@ final class NotificationCodec {
                 out.text(from).list(to, RecordWriter::text);
                 out.optional(login, (_, names) -> out.text(names.userSecret()).text(names.passwordSecret()));
             }
+            case Target.Mlflow(var url, var experiment, var secrets) ->
+                out.number(MLFLOW)
+                        .text(url)
+                        .optional(experiment, RecordWriter::text)
+                        .map(secrets, RecordWriter::text);
             case Target.Command(var words, var secrets) ->
                 out.number(COMMAND).list(words, RecordWriter::text).map(secrets, RecordWriter::text);
         }
@@ -75,6 +81,8 @@ final class NotificationCodec {
                         in.list(RecordReader::text),
                         in.optional(_ -> new Target.Login(in.text(), in.text())));
             case COMMAND -> new Target.Command(in.list(RecordReader::text), in.sortedMap(RecordReader::text));
+            case MLFLOW ->
+                new Target.Mlflow(in.text(), in.optional(RecordReader::text), in.sortedMap(RecordReader::text));
             default -> throw RecordReader.unreadable("it has the unknown channel " + kind);
         };
     }

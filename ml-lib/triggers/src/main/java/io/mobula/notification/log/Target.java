@@ -79,6 +79,25 @@ public record Target(Receiver receiver, Duration timeout, Optional<String> certi
         }
     }
 
+    /**
+     * @param experiment empty for the name of the workflow
+     * @param secrets the name of a secret for each variable of the login
+     */
+    public record Mlflow(String url, Optional<String> experiment, SortedMap<String, String> secrets)
+            implements Receiver {
+        @Override
+        public String describe() {
+            return "MLflow " + url
+                    + experiment.map(name -> ", experiment " + name).orElse("")
+                    + (secrets.isEmpty() ? "" : ", with secrets " + secrets);
+        }
+
+        @Override
+        public List<String> secretNames() {
+            return List.copyOf(secrets.values());
+        }
+    }
+
     public record Server(String host, int port, Tls tls) {
         public String describe() {
             return (tls == Tls.IMPLICIT ? "smtps://" : "smtp://") + host + ":" + port

@@ -49,7 +49,7 @@ public final class Sender {
                     case Target.Slack slack ->
                         "http".equalsIgnoreCase(secrets.url(slack.urlSecret()).getScheme());
                     case Target.Mail mail -> mail.server().tls() == Target.Tls.NONE;
-                    case Target.Command _ -> true;
+                    case Target.Command _, Target.Mlflow _ -> true;
                 };
     }
 
@@ -67,6 +67,7 @@ public final class Sender {
                 case Target.Slack slack ->
                     new HttpPost(target).send(secrets.url(slack.urlSecret()), Map.of(), MessageJson.forSlack(message));
                 case Target.Mail mail -> new MailSender(target, mail, secrets).send(message);
+                case Target.Mlflow mlflow -> new MlflowSender(mlflow, target.timeout(), client).send(message, secrets);
                 case Target.Command command -> new CommandSender(target, command, secrets).send(message);
             };
         } catch (IOException | RuntimeException failure) {

@@ -14,7 +14,7 @@ public interface PreparedTrainable<C, M> extends Trainable<C, M> {
     /**
      * Returns the trainable that the trials run. An exception ends the start of the sweep.
      *
-     * @param tasks submits tasks with the resources of a trial
+     * @param tasks submits tasks with the resources of a trial; in a continued sweep only with its labels
      */
     Trainable<C, M> prepare(String sweep, Start start, TaskBuilder tasks);
 }

@@ -14,8 +14,15 @@ public record SweepSetup<C, M>(Mobula mobula, String name, Trainable<C, M> train
     /** Returns the setup after the work of a {@link PreparedTrainable}. */
     public SweepSetup<C, M> prepared(PreparedTrainable.Start start) {
         if (!(trainable instanceof PreparedTrainable<C, M> first)) return this;
+        Resources needs = start == PreparedTrainable.Start.NEW ? options.resources : labelsOf(options.resources);
         return new SweepSetup<>(
-                mobula, name, first.prepare(name, start, mobula.task().resources(options.resources)), options);
+                mobula, name, first.prepare(name, start, mobula.task().resources(needs)), options);
+    }
+
+    private static Resources labelsOf(Resources resources) {
+        Resources labels = Resources.none();
+        for (String name : resources.amounts().keySet()) if (name.contains(":")) labels = labels.and(name, 1);
+        return labels;
     }
 
     public SweepRules rules(Proposals<C, M> proposals) {

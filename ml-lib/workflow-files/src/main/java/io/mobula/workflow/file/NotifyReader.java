@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 
 /** Reads the section {@code notify}. */
 record NotifyReader(ValueReader values, String workflow) {
-    private static final List<String> CHANNELS = List.of("slack", "webhook", "webhook-in-secret", "mail", "command");
-    private static final List<String> OPTIONS = List.of("signed-with", "secrets", "trust", "timeout");
+    private static final List<String> CHANNELS =
+            List.of("slack", "webhook", "webhook-in-secret", "mail", "command", "mlflow");
+    private static final List<String> OPTIONS = List.of("signed-with", "secrets", "trust", "timeout", "experiment");
     private static final List<String> KEYS = Stream.of(CHANNELS, OPTIONS, List.of("on", "slow-after"))
             .flatMap(List::stream)
             .toList();
@@ -52,12 +53,14 @@ record NotifyReader(ValueReader values, String workflow) {
             case "slack" -> Channel.slack(values.fixed(main));
             case "webhook" -> Channel.webhook(URI.create(values.fixed(main)));
             case "webhook-in-secret" -> Channel.webhookInSecret(values.fixed(main));
+            case "mlflow" -> Channel.mlflow(URI.create(values.fixed(main)));
             case "mail" -> mail(main);
             default -> Channel.command(texts(main).toArray(String[]::new));
         });
         return values.problems().change(plain, node, OPTIONS, (channel, option) -> switch (option) {
             case "signed-with" -> channel.signedWith(values.fixed(node.get(option)));
             case "secrets" -> channel.withSecrets(values.secrets(node, YamlNode::text));
+            case "experiment" -> channel.experiment(values.fixed(node.get(option)));
             case "trust" -> channel.trust(Path.of(values.fixed(node.get(option))));
             default -> channel.timeout(node.get(option).duration());
         });

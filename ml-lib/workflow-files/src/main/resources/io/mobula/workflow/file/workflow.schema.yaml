@@ -147,8 +147,9 @@ properties:
     additionalProperties:
       type: object
       additionalProperties: false
-      oneOf: [{required: [slack]}, {required: [webhook]}, {required: [webhook-in-secret]}, {required: [mail]}, {required: [command]}]
-      dependencies: {secrets: [command]}
+      oneOf: [{required: [slack]}, {required: [webhook]}, {required: [webhook-in-secret]}, {required: [mail]}, {required: [command]},
+              {required: [mlflow]}]
+      dependencies: {secrets: {anyOf: [{required: [command]}, {required: [mlflow]}]}, experiment: [mlflow]}
       properties:
         slack: {type: string, description: The name of the secret with the URL of an incoming webhook.}
         webhook: {type: string, description: A URL.}
@@ -165,6 +166,8 @@ properties:
             login: {type: object, required: [user, password], additionalProperties: false, properties: {user: *text, password: *text}}
             tls: {type: boolean}
         command: *texts
+        mlflow: {type: string, description: "The URL of an MLflow server, which gets each run with its steps."}
+        experiment: {type: string, description: "Default: the name of the workflow."}
         secrets: {$ref: "#/definitions/textMap"}
         trust: {type: string, description: The absolute path of a PEM file on the control nodes.}
         timeout: *time

@@ -5,12 +5,14 @@ import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
 import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.FolderSnapshot;
+import io.mobula.workflow.Mlflow;
 import io.mobula.workflow.ModelVersion;
 import io.mobula.workflow.Models;
 import io.mobula.workflow.io.MetricsFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -161,6 +163,33 @@ record ModelsActions(Console console) {
         ModelVersion version = models().get(reference);
         try {
             console.print("Copied " + version.reference() + " to " + version.copyTo(Path.of(folder)) + ".");
+        } catch (IOException failure) {
+            throw new UncheckedIOException(String.valueOf(failure.getMessage()), failure);
+        }
+    }
+
+    @Command(name = "publish", description = "Add a version to the model registry of an MLflow server.")
+    void publish(
+            @Parameters(paramLabel = "VERSION", description = "NAME@ALIAS, NAME@NUMBER or NAME.") String reference,
+            @Option(names = "--mlflow", paramLabel = "URL", description = "The server. Default: MLFLOW_TRACKING_URI.")
+                    Optional<String> server,
+            @Option(
+                            names = "--as",
+                            paramLabel = "NAME",
+                            description = "The name in MLflow. Default: that of the model.")
+                    Optional<String> name,
+            @Option(
+                            names = "--alias",
+                            paramLabel = "ALIAS",
+                            description = "An alias in MLflow that moves to this version.")
+                    Optional<String> alias) {
+        Mlflow mlflow = server.map(URI::create).map(Mlflow::at).orElseGet(Mlflow::fromEnvironment);
+        ModelVersion version = models().get(reference);
+        try {
+            String published = mlflow.publish(version, name.orElse(version.model()));
+            console.terminal().recordChange("publishModel", version.reference());
+            console.print(version.reference() + " is " + published + " at " + mlflow + ".");
+            if (alias.isPresent()) mlflow.setAlias(published, alias.get());
         } catch (IOException failure) {
             throw new UncheckedIOException(String.valueOf(failure.getMessage()), failure);
         }

@@ -1,0 +1,122 @@
+package io.mobula.python.tune;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.TaskBuilder;
+import io.mobula.api.error.TaskFailedException;
+import io.mobula.python.PythonException;
+import io.mobula.python.PythonFunction;
+import io.mobula.python.PythonTrainable;
+import io.mobula.python.worker.Keywords;
+import io.mobula.python.worker.PythonWorker;
+import io.mobula.tune.Trainable;
+import io.mobula.tune.Trial;
+import io.mobula.tune.setup.PreparedTrainable;
+import io.mobula.workflow.StepContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs each trial in a new Python process. Detached sweeps store this record, so its name and components stay.
+ *
+ * @param secrets the name of a secret for each variable
+ */
+public record FunctionTrainable(PythonFunction function, Map<String, String> secrets, Optional<TrialTracking> tracking)
+        implements Trainable<Map<String, Object>, Map<String, Object>> {
+    private static final double SLOW_IMPORT_SECONDS = 1;
+    private static final Logger LOG = LoggerFactory.getLogger(FunctionTrainable.class);
+
+    /** @param tracking has the run of the sweep */
+    private record Checked(double importSeconds, Optional<TrialTracking> tracking) {}
+
+    /** Imports the function on a node, and finds or creates the run of the sweep in MLflow. */
+    public FunctionTrainable prepare(String sweep, PreparedTrainable.Start start, TaskBuilder tasks) {
+        FunctionTrainable self = this;
+        String step = StepContext.find().map(StepContext::idempotencyKey).orElse("");
+        try {
+            Checked checked = tasks.name(sweep + "/check")
+                    .submit(() -> self.check(sweep, step, start))
+                    .get();
+            if (checked.importSeconds >= SLOW_IMPORT_SECONDS)
+                LOG.warn(
+                        "Each trial of sweep {} imports {} anew, which took {} s. Name that module or its libraries in preload",
+                        sweep,
+                        function.target().replaceFirst(":.*", ""),
+                        String.format(Locale.ROOT, "%.1f", checked.importSeconds));
+            return new FunctionTrainable(function, secrets, checked.tracking);
+        } catch (TaskFailedException failed) {
+            if (failed.getCause() instanceof PythonException cause) throw cause;
+            if (failed.getCause() instanceof IOException cause)
+                throw new UncheckedIOException("Sweep " + sweep + " cannot start. " + cause.getMessage(), cause);
+            throw failed;
+        }
+    }
+
+    private Checked check(String sweep, String step, PreparedTrainable.Start start)
+            throws IOException, InterruptedException {
+        Map<String, String> variables = variables();
+        try (PythonWorker worker = PythonWorker.start(function.source(), variables)) {
+            double seconds = worker.call(
+                    Double.class,
+                    "mobula._worker.trial:check",
+                    function.target(),
+                    List.copyOf(function.keywords().keySet()));
+            if (tracking.isEmpty()) return new Checked(seconds, tracking);
+            return new Checked(seconds, Optional.of(tracking.get().withParent(sweep, step, start, variables)));
+        }
+    }
+
+    @Override
+    public void run(Map<String, Object> config, Trial<Map<String, Object>> trial) throws Exception {
+        Map<String, String> variables = variables();
+        if (tracking.isEmpty()) {
+            call(config, new TrialAsks(trial, (_, _) -> {}), variables);
+            return;
+        }
+        try (var run = new TrackedTrial(tracking.get(), trial.id(), config, variables)) {
+            variables.putAll(run.variables());
+            try {
+                call(config, new TrialAsks(trial, run::reported), variables);
+            } catch (Exception | Error end) {
+                run.endedBy(end);
+                throw end;
+            }
+        }
+    }
+
+    private void call(Map<String, Object> config, TrialAsks asks, Map<String, String> variables) throws Exception {
+        try (PythonWorker worker = PythonWorker.start(function.source(), variables)) {
+            worker.call(
+                    asks,
+                    Void.class,
+                    "mobula._worker.trial:run",
+                    function.target(),
+                    withNulls(config),
+                    asks.facts(),
+                    new Keywords(function.keywords()));
+        }
+        asks.throwIfStopped();
+    }
+
+    /** The configuration as Python and JSON see it. */
+    public static Map<String, @Nullable Object> withNulls(Map<String, Object> config) {
+        var plain = new LinkedHashMap<String, @Nullable Object>();
+        config.forEach((name, value) -> plain.put(name, value == PythonTrainable.None.NONE ? null : value));
+        return plain;
+    }
+
+    private Map<String, String> variables() {
+        var variables = new HashMap<String, String>();
+        secrets.forEach((variable, secret) ->
+                variables.put(variable, Mobula.current().secrets().read(secret).reveal()));
+        return variables;
+    }
+}
