@@ -38,6 +38,10 @@ def pid():
     return os.getpid()
 
 
+def has_imported(name):
+    return name in sys.modules
+
+
 def variable(name):
     return os.environ.get(name)
 

@@ -7,7 +7,7 @@ import threading
 import types
 from typing import Any
 
-from mobula._worker import errors, targets, values
+from mobula._worker import errors, libraries, targets, values
 from mobula._worker.link import Closed, Link, Message
 
 _lock = threading.Lock()
@@ -31,6 +31,12 @@ def ask(kind: str, *arguments: Any) -> Any:
     return rest[0]
 
 
+def _report_imports(names: list[str]) -> None:
+    with _lock:
+        if _open_link is not None:
+            _open_link.send(Message(["imported", names]))
+
+
 def _leave_link() -> None:
     global _lock, _open_link
     _lock, _open_link = threading.Lock(), None
@@ -45,6 +51,7 @@ class Calls:
         self._kept: Any = None
         self._loop: Any = None
         self._resolved: dict[str, Any] = {}
+        libraries.listeners.append(_report_imports)
         os.register_at_fork(after_in_child=_leave_link)
 
     def run(self) -> None:

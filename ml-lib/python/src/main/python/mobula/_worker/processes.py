@@ -24,7 +24,10 @@ from mobula._worker.calls import Calls
 
 
 def main(role: str, *arguments: str) -> None:
-    """The arguments of a parent are `fork` or `spawn`, the project's folder, and the modules to import."""
+    """The arguments of a parent are `fork` or `spawn`, the project's folder, and the modules to import.
+
+    The import of a module may fail if `?` precedes its name.
+    """
     folder, *rest = arguments
     sys.path.insert(1, folder)  # after this package
     faulthandler.enable()
@@ -49,7 +52,8 @@ class _Parent:
         os.dup2(2, 1)
         del sys.argv[1:]
         for module in preload if self._forks else []:
-            importlib.import_module(module)
+            with contextlib.suppress(*[Exception] * module.startswith("?")):
+                importlib.import_module(module.removeprefix("?"))
         gc.freeze()  # a collection in a worker would copy every page with an object
         os.set_blocking(self._woken, False)
         signal.set_wakeup_fd(self._woken, warn_on_full_buffer=False)

@@ -4,6 +4,7 @@ import importlib
 import os
 from typing import Any
 
+from mobula._worker import libraries
 from mobula._worker.errors import TargetError
 
 _MAX_LISTED = 30
@@ -20,7 +21,8 @@ def resolve(target: str) -> Any:
     if module_name.endswith(".py") or not all(map(str.isidentifier, [*module_name.split("."), *path.split(".")])):
         raise TargetError(f"'{target}' names no Python code. Write module:name, such as train:fit for fit in train.py")
     try:
-        found = importlib.import_module(module_name)
+        with libraries.watching():
+            found = importlib.import_module(module_name)
     except ModuleNotFoundError as error:
         if not f"{module_name}.".startswith(f"{error.name}."):
             raise

@@ -39,6 +39,8 @@ final class ParentProcess {
     record Child(WorkerSockets sockets, CompletableFuture<Long> pid, CompletableFuture<String> end) {}
 
     private final Launch launch;
+    private final Libraries libraries;
+    private final List<String> imported;
     private final Path home;
     private final Process process;
     private final CompletableFuture<Boolean> isReady = new CompletableFuture<>();
@@ -50,6 +52,8 @@ final class ParentProcess {
 
     ParentProcess(Launch launch, Map<String, String> moreVariables) throws IOException {
         this.launch = launch;
+        libraries = Libraries.of(launch);
+        imported = FORKS ? libraries.modules() : List.of();
         String temporary =
                 Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath().toString();
         home = Files.createTempDirectory(
@@ -74,6 +78,7 @@ final class ParentProcess {
                 FORKS ? "fork" : "spawn",
                 launch.folder().toString()));
         words.addAll(launch.preload());
+        imported.forEach(module -> words.add("?" + module));
         var builder = new ProcessBuilder(words)
                 .directory(launch.folder().toFile())
                 .redirectError(home.resolve("log").toFile());
@@ -105,9 +110,18 @@ final class ParentProcess {
         }
     }
 
-    /** Whether the process has ever been able to start workers. */
-    boolean wasReady() {
-        return isReady.getNow(false);
+    Libraries libraries() {
+        return libraries;
+    }
+
+    /** Whether workers have imported libraries that this process lacks. */
+    boolean isOutdated() {
+        return FORKS && libraries.modules().size() > imported.size();
+    }
+
+    /** Whether another parent may succeed where this one has failed. */
+    boolean failedByChance() {
+        return isReady.getNow(false) || !imported.isEmpty();
     }
 
     /** The parent pairs the connections in their order, so an interrupt must not come between them. */
@@ -145,11 +159,14 @@ final class ParentProcess {
     }
 
     boolean hasChildren() {
-        return !children.isEmpty() || !starting.isEmpty() || !isReady.isDone();
+        return !hasEnded() && (!starting.isEmpty() || !children.isEmpty() || !isReady.isDone());
     }
 
-    void stop() {
+    synchronized boolean stopIfUnused() {
+        if (hasChildren()) return false;
+        end = "it was stopped";
         process.destroy();
+        return true;
     }
 
     private void follow() {
@@ -198,6 +215,7 @@ final class ParentProcess {
         }
         starting.forEach(child -> child.pid().completeExceptionally(new IOException(end)));
         deleteHome();
+        if (!isReady.isDone() && !imported.isEmpty()) libraries.giveUp();
         isReady.complete(false);
     }
 

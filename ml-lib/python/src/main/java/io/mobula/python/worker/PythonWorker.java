@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Failure: {@link PythonException}, which the worker survives, or {@link WorkerLostException}.
  */
 public final class PythonWorker implements AutoCloseable {
+    /** Variables that the interpreter or a library reads before the fork. */
+    private static final Pattern READ_AT_START =
+            Pattern.compile("PYTHON.*|(LD|OMP|MKL|OPENBLAS|KMP|NPY|SCIPY|SKLEARN|ARROW|TORCH|PYTORCH)_.*");
+
     private final WorkerProcess process;
     private final SharedMemory store = SharedMemory.current();
 
@@ -36,13 +41,14 @@ public final class PythonWorker implements AutoCloseable {
         this.lender = lender;
     }
 
-    /** Starts a process that has run no call. The variables are set after the preloaded modules were imported. */
+    /** Starts a process that has run no call. Most variables are set after the preloaded modules were imported. */
     public static PythonWorker start(ProjectSource source, Map<String, String> variables) throws InterruptedException {
         var all = new HashMap<>(Gpus.current().environment());
         all.putAll(variables);
         all.forEach(ProcessVariables::checkPlain);
-        var ofParent = new HashMap<String, String>();
-        if (all.containsKey(WorkerPool.THREADS)) ofParent.put(WorkerPool.THREADS, all.remove(WorkerPool.THREADS));
+        var ofParent = new HashMap<>(all);
+        ofParent.keySet().removeIf(READ_AT_START.asMatchPredicate().negate());
+        all.keySet().removeAll(ofParent.keySet());
         var worker = new PythonWorker(WorkerPool.of(source, ofParent).fork(), null);
         try {
             if (!all.isEmpty()) worker.call(Void.class, "mobula._worker.processes:set_variables", all);

@@ -6,6 +6,7 @@ import io.mobula.python.project.Launch;
 import io.mobula.python.project.ProjectSource;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The parent process and the idle workers of one launch in this JVM. Thread safe. */
 final class WorkerPool {
-    /** Numeric libraries read the size of their thread pools from this variable when they are imported. */
-    static final String THREADS = "OMP_NUM_THREADS";
+    private static final String THREADS = "OMP_NUM_THREADS";
 
     private static final Duration MAX_WORKER_IDLE = Duration.ofMinutes(1);
     private static final Duration MAX_PARENT_IDLE = Duration.ofMinutes(5);
@@ -37,6 +37,10 @@ final class WorkerPool {
     private final Deque<Idle> idle = new ConcurrentLinkedDeque<>();
 
     private @Nullable ParentProcess parent;
+
+    /** Earlier parents, which end after their last workers. */
+    private final List<ParentProcess> replaced = new ArrayList<>();
+
     private long usedNanos;
 
     private WorkerPool(Key key) {
@@ -77,7 +81,7 @@ final class WorkerPool {
                 current = parent();
                 return new WorkerProcess(current, current.fork());
             } catch (IOException failure) {
-                if (attempt == 1 && current != null && current.wasReady()) continue; // it may have died just now
+                if (attempt == 1 && current != null && current.failedByChance()) continue;
                 throw startFailed("Cannot start " + key.launch().interpreter() + ": " + failure.getMessage(), failure);
             }
         }
@@ -85,10 +89,11 @@ final class WorkerPool {
 
     private synchronized ParentProcess parent() throws IOException {
         usedNanos = System.nanoTime();
-        if (parent != null && !parent.hasEnded()) return parent;
-        boolean isWatched = parent != null;
+        if (parent != null && !parent.hasEnded() && !parent.isOutdated()) return parent;
+        ParentProcess before = parent;
         parent = new ParentProcess(key.launch(), key.variables());
-        if (!isWatched) checkLater();
+        if (before == null) checkLater();
+        else replaced.add(before);
         return parent;
     }
 
@@ -106,14 +111,16 @@ final class WorkerPool {
                 one.worker().close();
         synchronized (this) {
             ParentProcess current = Objects.requireNonNull(parent);
-            if (current.hasChildren() && !current.hasEnded()) usedNanos = nowNanos;
+            replaced.removeIf(ParentProcess::stopIfUnused);
+            if (current.hasChildren() || !replaced.isEmpty()) usedNanos = nowNanos;
             if (nowNanos - usedNanos < MAX_PARENT_IDLE.toNanos()) {
                 checkLater();
                 return;
             }
-            current.stop();
+            var _ = current.stopIfUnused();
             parent = null;
             POOLS.remove(key, this);
+            Libraries.forget(key.launch());
         }
     }
 

@@ -101,8 +101,10 @@ final class WorkerProcess {
             link.send(call, store);
             while (true) {
                 List<?> message = link.read(store);
-                if (!message.getFirst().equals("ask")) return message;
-                link.send(answer(message, asks, thrown), store);
+                if (message.getFirst().equals("ask")) link.send(answer(message, asks, thrown), store);
+                else if (message.getFirst().equals("imported"))
+                    parent.libraries().add((List<?>) message.get(1));
+                else return message;
             }
         } catch (IOException ended) {
             if (!awaitEnd(Duration.ofSeconds(1))) stop("has closed its connection");

@@ -19,6 +19,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -172,7 +173,7 @@ class PythonWorkerTest {
     void aWrongTargetListsTheNamesThatExist() {
         Map.of(
                         "work:fial", "evaluate, fail,",
-                        "wrok:fail", "broken, work",
+                        "wrok:fail", "The project has: broken, heavy,",
                         "work.fail", "Write module:name",
                         "work.py:fail", "Write module:name",
                         "work:KEPT", "it is a list",
@@ -226,6 +227,19 @@ class PythonWorkerTest {
         try (var shared = PythonWorker.shared(WorkerProject.CODE.source())) {
             return shared.call(long.class, "work:pid");
         }
+    }
+
+    @Test
+    void laterForksHaveTheLibrariesThatAWorkerHasImported() throws InterruptedException {
+        var source = Python.project(WorkerProject.FOLDER, "python3").source();
+        var hadNumpy = new ArrayList<Boolean>();
+        for (String module : List.of("heavy_with_settings", "heavy", "heavy")) {
+            try (var fork = PythonWorker.start(source, Map.of())) {
+                hadNumpy.add(fork.call(Boolean.class, "work:has_imported", "numpy"));
+                fork.call(Void.class, module + ":run");
+            }
+        }
+        assertEquals(List.of(false, false, true), hadNumpy);
     }
 
     @Test

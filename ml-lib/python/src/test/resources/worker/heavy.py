@@ -1,0 +1,5 @@
+import numpy  # noqa: F401
+
+
+def run():
+    pass
