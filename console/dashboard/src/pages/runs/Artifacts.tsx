@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { Schemas } from '../../api/client';
 import { useGet } from '../../api/useGet';
 import { Link, path } from '../../app/router';
-import { Code, Dialog, Empty, Loaded, PagedTable, Table, Tag, type Column } from '../../components';
+import { Code, Dialog, Empty, Icon, Loaded, PagedTable, Table, Tag, type Column } from '../../components';
 import { formatBytes } from '../../text/format';
 import type { Run } from './run';
 
@@ -33,15 +33,45 @@ export function Artifacts({ run }: { run: Run }) {
           size,
           { header: 'SHA-256', cell: (artifact) => <code>{artifact.sha256.slice(0, 12)}</code>, wideOnly: true },
           sources,
+          { header: 'File', cell: (artifact) => artifact.downloadable && <Download id={run.id} artifact={artifact} /> },
         ]}
         onRowClick={setOpen}
         everyMillis={5000}
         empty={
-          <Empty title="No artifacts">Files and models that steps save in an ArtifactStore are listed here.</Empty>
+          <Empty title="No artifacts">Executed notebooks and the files of an ArtifactStore are listed here.</Empty>
         }
       />
       {open && <Lineage id={run.id} artifact={open} onClose={() => setOpen(undefined)} />}
     </>
+  );
+}
+
+function Download({ id, artifact: { name, step = '' } }: { id: string; artifact: Artifact }) {
+  return (
+    <a
+      className="button small"
+      href={`${path`/api/v1/runs/${id}/artifacts/download`}?${new URLSearchParams({ name, step }).toString()}`}
+      onClick={(event) => event.stopPropagation()}
+      download
+    >
+      <Icon name="download" size={12} /> {name}
+    </a>
+  );
+}
+
+/** Offers the executed notebook of a step, if it has one. */
+export function StepDownloads({ id, step }: { id: string; step: string }) {
+  const { data } = useGet('/api/v1/runs/{id}/artifacts', { path: { id }, query: { limit: 1000 } });
+  const kept = data?.items.filter((artifact) => artifact.downloadable && artifact.step === step) ?? [];
+  return (
+    kept.length > 0 && (
+      <div className="row">
+        <span className="muted">The executed notebook</span>
+        {kept.map((artifact) => (
+          <Download key={artifact.name} id={id} artifact={artifact} />
+        ))}
+      </div>
+    )
   );
 }
 

@@ -1,6 +1,7 @@
 import type { Schemas } from '../../api/client';
 import { Ago, Code, Elapsed, Notice } from '../../components';
 import { formatCount, formatShare, plural } from '../../text/format';
+import { StepDownloads } from './Artifacts';
 import { hasEnded, type RunDetails } from './run';
 import { RunNowButton, SignalButton } from './RunActions';
 import { openSteps, StepLink } from './StepLink';
@@ -19,6 +20,7 @@ export function Notices({ details, progress }: { details: RunDetails; progress?:
   return (
     <>
       {failure && <FailureNotice failure={failure} failed={failed} />}
+      {failure?.step && <StepDownloads id={run.id} step={failure.step} />}
       {first && first.step !== failure?.step && (!failure || failed === 1 || first.message !== failure.message) && (
         <FailureNotice failure={first} failed={failure ? 0 : failed} earlier />
       )}

@@ -67,6 +67,11 @@ public record PythonProject(ProjectSource source) implements Serializable {
         return new PythonProject(source.withPreload(List.of(modules)));
     }
 
+    /** The body of a step that runs a notebook of this project, whose packages must include papermill and ipykernel. */
+    public Notebook notebook(String path) {
+        return new Notebook(source, path, Map.of(), Map.of(), Map.of(), List.of());
+    }
+
     /** The exact packages that the nodes install, as a {@code pylock.toml}. Empty if they use their own interpreter. */
     public Optional<String> lock() {
         return source.lock();

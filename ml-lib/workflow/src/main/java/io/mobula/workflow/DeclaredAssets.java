@@ -4,6 +4,7 @@ import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.exec.CapturedCode;
 import io.mobula.run.exec.LoadedBody;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.exec.Scope;
@@ -16,6 +17,7 @@ import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;
 import io.mobula.workflow.io.CommandOptions;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The assets in the options of a task, before its body is known. */
 record DeclaredAssets(
@@ -32,6 +35,9 @@ record DeclaredAssets(
         List<String> reads,
         Optional<TaskAssets.Check> check,
         Map<String, InputMapping> mappings) {
+    /** The depth of records within which captured code is found. */
+    private static final int MAX_HOLDERS = 3;
+
     static final DeclaredAssets NONE = new DeclaredAssets(List.of(), List.of(), Optional.empty(), Map.of());
 
     private static final int MOST_PRODUCED = 100;
@@ -148,6 +154,7 @@ record DeclaredAssets(
             Object call = captured instanceof Command.WithSecrets secret ? secret.command() : captured;
             if (call instanceof ModelCommand model) call = model.command();
             if (call instanceof LoadedBody loaded) code.text(new ValueText(WiredOut::node).of(loaded.recipe()));
+            else if (!(call instanceof Command)) addCapturedCode(call, code, MAX_HOLDERS);
             if (call instanceof Command command) CommandOptions.image(command).ifPresent(code::text);
             if (call instanceof Command command)
                 code.list(command.words(), RecordWriter::text)
@@ -160,5 +167,17 @@ record DeclaredAssets(
             code.constant(periods.unit()).text(periods.zone().normalized().getId());
         byFile().ifPresent(files -> code.text(files.toString()));
         return StoredVersion.digest(code);
+    }
+
+    /** The texts beside captured code count too, because they name the part of it that runs. */
+    private static void addCapturedCode(@Nullable Object value, RecordWriter code, int depth) {
+        if (value instanceof CapturedCode captured) code.text(captured.codeVersion());
+        else if (value instanceof Record holder && depth > 0) {
+            Collection<Object> parts = ValueText.parts(holder).values();
+            boolean hasCode = parts.stream().anyMatch(CapturedCode.class::isInstance);
+            for (Object part : parts)
+                if (hasCode && part instanceof String name) code.text(name);
+                else addCapturedCode(part, code, depth - 1);
+        }
     }
 }

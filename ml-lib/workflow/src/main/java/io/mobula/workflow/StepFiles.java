@@ -48,7 +48,8 @@ public final class StepFiles {
                 "No step for each file runs on this thread. Let the step produce an asset with Partitions.files"));
     }
 
-    static Optional<StepFiles> find() {
+    /** Empty unless a step for each file runs on this thread. */
+    public static Optional<StepFiles> find() {
         return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
     }
 
@@ -78,16 +79,16 @@ public final class StepFiles {
                 + others.keySet() + ". Name it with reads(…), and commit files to it");
     }
 
-    /** Gives the folder of a command its {@code in}, {@code out} and {@code reads}. */
-    void prepare(Path folder) throws IOException {
+    /** Gives the working folder of a process the {@code in}, {@code out} and {@code reads} that a command has. */
+    public void prepare(Path folder) throws IOException {
         LocalFiles.copy(store.keys(), part.files(), folder.resolve("in"));
         Files.createDirectories(folder.resolve("out"));
         for (var other : others.entrySet())
             other.getValue().copyTo(folder.resolve("reads").resolve(FolderPaths.check(other.getKey())));
     }
 
-    /** Stores the files in the {@code out} of this folder. */
-    void collect(Path folder) throws IOException {
+    /** Stores the files in the {@code out} of a {@linkplain #prepare prepared} folder. */
+    public void collect(Path folder) throws IOException {
         Parallel.forEach(
                 List.copyOf(LocalFiles.list(folder.resolve("out")).entrySet()),
                 "Stored",

@@ -3,6 +3,7 @@ package io.mobula.python.project;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.python.PythonException;
+import io.mobula.run.exec.CapturedCode;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import java.io.File;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param code the hash of the files and the lock
  */
 public record PackedProject(String code, Environment environment, List<String> preload, Archive archive)
-        implements ProjectSource {
+        implements ProjectSource, CapturedCode {
     private static final String ARCHIVE = "archive";
 
     /** Leaves out the archive, so that its ref can be freed. */
@@ -77,6 +78,11 @@ public record PackedProject(String code, Environment environment, List<String> p
             throw new PythonException(
                     PythonException.Code.PYTHON_ENVIRONMENT_FAILED, "The wait for uv was interrupted", stopped);
         }
+    }
+
+    @Override
+    public String codeVersion() {
+        return code + " " + environment.python();
     }
 
     @Override

@@ -227,7 +227,7 @@ final class CommandReader {
         return name;
     }
 
-    private static String variable(YamlNode key) {
+    static String variable(YamlNode key) {
         if (key.text().matches("[A-Za-z_]\\w*")) return key.text();
         throw key.mistake(quote(key.text()) + " cannot be the name of a variable. Use letters, digits and '_'");
     }

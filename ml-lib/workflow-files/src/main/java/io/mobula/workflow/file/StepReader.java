@@ -36,6 +36,8 @@ record StepReader(FileContext file, VisibleNames names) {
         SCRIPT(CommandReader.KEYS, AssetOptions.KEYS),
         HTTP(List.of(), AssetOptions.KEYS),
         JAVA(List.of("with"), AssetOptions.KEYS),
+        PYTHON(PythonReader.KEYS, AssetOptions.KEYS),
+        NOTEBOOK(PythonReader.NOTEBOOK_KEYS, AssetOptions.KEYS),
         TABLE(List.of("produces", "reads")),
         SIGNAL(List.of()),
         SLEEP(List.of()),
@@ -99,6 +101,8 @@ record StepReader(FileContext file, VisibleNames names) {
             case COMMAND, SHELL, SCRIPT -> new CommandReader(file, values).read(verb, node, ofTask);
             case HTTP -> task(ofTask, main, new HttpReader(values, file.inputs()).read(main), Shape.ANSWER);
             case JAVA -> new JavaReader(values, file.reader().classes()).read(node, ofTask);
+            case PYTHON -> new PythonReader(file, values).function(node, ofTask);
+            case NOTEBOOK -> new PythonReader(file, values).notebook(node, ofTask);
             case TABLE -> new TableReader(file, values).read(main, ofTask);
             case SIGNAL -> signal(main, options, values);
             case SLEEP -> {

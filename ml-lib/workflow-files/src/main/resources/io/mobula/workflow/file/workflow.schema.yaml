@@ -209,7 +209,9 @@ definitions:
       - &shell {required: [shell]}
       - &script {required: [script]}
       - required: [http]
-      - required: [java]
+      - &java {required: [java]}
+      - &python {required: [python]}
+      - &notebook {required: [notebook]}
       - required: [table, produces]
       - required: [signal]
       - required: [sleep]
@@ -218,15 +220,15 @@ definitions:
       - required: [assert]
       - required: [steps]
     dependencies:
-      env: &program {anyOf: [*command, *shell, *script]}
-      secrets: *program
-      files: *program
+      env: &process {anyOf: [*command, *shell, *script, *python, *notebook]}
+      secrets: *process
+      files: &program {anyOf: [*command, *shell, *script]}
       write: *program
-      outputs: *program
+      outputs: {anyOf: [*command, *shell, *script, *notebook]}
       model: *program
       image: *program
       pipefail: [shell]
-      with: [java]
+      with: {anyOf: [*java, *python, *notebook]}
       input: [workflow]
       message: [assert]
       for-each: [steps]
@@ -269,7 +271,9 @@ definitions:
           form: *textMap
           body: *text
       java: {type: string, description: The class of a record that is a Task or an Action.}
-      with: {type: object, description: The components of the record.}
+      python: {type: string, pattern: "^[^:/ ]+:[^:/ ]+$", description: "A function of the Python project, as module:name."}
+      notebook: {type: string, description: A Jupyter notebook of the Python project. The run keeps the executed copy.}
+      with: {type: object, description: "The components of the record, the arguments of the function, or the parameters of the notebook."}
       table:
         description: Computes the asset that the step produces from other assets. The keys apply in this order.
         type: object

@@ -52,7 +52,7 @@ public record CommandRecipe(
         return command;
     }
 
-    private static String argument(Expression value, Sources sources) {
+    static String argument(Expression value, Sources sources) {
         String text = value.text(sources);
         if (text.indexOf(0) < 0) return text;
         throw new IllegalArgumentException(

@@ -1,6 +1,7 @@
 package io.mobula.workflow.file.expression;
 
 import io.mobula.api.spi.SecretMask;
+import io.mobula.python.PythonValue;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Content;
 import io.mobula.workflow.HttpCall;
@@ -48,6 +49,10 @@ public final class Data {
             case HttpCall.Answer answer -> answer.text();
             case byte[] bytes -> Content.of(bytes).text();
             case Content content -> content.text();
+            case PythonValue object ->
+                throw new IllegalArgumentException("A Python object of the type " + object.type()
+                        + " can only be passed to a step \"python\", as a value in \"with\". For other uses, return"
+                        + " numbers, texts, lists or dicts");
             case Collection<?> items -> items.stream().map(Data::plain).toList();
             case Map<?, ?> fields -> {
                 var all = new LinkedHashMap<String, @Nullable Object>();

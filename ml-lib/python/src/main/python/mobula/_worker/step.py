@@ -1,0 +1,18 @@
+"""The role of a step `python:` in a workflow file."""
+
+import inspect
+import os
+from typing import Any
+
+from mobula._worker import resolve
+
+
+def run(target: str, folder: str, arguments: dict[str, Any]) -> Any:
+    """Calls the function in the step's own copy of the project's folder."""
+    os.chdir(folder)
+    result = resolve(target)(**arguments)
+    if inspect.iscoroutine(result):
+        import asyncio
+
+        return asyncio.run(result)
+    return result

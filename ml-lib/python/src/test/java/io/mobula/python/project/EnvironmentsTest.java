@@ -1,0 +1,169 @@
+package io.mobula.python.project;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Runs the real uv, without a network, on wheels that the tests make. */
+@Timeout(120)
+class EnvironmentsTest extends ProjectFolders {
+    private static final String LOCAL = "--no-index\n--find-links wheels\n";
+    private static final String PYPROJECT = """
+            [project]
+            name = "ml"
+            version = "1"
+            requires-python = ">=3.10"
+            dependencies = [%s]
+            [tool.uv]
+            no-index = true
+            find-links = ["wheels"]
+            """;
+
+    private final Map<String, String> variables = new HashMap<>(System.getenv());
+    private final List<String> progress = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void isolateUv() throws IOException {
+        variables.keySet().removeIf(name -> name.startsWith("UV_"));
+        variables.put("UV_OFFLINE", "1");
+        variables.put("UV_CACHE_DIR", folder.resolve("uv").toString());
+        wheel("1.0");
+    }
+
+    private void wheel(String version) throws IOException {
+        String info = "greet-" + version + ".dist-info/";
+        Map<String, String> files = Map.ofEntries(
+                Map.entry("greet.py", "VERSION = '" + version + "'"),
+                Map.entry(info + "METADATA", "Metadata-Version: 2.1\nName: greet\nVersion: " + version + "\n"),
+                Map.entry(info + "WHEEL", "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n"),
+                Map.entry(info + "RECORD", ""));
+        Path wheel = write("ml/wheels/greet-" + version + "-py3-none-any.whl", "");
+        try (var zip = new ZipOutputStream(Files.newOutputStream(wheel))) {
+            for (var file : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(file.getValue().getBytes(UTF_8));
+            }
+        }
+    }
+
+    private PackedProject pack(String path) {
+        return PackedProject.of(folder.resolve(path), Optional.empty(), Set.of(), variables);
+    }
+
+    private Launch prepare(PackedProject project) throws Exception {
+        return project.prepare(new NodeCache(folder.resolve("node"), variables, progress::add));
+    }
+
+    private String installed(PackedProject project) throws Exception {
+        String python = prepare(project).interpreter().toString();
+        Process process = new ProcessBuilder(python, "-c", "import greet; print(greet.VERSION)")
+                .redirectErrorStream(true)
+                .start();
+        return new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+    }
+
+    private long builds() {
+        return progress.stream().filter(line -> line.startsWith("Building")).count();
+    }
+
+    @Test
+    void aNodeBuildsOnceForAllCodeWithTheSameLock() throws Exception {
+        write("ml/requirements.txt", LOCAL + "greet");
+        PackedProject project = pack("ml");
+        write("ml/new.py", "");
+        PackedProject edited = pack("ml");
+        wheel("2.0");
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Callable<String> task = () -> installed(project);
+            for (var result : threads.invokeAll(Collections.nCopies(3, task))) assertEquals("1.0", result.get());
+        }
+        PackedProject upgraded = pack("ml");
+        assertTrue(upgraded.lock().orElseThrow().contains("version = \"2.0\""));
+        assertNotEquals(project.environment(), upgraded.environment());
+
+        variables.put("PATH", ""); // no uv from here on
+        assertEquals("1.0", installed(edited));
+        assertEquals(1, builds());
+        assertRefused(() -> prepare(upgraded), "on this node", "uv is not on the PATH");
+    }
+
+    @Test
+    void anExistingLockIsKeptOrRefused() throws Exception {
+        write("ml/pyproject.toml", PYPROJECT.formatted("\"greet\""));
+        var _ = pack("ml");
+        assertFalse(Files.exists(folder.resolve("ml/uv.lock")));
+        var _ = new Uv(variables, "lock", _ -> {}).run(folder.resolve("ml"), "lock");
+        wheel("2.0");
+        assertEquals("1.0", installed(pack("ml")));
+
+        write("ml/pyproject.toml", PYPROJECT.formatted("\"greet>1\""));
+        assertRefused(() -> pack("ml"), "uv.lock", "needs to be updated");
+    }
+
+    @Test
+    void aHeaderNamesThePackagesOfAScriptAndOfItsFolder() throws Exception {
+        variables.put("UV_FIND_LINKS", folder.resolve("ml/wheels").toString());
+        String header = "# /// script\n# dependencies = [\"greet%s\"]\n# [tool.uv]\n# no-index = true\n# ///\n";
+        write("ml/a.py", header.formatted(""));
+        assertEquals("1.0", installed(pack("ml/a.py")));
+        assertEquals(pack("ml/a.py").environment(), pack("ml").environment());
+
+        write("ml/b.py", header.formatted(">0"));
+        assertRefused(() -> pack("ml"), "the headers of a.py and b.py name different requirements");
+    }
+
+    @Test
+    void badRequirementsFailAtOnceWithTheReason() throws IOException {
+        wheel("2.0");
+        write("ml/requirements.txt", LOCAL + "greet==1.0\ngreet==2.0");
+        assertRefused(() -> pack("ml"), "requirements.txt", "greet==1.0 and greet==2.0", "PYTHON_ENVIRONMENT_FAILED");
+        write("ml/.python-version", "3.99");
+        assertRefused(() -> pack("ml"), "No interpreter found for Python 3.99", "uv python install");
+        variables.put("PATH", "");
+        assertRefused(() -> pack("ml"), "uv is not on the PATH");
+
+        var own = PackedProject.of(folder.resolve("ml"), Optional.of("/no/python"), Set.of(), variables);
+        assertRefused(() -> prepare(own), "no Python interpreter '/no/python'");
+    }
+
+    @Test
+    void anUnfinishedFolderIsBuiltAgainAndAnUnusedOneIsDeleted() throws Exception {
+        write("ml/requirements.txt", LOCAL + "greet");
+        PackedProject project = pack("ml");
+        Launch launch = prepare(project);
+        Path environment = launch.interpreter().getParent().getParent();
+        Files.delete(Path.of(environment + ".complete"));
+        Path half = Files.createFile(environment.resolve("half"));
+        assertEquals("1.0", installed(project));
+        assertFalse(Files.exists(half));
+
+        Instant longAgo = Instant.now().minus(NodeCache.UNUSED.multipliedBy(2));
+        Files.setLastModifiedTime(Path.of(environment + ".complete"), FileTime.from(longAgo));
+        write("other/a.py", "");
+        var _ = prepare(pack("other"));
+        assertFalse(Files.exists(environment));
+        assertTrue(Files.exists(launch.folder()));
+    }
+}

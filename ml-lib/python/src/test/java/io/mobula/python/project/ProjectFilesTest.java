@@ -1,0 +1,108 @@
+package io.mobula.python.project;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.SavedValue;
+import io.mobula.python.Python;
+import io.mobula.python.PythonProject;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ProjectFilesTest extends ProjectFolders {
+    private static Set<String> names(Path project) {
+        return Python.project(project, "python3").source().files().keySet();
+    }
+
+    @Test
+    void leavesOutWhatGitIgnoresAndAllEnvironments() throws IOException {
+        write(".git/HEAD", "");
+        write(".gitignore", "*.log\n!keep.log\n/ml/top.txt\nuv.lock\n*.pkl\n");
+        write("ml/.gitignore", "# data\ndata/\n/build\nout/**/*.csv\nv[0-9].txt  \n\\#*\n");
+        write("ml/.mobulaignore", "!small.pkl\n.*ignore\n");
+        List<String> kept = List.of(
+                "a.py", "keep.log", "lib/top.txt", "lib/build/b.py", "lib/data", "out/x.txt", "small.pkl", "uv.lock");
+        String leftOut = "a.log top.txt build/x data/x out/x.csv out/a/b/x.csv v1.txt #a big.pkl .venv/x .env"
+                + " env/pyvenv.cfg env/x lib/__pycache__/x.pyc";
+        for (String name : kept) write("ml/" + name, "");
+        for (String name : leftOut.split(" ", -1)) write("ml/" + name, "");
+
+        assertEquals(Set.copyOf(kept), names(folder.resolve("ml")));
+    }
+
+    @Test
+    void aProjectInAnIgnoredFolderHasItsFiles() throws IOException {
+        write(".git/HEAD", "");
+        write(".gitignore", "*\n");
+        write("work/a.py", "");
+        assertEquals(Set.of("a.py"), names(folder.resolve("work")));
+    }
+
+    @Test
+    void aScriptIsAProjectOfOneFile() throws IOException {
+        write("other.py", "");
+        assertEquals(Set.of("a.py"), names(write("a.py", "")));
+    }
+
+    @Test
+    void theHashFollowsNamesAndContentsButNotThePlace() throws IOException {
+        PythonProject first = Python.project(write("one/a.py", "x = 1").getParent());
+        assertEquals(first, Python.project(write("two/a.py", "x = 1").getParent()));
+        assertNotEquals(first, Python.project(write("two/a.py", "x = 2").getParent()));
+        assertNotEquals(first, Python.project(write("three/b.py", "x = 1").getParent()));
+    }
+
+    @Test
+    void refusesAHugeFolderWithItsLargestFiles() throws IOException {
+        write("a.py", "x");
+        try (var file = new RandomAccessFile(write("data/train.bin", "").toFile(), "rw")) {
+            file.setLength(3L << 30);
+        }
+        assertRefused(
+                () -> Python.project(folder), "3,073 MiB", "data/train.bin (3,145,728 KiB), a.py", ".mobulaignore");
+    }
+
+    @Test
+    void refusesWhatIsNoProject() throws IOException {
+        assertRefused(() -> Python.project(folder.resolve("none")), "it does not exist");
+        Files.createSymbolicLink(folder.resolve("self"), folder);
+        assertRefused(() -> Python.project(folder), "the link self leads to a folder that contains it");
+    }
+
+    @Test
+    void theFilesAreSavedOnceAndOutliveTheirProgram() throws IOException {
+        byte[] weights = new byte[300_000];
+        new Random(1).nextBytes(weights);
+        Path file = Files.write(write("ml/weights", ""), weights);
+        PythonProject project = Python.project(file.getParent());
+        Files.delete(file);
+        ConnectOptions options = ConnectOptions.embedded().withDirectory(folder.resolve("home"));
+        SavedValue saved;
+        try (Mobula first = Mobula.connect(options)) {
+            saved = RunStorage.of(first).save(List.of("one step", project), "a step");
+            SavedValue other = RunStorage.of(first).save(List.of("another step", project), "a step");
+            assertTrue(saved.bytes().length < 2_000);
+            assertEquals(1, saved.files().size());
+            assertEquals(saved.files(), other.files());
+        }
+        try (Mobula second = Mobula.connect(options)) {
+            var values = (List<?>) RunStorage.of(second).load(saved, getClass().getClassLoader());
+            var loaded = (PythonProject) values.getLast();
+            assertEquals(project, loaded);
+            assertArrayEquals(
+                    weights,
+                    second.submit(() -> loaded.source().files().get("weights")).get());
+        }
+    }
+}

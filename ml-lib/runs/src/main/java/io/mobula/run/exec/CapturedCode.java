@@ -1,0 +1,7 @@
+package io.mobula.run.exec;
+
+/** A value that holds code, such as a Python project. It counts for the version of an asset whose body captures it. */
+public interface CapturedCode {
+    /** Changes whenever the code does. */
+    String codeVersion();
+}

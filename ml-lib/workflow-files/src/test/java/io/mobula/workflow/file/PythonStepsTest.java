@@ -1,0 +1,250 @@
+package io.mobula.workflow.file;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.python.Python;
+import io.mobula.python.PythonProject;
+import io.mobula.run.RunClient;
+import io.mobula.workflow.Assets;
+import io.mobula.workflow.Refresh;
+import io.mobula.workflow.Workflow;
+import io.mobula.workflow.Workflows;
+import io.mobula.workflow.artifact.ArtifactLineage;
+import io.mobula.workflow.artifact.KeptArtifacts;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The steps {@code python} and {@code notebook}. */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PythonStepsTest extends FileTests {
+    private static final String MODELS = "tests.python.models";
+    private static final String NOTEBOOK = """
+            {"nbformat": 4, "nbformat_minor": 4,
+             "metadata": {"kernelspec": {"name": "my-laptop", "display_name": "Mine", "language": "python"}},
+             "cells": [
+              {"cell_type": "markdown", "metadata": {}, "source": "# Shares"},
+              {"cell_type": "code", "metadata": {"tags": ["parameters"]}, "execution_count": null, "outputs": [],
+               "source": ["people = 1\\n", "cake = 6"]},
+              {"cell_type": "code", "metadata": {}, "execution_count": null, "outputs": [],
+               "source": "import os\\nopen('share', 'w').write(str(cake // people))\\nprint(os.environ['WHO'])"}]}
+            """;
+
+    private Mobula mobula;
+
+    @BeforeAll
+    void connect(@TempDir Path home) {
+        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(home));
+    }
+
+    @AfterAll
+    void close() {
+        mobula.close();
+    }
+
+    private Printed run(String file, String... more) {
+        Path path = write("w.yaml", file);
+        return more.length == 0 ? command(() -> mobula, "run", path) : command(() -> mobula, "run", path, more[0]);
+    }
+
+    @Test
+    void passesValuesObjectsVariablesAndSecrets() {
+        mobula.secrets().set("shop", "hunter-22");
+        write("data.txt", "beside");
+        write("ml.py", """
+                import os
+                from fractions import Fraction
+
+                def fit(rate, sizes, text):
+                    open("written", "w").close()
+                    seen = [rate, sizes, text, os.environ["MODE"], len(os.environ["TOKEN"]), open("data.txt").read()]
+                    return {"model": Fraction(1, 3), "rows": 7, "seen": repr(seen)}
+
+                async def score(model, rows):
+                    return [str(model * rows), os.path.exists("written"), "TOKEN" in os.environ]
+                """);
+        Printed printed = run("""
+                name: values
+                steps:
+                  text: {command: [echo, hi]}
+                  fit:
+                    python: ml:fit
+                    with: {rate: 0.1, sizes: [1, 2.0, null], text: "${{ steps.text }}"}
+                    env: {MODE: fast}
+                    secrets: {TOKEN: shop}
+                  score:
+                    python: ml:score
+                    with: {model: "${{ steps.fit.model }}", rows: "${{ steps.fit.rows + 1 }}"}
+                result: ["${{ steps.fit.seen }}", "${{ steps.score }}"]
+                """);
+        assertEquals(
+                "[\"[0.1, [1, 2.0, None], 'hi', 'fast', 9, 'beside']\",[\"8/3\",false,false]]",
+                printed.out().strip(),
+                printed.err());
+        assertFalse(Files.exists(folder.resolve("written")));
+    }
+
+    @Test
+    void anObjectIsNoTextAndAnErrorComesFirst() {
+        write("ml.py", "def pair():\n    return {1, 2}\ndef fail():\n    return {}['age']\n");
+        Printed printed = run("""
+                name: wrong
+                defaults: {retry: 0}
+                steps:
+                  pair: {python: "ml:pair"}
+                  show: {command: [echo, "${{ steps.pair }}"]}
+                  fail: {python: "ml:fail"}
+                """);
+        assertContains("A Python object of the type set can only be passed to a step \"python\"", printed.err());
+        assertContains("KeyError: 'age'", printed.err());
+    }
+
+    @Test
+    void theCacheFollowsTheCodeButNotTheWorkflowFile() {
+        String file = "name: cached\nsteps: {one: {python: 'ml:one', cache: 1d}}\n";
+        write("ml.py", "import helper\ndef one():\n    return helper.VALUE\n");
+        write(
+                "helper.py",
+                "VALUE = 1\n" + "# " + new Random(1).ints(2_000).boxed().toList());
+        assertEquals("1", run(file).out().strip());
+        assertContains("one cached", run(file + "# a comment\n").err());
+        write("helper.py", "VALUE = 2");
+        assertEquals("2", run(file).out().strip());
+    }
+
+    @Test
+    void aRegisteredWorkflowMakesPartitionsWithoutItsFolder() throws Exception {
+        Path log = Files.createDirectories(folder.resolve(".mobula")).resolve("log");
+        write("ml.py", """
+                import os
+                def note(day, log):
+                    open(log, "a").write(f"{day} {os.environ['MOBULA_PARTITION']}\\n")
+                """);
+        Path file = write("w.yaml", """
+                name: days
+                steps:
+                  note:
+                    python: ml:note
+                    with: {day: "${{ partition }}", log: "%s"}
+                    produces: {asset: notes, partitions: {days: 2025-03-29}}
+                """.formatted(log));
+        assertEquals(0, command(() -> mobula, "apply", file).exitCode());
+        assertContains("is up to date", command(() -> mobula, "plan", file).out());
+        write("ml.py", "def note(): pass");
+        assertContains("~ note", command(() -> mobula, "plan", file).out());
+
+        var _ = Assets.on(mobula).refresh(Refresh.of("notes").partitions("2025-03-30"));
+        assertEquals(List.of("2025-03-30 2025-03-30"), Files.readAllLines(log));
+    }
+
+    @Test
+    void theProjectIsPartOfTheCodeOfAnAsset() {
+        write("ml.py", "def make():\n    return 1\n");
+        String first = codeOfAsset();
+        assertEquals(first, codeOfAsset());
+        write("ml.py", "def make():\n    return 1 + 0\n");
+        assertNotEquals(first, codeOfAsset());
+    }
+
+    private String codeOfAsset() {
+        PythonProject code = Python.project(folder);
+        Workflow<Void, Long> workflow = Workflow.define(
+                "made",
+                (w, _) -> w.task("make")
+                        .produces("one")
+                        .run(code.function("ml:make").task(Long.class)));
+        assertEquals(1, Workflows.on(mobula).start(workflow, null).result());
+        return Assets.on(mobula)
+                .find("one")
+                .orElseThrow()
+                .latest()
+                .producer()
+                .orElseThrow()
+                .code();
+    }
+
+    @Test
+    void lintFindsMistakesWithoutRunningCode() {
+        write("ml.py", "def train(): pass\n");
+        write("n.ipynb", NOTEBOOK);
+        write("text.ipynb", "print(1)");
+        String mistakes = mistakes(write("w.yaml", """
+                name: mistakes
+                steps:
+                  a: {python: ml.py}
+                  b: {python: "ml:trian"}
+                  c: {python: "ml:train", with: {learning-rate: 1}, outputs: [x]}
+                  d: {notebook: m.ipynb}
+                  e: {notebook: n.ipynb, with: {peeple: 2}}
+                  f: {notebook: text.ipynb}
+                  g: {notebook: ../n.ipynb}
+                """));
+        for (String part : List.of(
+                "w.yaml:3:15: expected a module and a name",
+                "ml.py has no \"trian\". Did you mean \"train\"?",
+                "\"learning-rate\" cannot be a name in Python",
+                "\"outputs\" belongs to",
+                "has no file \"m.ipynb\"",
+                "n.ipynb has no parameter \"peeple\". Did you mean \"people\"?",
+                "text.ipynb is not a notebook",
+                "is not a notebook within the project")) assertContains(part, mistakes);
+
+        String missing = mistakes(write("w.yaml", """
+                name: missing
+                python: {project: none}
+                steps: {a: {python: "ml:train"}, b: {python: "ml:train"}}
+                """));
+        assertEquals(
+                1,
+                missing.lines()
+                        .filter(line -> line.contains("it does not exist"))
+                        .count(),
+                missing);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = MODELS, matches = ".+")
+    void aNotebookIsKeptAfterSuccessAndAfterFailure() throws IOException {
+        write("n.ipynb", NOTEBOOK);
+        String file = """
+                name: cake
+                python: {interpreter: "%s"}
+                inputs: {people: integer}
+                steps:
+                  cut: {notebook: n.ipynb, with: {people: "${{ input.people }}"}, env: {WHO: me}, outputs: [share], retry: 0}
+                result: ${{ steps.cut }} ${{ steps.cut.files.share }}
+                """.formatted(System.getProperty(MODELS));
+        Printed good = run(file, "{\"people\": 2}");
+        assertEquals("me 3", good.out().strip(), good.err());
+        assertContains("people = 2", executed("cake-1"));
+
+        assertContains(
+                "ZeroDivisionError: integer division or modulo by zero (in cell 3 of n.ipynb)",
+                run(file, "{\"people\": 0}").err());
+        assertContains("\"ename\": \"ZeroDivisionError\"", executed("cake-2"));
+    }
+
+    private String executed(String run) throws IOException {
+        var client = RunClient.of(mobula);
+        var out = new ByteArrayOutputStream();
+        var artifact = new ArtifactLineage(client.store()).artifacts(run).getFirst();
+        KeptArtifacts.write(client, artifact, out);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+}
