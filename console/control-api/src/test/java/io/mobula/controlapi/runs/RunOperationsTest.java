@@ -376,6 +376,7 @@ class RunOperationsTest {
         assertEquals(
                 List.of("two", "one"), column(get("/saving-1/lineage?name=b").get("items"), "step"));
         assertEquals("404 NOT_FOUND", api.get(RUNS + "/saving-1/lineage?name=c").problem());
+        assertEquals(409, api.get(RUNS + "/saving-1/artifacts/download?name=a").status());
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.mobula.api.Mobula;
 import io.mobula.python.Python;
 import io.mobula.python.PythonProject;
 import io.mobula.run.RunClient;
+import io.mobula.workflow.ArtifactStore;
+import io.mobula.workflow.Asset;
 import io.mobula.workflow.Assets;
 import io.mobula.workflow.Refresh;
 import io.mobula.workflow.Workflow;
@@ -90,11 +92,11 @@ class PythonStepsTest extends FileTests {
                     secrets: {TOKEN: shop}
                   score:
                     python: ml:score
-                    with: {model: "${{ steps.fit.model }}", rows: "${{ steps.fit.rows + 1 }}"}
+                    with: {model: "${{ steps.fit.model }}", rows: "${{ steps.fit.rows }}"}
                 result: ["${{ steps.fit.seen }}", "${{ steps.score }}"]
                 """);
         assertEquals(
-                "[\"[0.1, [1, 2.0, None], 'hi', 'fast', 9, 'beside']\",[\"8/3\",false,false]]",
+                "[\"[0.1, [1, 2.0, None], 'hi', 'fast', 9, 'beside']\",[\"7/3\",false,false]]",
                 printed.out().strip(),
                 printed.err());
         assertFalse(Files.exists(folder.resolve("written")));
@@ -151,6 +153,31 @@ class PythonStepsTest extends FileTests {
 
         var _ = Assets.on(mobula).refresh(Refresh.of("notes").partitions("2025-03-30"));
         assertEquals(List.of("2025-03-30 2025-03-30"), Files.readAllLines(log));
+    }
+
+    @Test
+    void aStepForEachFileHasInAndOut() throws IOException {
+        write("ml.py", """
+                import os, pathlib
+                def shout():
+                    name = os.environ["MOBULA_PARTITION"]
+                    pathlib.Path("out", name).write_text(pathlib.Path("in", name).read_text().upper())
+                """);
+        Files.writeString(Files.createDirectory(folder.resolve("out")).resolve("old.txt"), "of the project");
+        var store = ArtifactStore.folder(folder.resolve(".mobula/store"));
+        var _ = Assets.on(mobula)
+                .folder(Asset.named("texts"), store)
+                .commit("first", change -> change.put("a.txt", new byte[] {'h', 'i'}));
+        Printed printed = run("""
+                name: each
+                steps:
+                  shout: {python: "ml:shout", produces: {asset: loud, partitions: {files: texts}}}
+                """);
+        assertEquals(0, printed.exitCode(), printed.err());
+        Path copy = folder.resolve("copy");
+        Assets.on(mobula).folder("loud").orElseThrow().snapshot().copyTo(copy);
+        assertEquals("HI", Files.readString(copy.resolve("a.txt")));
+        assertFalse(Files.exists(copy.resolve("old.txt")));
     }
 
     @Test
