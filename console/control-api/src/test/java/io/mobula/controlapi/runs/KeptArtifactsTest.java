@@ -42,7 +42,8 @@ class KeptArtifactsTest {
             assertEquals(
                     CELLS + "***",
                     api.get(ARTIFACTS + "/download?name=a.ipynb&step=report").text());
-            assertEquals("404 NOT_FOUND", api.get(ARTIFACTS + "/download?name=b").problem());
+            assertEquals(
+                    "404 NOT_FOUND", api.get(ARTIFACTS + "/download?name=b").problem());
         }
     }
 }
