@@ -3,6 +3,7 @@
 from typing import TYPE_CHECKING
 
 from mobula._errors import DefinitionError, Mistake, MobulaError, RunFailed, StepFailed
+from mobula.serving import BadInput, Form, Media, deployment_file
 from mobula.training import Worker, current_worker
 
 if TYPE_CHECKING:
@@ -29,10 +30,13 @@ else:
 
 
 __all__ = [
+    "BadInput",
     "Client",
     "DefinitionError",
     "Deployment",
+    "Form",
     "LogEntry",
+    "Media",
     "Mistake",
     "MobulaError",
     "Run",
@@ -45,5 +49,6 @@ __all__ = [
     "Workflow",
     "connect",
     "current_worker",
+    "deployment_file",
     "workflow",
 ]

@@ -88,4 +88,9 @@ public record PythonProject(ProjectSource source) implements Serializable {
         Workflow<?, ?> workflow = new PythonFlow(source, target).workflow();
         return (Workflow<Map<String, Object>, @Nullable Object>) workflow;
     }
+
+    /** A class {@code module:Name} to deploy. Add its routes, and then call {@link PythonService#deploy}. */
+    public PythonService service(String target) {
+        return new PythonService(source, target);
+    }
 }

@@ -1,6 +1,7 @@
 package io.mobula.serve;
 
 import io.mobula.api.spi.SecretMask;
+import io.mobula.serve.replica.Failures;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,7 @@ final class Batches {
         } catch (InterruptedException e) {
             throw e; // the call was cancelled: do not run the inputs again
         } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
+            Failures.rethrowIfLost(e);
             int half = inputs.size() / 2;
             if (half == 0 || repeat == Repeat.FORBIDDEN) {
                 Throwable masked = SecretMask.ofProcess().apply(e);

@@ -2,6 +2,7 @@ package io.mobula.serve;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
+import io.mobula.serve.spi.EntryReader;
 import io.mobula.yaml.ClassPath;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
@@ -17,22 +18,39 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.Function;
 
 /** A YAML file that describes deployments, for {@code mobula serve deploy}. The whole file is checked before anything is deployed. */
 final class DeploymentFile implements Closeable {
+    /** Whether deployments outlive the command. */
+    private enum Lifetime {
+        KEPT,
+        COMMAND
+    }
+
     /** @param tokenSecret the name of the secret that has the token */
     private record Entry(
-            String name, Deployment<?> deployment, NamedMethod constructor, Optional<YamlNode> tokenSecret) {}
+            String name,
+            Deployment<?> deployment,
+            Function<Deployment<?>, Handle<?>> deploy,
+            Optional<YamlNode> tokenSecret) {}
 
     private final URLClassLoader classes;
     private final Optional<ListenKey> listen;
     private final List<Entry> entries = new ArrayList<>();
+    private final List<EntryReader<?>> readers = new ArrayList<>();
 
     /** Throws {@link Mistake} if the file is wrong. */
     DeploymentFile(Path file) throws IOException {
         Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
         YamlNode root = YamlParser.parse(file.toString(), YamlText.read(file, YamlText.MOST_MIB));
-        root.allow(List.of("class-path", "listen", "deployments"));
+        var keys = new ArrayList<>(List.of("class-path", "listen", "deployments"));
+        for (EntryReader<?> reader : ServiceLoader.load(EntryReader.class, Serve.class.getClassLoader())) {
+            readers.add(reader);
+            keys.addAll(reader.fileKeys());
+        }
+        root.allow(keys);
         listen = root.find("listen").map(ListenKey::read);
         classes = new URLClassLoader(
                 root.find("class-path")
@@ -40,23 +58,40 @@ final class DeploymentFile implements Closeable {
                         .orElse(new URL[0]),
                 Serve.class.getClassLoader());
         try {
-            for (YamlNode.Field field : root.get("deployments").fields()) entries.add(entry(field, folder));
+            for (YamlNode.Field field : root.get("deployments").fields()) entries.add(entry(field, root, folder));
         } catch (RuntimeException | Error e) {
             classes.close();
             throw e;
         }
     }
 
-    private Entry entry(YamlNode.Field field, Path folder) {
+    @SuppressWarnings("unchecked") // the deployment is one of the reader's type
+    private static <A> Entry entry(EntryReader<A> reader, YamlNode.Field field, YamlNode root, Path folder) {
+        var options = (Deployment<A>) new DeploymentReader(reader.type(), folder)
+                .leaving(reader.entryKeys())
+                .read(field.key(), field.value());
+        EntryReader.Entry<A> entry = reader.read(options, field.value(), root, folder);
+        return new Entry(
+                field.key().text(),
+                field.key().checked(entry.deployment()::consistent),
+                deployment -> entry.deploy().apply((Deployment<A>) deployment),
+                field.value().find("token-secret"));
+    }
+
+    private Entry entry(YamlNode.Field field, YamlNode root, Path folder) {
+        for (EntryReader<?> reader : readers)
+            if (reader.claims(field.value())) return entry(reader, field, root, folder);
         boolean isReady = field.value().find("class").isEmpty()
                 && field.value().find("model").isPresent();
         YamlNode name = field.value().get(isReady ? "model" : "class");
         try {
             Class<?> type = isReady ? ModelServer.class : Class.forName(name.text(), false, classes);
+            Deployment<?> deployment = new DeploymentReader(type, folder).read(field.key(), field.value());
+            var _ = name.checked(() -> NamedMethod.constructorOf(type));
             return new Entry(
                     field.key().text(),
-                    new DeploymentReader(type, folder).read(field.key(), field.value()),
-                    name.checked(() -> NamedMethod.constructorOf(type)),
+                    deployment,
+                    Deployment::deploy,
                     field.value().find("token-secret"));
         } catch (ClassNotFoundException missing) {
             throw name.mistake("the class path has no class " + name.text());
@@ -71,29 +106,45 @@ final class DeploymentFile implements Closeable {
 
     /** Deploys these entries in the order of the file, and leaves them running. */
     void deploy(List<String> names, CommandProvider.Terminal terminal) {
+        withClasses(() -> deployEntries(names, terminal.mobula(), terminal, Lifetime.KEPT));
+    }
+
+    /** Serves these entries until they are removed or the command is stopped. Needs no cluster. */
+    void run(List<String> names, CommandProvider.Terminal terminal) {
+        if (listen.isEmpty() && !terminal.hasCluster())
+            throw new IllegalArgumentException(
+                    "No client could reach the deployments. Add `listen: {port: 8000}` to the file");
+        withClasses(() -> deployEntries(
+                names, terminal.hasCluster() ? terminal.mobula() : terminal.embedded(), terminal, Lifetime.COMMAND));
+    }
+
+    private void withClasses(Runnable action) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(classes); // a new session sends this loader's class path to the nodes
         try {
-            deployEntries(
-                    entries.stream().filter(entry -> names.contains(entry.name)).toList(), terminal);
+            action.run();
         } finally {
             thread.setContextClassLoader(before);
         }
     }
 
-    private void deployEntries(List<Entry> chosen, CommandProvider.Terminal terminal) {
-        Mobula mobula = terminal.mobula();
+    private void deployEntries(
+            List<String> names, Mobula mobula, CommandProvider.Terminal terminal, Lifetime lifetime) {
         PrintWriter out = terminal.out();
-        List<Entry> withTokens =
-                chosen.stream().map(entry -> withToken(entry, mobula)).toList();
+        List<Entry> withTokens = entries.stream()
+                .filter(entry -> names.contains(entry.name))
+                .map(entry -> withToken(entry, mobula))
+                .toList();
         try (Serving serving = Serving.on(mobula)) {
             listen.ifPresent(key -> key.open(serving));
             for (Entry entry : withTokens) {
-                long version = deploy(entry.deployment.on(serving), entry.constructor)
+                long version = entry.deploy
+                        .apply(entry.deployment.on(serving))
                         .status()
                         .targetVersion();
-                serving.keep(); // not earlier, so that a first deploy that fails leaves no listener behind
+                // Not earlier, so that a first deploy that fails leaves no listener behind.
+                if (lifetime == Lifetime.KEPT) serving.keep();
                 terminal.recordChange("deploy", entry.name);
                 String model = serving.pins().kept(entry.name).get(version);
                 out.println("Deployed " + entry.name + ", version " + version
@@ -102,12 +153,8 @@ final class DeploymentFile implements Closeable {
             }
             if (listen.isPresent()) out.println("Listener " + serving.uri());
             out.flush();
+            if (lifetime == Lifetime.COMMAND) serving.await();
         }
-    }
-
-    @SuppressWarnings("unchecked") // the constructor is that of the deployed class
-    private static Handle<Object> deploy(Deployment<?> deployment, NamedMethod constructor) {
-        return ((Deployment<Object>) deployment).deploy(constructor::create);
     }
 
     private static Entry withToken(Entry entry, Mobula mobula) {
@@ -116,7 +163,7 @@ final class DeploymentFile implements Closeable {
                         entry.name,
                         entry.deployment.token(
                                 mobula.secrets().read(secret.text()).reveal()),
-                        entry.constructor,
+                        entry.deploy,
                         Optional.empty())))
                 .orElse(entry);
     }

@@ -74,6 +74,13 @@ final class DeploymentReader {
         });
     }
 
+    /** Replaces the keys for Java's classes and routes by keys that the caller reads. */
+    DeploymentReader leaving(List<String> keys) {
+        options.keySet().removeIf(key -> key.matches("class|(get|post|inference).*"));
+        for (String key : keys) options.put(key, (d, _) -> d);
+        return this;
+    }
+
     Deployment<?> read(YamlNode name, YamlNode entry) {
         entry.allow(options.keySet());
         entry.exclude("replicas", "autoscale");

@@ -11,12 +11,14 @@ import io.mobula.serve.core.Window;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.monitor.RequestCounts;
 import io.mobula.serve.replica.DecodingMemory;
+import io.mobula.serve.replica.Failures;
 import io.mobula.serve.replica.JsonStream;
 import io.mobula.serve.replica.JsonWarmUp;
 import io.mobula.serve.replica.LocalFiles;
 import io.mobula.serve.replica.ReplicaVariables;
 import io.mobula.serve.replica.RunningCalls;
 import io.mobula.serve.replica.RunningFactory;
+import io.mobula.serve.spi.ProcessOwner;
 import io.mobula.serve.util.RunningActor;
 import io.mobula.serve.util.Sneaky;
 import java.time.Duration;
@@ -86,7 +88,8 @@ final class Replica implements AutoCloseable {
             var context = new RunningFactory(
                     id,
                     files.paths(blueprints.files()),
-                    ReplicaVariables.revealed(blueprints.environment(), Secret::read));
+                    ReplicaVariables.revealed(blueprints.environment(), Secret::read),
+                    blueprints.maxOngoing());
             this.user = context.run(blueprints.factory().body(loader));
             for (RouteSpec spec : blueprints.routes()) {
                 Body body = spec.body().body(loader);
@@ -275,6 +278,7 @@ final class Replica implements AutoCloseable {
             try {
                 check.check();
             } catch (Exception e) {
+                Failures.rethrowIfLost(e);
                 LOG.warn("Replica {} failed its health check", id, e);
                 unhealthy = SecretMask.ofProcess().apply(e.toString());
             }
@@ -350,6 +354,7 @@ final class Replica implements AutoCloseable {
     /** Called once by the runtime when the actor ends. */
     @Override
     public void close() {
+        if (user instanceof ProcessOwner owner) owner.kill();
         files.release();
     }
 }

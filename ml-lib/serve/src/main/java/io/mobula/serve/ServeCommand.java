@@ -100,7 +100,8 @@ public final class ServeCommand implements CommandProvider {
         @Override
         public OpenFile open(Path path) throws IOException {
             var file = new DeploymentFile(path);
-            return new OpenFile(file.names(), names -> file.deploy(names, terminal), file);
+            return new OpenFile(
+                    file.names(), names -> file.deploy(names, terminal), names -> file.run(names, terminal), file);
         }
     }
 }

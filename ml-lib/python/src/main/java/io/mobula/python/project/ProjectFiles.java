@@ -33,7 +33,7 @@ final class ProjectFiles {
         this.root = root;
     }
 
-    /** @param leftOut absolute paths */
+    /** @param leftOut absolute paths of files and folders */
     static SortedMap<String, Archive.File> read(Path project, Set<Path> leftOut) throws IOException {
         var found = new ProjectFiles(project);
         if (Files.isDirectory(project)) {
@@ -44,7 +44,7 @@ final class ProjectFiles {
             found.addEvenIfIgnored(project);
             found.addEvenIfIgnored(Path.of(project + ".lock"));
         } else throw found.refusal("it is neither a folder nor a file that ends with .py or .ipynb");
-        found.files.values().removeAll(leftOut);
+        found.files.values().removeIf(file -> leftOut.stream().anyMatch(file::startsWith));
         found.checkSize();
         var contents = new TreeMap<String, Archive.File>();
         for (var file : found.files.entrySet()) {

@@ -231,6 +231,10 @@ final class ParentProcess {
         }
     }
 
+    Path home() {
+        return home;
+    }
+
     private void deleteHome() {
         try (Stream<Path> files = Files.walk(home)) {
             for (Path file : files.toList().reversed()) Files.delete(file);

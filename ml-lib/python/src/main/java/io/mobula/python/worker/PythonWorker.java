@@ -7,6 +7,7 @@ import io.mobula.api.spi.SharedMemory;
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonValue;
 import io.mobula.python.project.ProjectSource;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -126,6 +127,11 @@ public final class PythonWorker implements AutoCloseable {
         if (result == Void.class || result == void.class) return "drop";
         if (result == PythonValue.class) return "pickle";
         return result == Object.class || result == Received.class ? "exact" : "data";
+    }
+
+    /** A place for a Unix socket of the worker's own, in a private folder that is deleted with its parent process. */
+    public Path socketPath() {
+        return process.socketPath();
     }
 
     public long pid() {

@@ -4,6 +4,7 @@ import io.mobula.api.spi.RetryRule;
 import io.mobula.api.spi.SharedMemory;
 import io.mobula.python.PythonException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,6 +40,10 @@ final class WorkerProcess {
         sockets = child.sockets();
         link = new Link(sockets);
         var _ = child.end().thenRun(link::endLoans);
+    }
+
+    Path socketPath() {
+        return parent.home().resolve("r" + pid());
     }
 
     long pid() {

@@ -36,7 +36,8 @@ public interface ServeAccess {
      * A file without mistakes.
      *
      * @param deploy deploys the entries with these names
+     * @param run does the same, waits, and removes them when the command is stopped
      * @param classes the loader of the file's classes
      */
-    record OpenFile(List<String> names, Consumer<List<String>> deploy, Closeable classes) {}
+    record OpenFile(List<String> names, Consumer<List<String>> deploy, Consumer<List<String>> run, Closeable classes) {}
 }

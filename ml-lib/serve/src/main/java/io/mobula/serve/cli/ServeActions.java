@@ -79,12 +79,22 @@ public record ServeActions(Console console, ServeAccess access) {
             @Parameters(paramLabel = "NAME", index = "1..*", description = "The entries to deploy. Default: all.")
                     @Nullable
                     List<String> names) {
-        return withFile(path, file -> {
-            if (names != null && !file.names().containsAll(names))
-                throw new IllegalArgumentException(
-                        path + " has only the deployments " + String.join(", ", file.names()));
-            file.deploy().accept(Objects.requireNonNullElse(names, file.names()));
-        });
+        return withFile(path, file -> file.deploy().accept(chosen(path, file, names)));
+    }
+
+    @Command(name = "run", description = "Serve the entries of a file until Ctrl-C. Needs no cluster.")
+    int run(
+            @Parameters(paramLabel = "FILE", description = FILE) String path,
+            @Parameters(paramLabel = "NAME", index = "1..*", description = "The entries to serve. Default: all.")
+                    @Nullable
+                    List<String> names) {
+        return withFile(path, file -> file.run().accept(chosen(path, file, names)));
+    }
+
+    private static List<String> chosen(String path, ServeAccess.OpenFile file, @Nullable List<String> names) {
+        if (names != null && !file.names().containsAll(names))
+            throw new IllegalArgumentException(path + " has only the deployments " + String.join(", ", file.names()));
+        return Objects.requireNonNullElse(names, file.names());
     }
 
     @Command(name = "check", description = "Check a file. Needs no cluster.")

@@ -1,10 +1,13 @@
 package io.mobula.serve.replica;
 
+import io.mobula.api.error.CodedException;
+import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.api.spi.Stacks;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.util.Sneaky;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.HexFormat;
@@ -24,8 +27,14 @@ public final class Failures {
         try {
             return work.call();
         } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
+            rethrowIfLost(e);
             return of(route, e);
         }
+    }
+
+    /** Lets the death of a child process leave the replica's call. The replica then counts as lost, and its requests go to others. */
+    public static void rethrowIfLost(Throwable e) {
+        if (LostProcess.in(e).isPresent()) throw Sneaky.rethrown(e);
     }
 
     public static Answer of(String route, Throwable e) {
@@ -39,12 +48,15 @@ public final class Failures {
         Throwable printable = PrintableError.of(e);
         log(route, id, Stacks.trim(printable));
         String message = printable.getMessage() == null ? "" : ": " + masked(printable.getMessage());
+        // The further lines of Mobula's own messages are for the log, such as a traceback of Python.
+        if (e instanceof CodedException) message = message.lines().findFirst().orElse("");
         return Answer.error(500, e.getClass().getSimpleName() + message + " (error id " + id + ")")
                 .with("X-Error-Id", id);
     }
 
     /** The answer to a client whose request made the user's code fail. */
     public static Answer of(String path, RouteInput type, byte[] body, Throwable thrown) {
+        rethrowIfLost(thrown);
         return thrown instanceof NullPointerException e
                 ? type.missing(e, body)
                         .map(refused -> Answer.error(400, String.valueOf(refused.getMessage())))

@@ -65,7 +65,7 @@ public final class ReplicaVariables {
 
     private static void warn(String deployment, Set<String> variables, String why) {
         String text =
-                "Deployment %s: System.getenv, native libraries and child processes do not see %s, only ReplicaContext.environment() does: %s"
+                "Deployment %s: System.getenv, native libraries and child processes do not see %s, only ReplicaContext.environment() and Python replicas do: %s"
                         .formatted(deployment, PrintableText.of(String.join(", ", variables)), why);
         if (WARNED.add(text)) LOG.warn("{}", text);
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /** The implementation of {@link ReplicaContext}. */
-public record RunningFactory(String id, Map<String, Path> files, Map<String, String> variables)
+public record RunningFactory(String id, Map<String, Path> files, Map<String, String> variables, int maxOngoing)
         implements ReplicaContext {
     private static final ScopedValue<RunningFactory> CURRENT = ScopedValue.newInstance();
 

@@ -1,29 +1,21 @@
 package io.mobula.workflow.file;
 
-import static io.mobula.yaml.Mistake.quote;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonProject;
 import io.mobula.python.project.PackedProject;
 import io.mobula.python.project.ProjectKey;
+import io.mobula.python.project.Targets;
 import io.mobula.yaml.Mistake;
-import io.mobula.yaml.Spelling;
 import io.mobula.yaml.YamlNode;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The Python project of one workflow file. It is packed when the first step needs it, and stored with the file. */
 final class FileProject {
-    private static final Pattern TARGET = Pattern.compile("(?U)\\w+(\\.\\w+)*:\\w+(\\.\\w+)*");
-    private static final Pattern DEFINITION = Pattern.compile("(?Um)^(?:async +)?(?:def|class) +(\\w+)");
-
     private final FileSet files;
     private final Path path;
     private final Optional<YamlNode> key;
@@ -72,23 +64,7 @@ final class FileProject {
 
     /** Checks a text {@code module:name} as far as that is possible without running the code. */
     String target(YamlNode node) {
-        String target = node.text();
-        if (!TARGET.matcher(target).matches())
-            throw node.mistake("expected a module and a name in it, as in \"train:fit\" for fit in train.py");
-        String module = target.substring(0, target.indexOf(':')).replace('.', '/');
-        String name = target.substring(target.indexOf(':') + 1).replaceFirst("\\..*", "");
-        Map<String, byte[]> all = contents(node);
-        Optional<String> file = Stream.of(module + "/__init__.py", module + ".py", "src/" + module + ".py")
-                .filter(all::containsKey)
-                .findFirst();
-        if (file.isEmpty()) return target; // an installed package may have it
-        String code = new String(all.get(file.get()), UTF_8);
-        String mayDefine = "(?U)\\b(" + name + "|__getattr__|globals|setattr|exec)\\b|import +\\*";
-        if (Pattern.compile(mayDefine).matcher(code).find()) return target;
-        var names =
-                DEFINITION.matcher(code).results().map(found -> found.group(1)).toList();
-        throw node.mistake(file.get() + " has no " + quote(name)
-                + (names.isEmpty() ? "" : ". " + Spelling.advice(name, names, "functions and classes")));
+        return Targets.checked(node, () -> contents(node));
     }
 
     /** The files of the project. Empty for a stored workflow, which was checked when it was read from disk. */

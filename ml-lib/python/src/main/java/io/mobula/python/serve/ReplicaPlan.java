@@ -1,0 +1,69 @@
+package io.mobula.python.serve;
+
+import io.mobula.python.PythonModel;
+import io.mobula.python.project.ProjectSource;
+import io.mobula.serve.Deployment;
+import io.mobula.serve.Handle;
+import io.mobula.serve.ReplicaContext;
+import io.mobula.serve.replica.Json;
+import io.mobula.serve.replica.RunningFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the object of a replica. Stored deployments refer to this record and to {@link #start} by their names.
+ *
+ * @param arguments the keyword arguments of the constructor, as JSON
+ * @param model the name of the deployment's file that is the model; empty for a registered model, or for none
+ */
+public record ReplicaPlan(
+        ProjectSource source, String target, String arguments, Optional<String> model, List<PythonRoute> routes) {
+    /** The name under which a deployment sends a registered model. */
+    private static final String REGISTERED = "model";
+
+    public static ReplicaPlan of(
+            ProjectSource source,
+            String target,
+            Map<String, @Nullable Object> arguments,
+            Optional<Path> model,
+            List<PythonRoute> routes) {
+        return new ReplicaPlan(
+                source,
+                target,
+                new String(Json.write(arguments), StandardCharsets.UTF_8),
+                model.map(folder -> folder.getFileName().toString()),
+                List.copyOf(routes));
+    }
+
+    /** @param deployment already has the routes and the model */
+    public Handle<PythonModel> deploy(Deployment<PythonModel> deployment) {
+        return deployment.deploy(this::start);
+    }
+
+    private PythonModel start() throws InterruptedException {
+        return new ReplicaProcess(this, (RunningFactory) ReplicaContext.current());
+    }
+
+    /** The second argument of Python's {@code Replica}. */
+    Map<String, Object> settings(RunningFactory replica) {
+        var files = new TreeMap<String, String>();
+        replica.files().forEach((name, path) -> files.put(name, path.toString()));
+        List<String> folders = Optional.ofNullable(files.get(model.orElse(REGISTERED))).stream()
+                .toList();
+        List<List<String>> methods = routes.stream()
+                .map(route -> List.of(
+                        route.method(), route.httpMethod(), route.style().name()))
+                .toList();
+        return Map.of(
+                "files", files,
+                "folders", folders,
+                "arguments", arguments,
+                "routes", methods,
+                "max_ongoing", replica.maxOngoing());
+    }
+}

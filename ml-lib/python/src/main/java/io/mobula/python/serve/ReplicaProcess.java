@@ -1,0 +1,190 @@
+package io.mobula.python.serve;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mobula.json.JsonRules;
+import io.mobula.python.PythonException;
+import io.mobula.python.PythonModel;
+import io.mobula.python.worker.PythonWorker;
+import io.mobula.python.worker.WorkerLostException;
+import io.mobula.serve.HealthCheck;
+import io.mobula.serve.Media;
+import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.replica.Json;
+import io.mobula.serve.replica.RunningFactory;
+import io.mobula.serve.spi.ProcessOwner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.util.RawValue;
+
+/** The worker of one replica. If it dies, each request and the health check throw {@code WorkerLostException}, which ends the replica as lost. */
+final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, AutoCloseable {
+    private static final JsonRules RULES = JsonRules.ofRoutes();
+
+    /** How long a worker gets to end by itself after it has closed a connection, or its object. */
+    private static final Duration END_LIMIT = Duration.ofSeconds(5);
+
+    private final PythonWorker worker;
+    private final Path socket;
+    private final Map<?, ?> bodies;
+    private final Deque<RequestConnection> idle = new ConcurrentLinkedDeque<>();
+
+    /** Runs the worker's one long call. It inherits the replica's output, to which it passes the printed lines. */
+    private final Thread serving;
+
+    private volatile @Nullable RuntimeException failure;
+    private volatile boolean closing;
+
+    ReplicaProcess(ReplicaPlan plan, RunningFactory replica) throws InterruptedException {
+        worker = PythonWorker.start(plan.source(), replica.variables());
+        socket = worker.socketPath();
+        try {
+            worker.keep("mobula._worker.replica:Replica", plan.target(), plan.settings(replica), socket.toString());
+            bodies = worker.call(Map.class, ".bodies");
+        } catch (InterruptedException | RuntimeException | Error e) {
+            kill();
+            throw e;
+        }
+        serving = Thread.ofPlatform()
+                .daemon()
+                .name("mobula-python-" + replica.id())
+                .start(this::serve);
+    }
+
+    private void serve() {
+        try {
+            var _ = worker.call(Void.class, ".serve");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the worker is dead, which requests find out
+        } catch (RuntimeException e) {
+            failure = e;
+            worker.kill();
+        }
+    }
+
+    /** {@code JSON}, {@code BYTES}, {@code MEDIA} or {@code FORM}. */
+    String bodyOf(PythonRoute route) {
+        return String.valueOf(bodies.get(route.style() + " " + route.method()));
+    }
+
+    /** The first piece of a request. */
+    static byte[] head(String style, String method, Object inputs) {
+        return Json.write(List.of(style, method, inputs));
+    }
+
+    /**
+     * Runs a request. Each result is a {@link Media}, or JSON as a {@link RawValue}.
+     *
+     * @param elements gets the results of a stream, each before the worker computes the next
+     */
+    List<Object> results(List<byte[]> request, Consumer<Object> elements) throws InterruptedException {
+        RequestConnection connection = idle.poll();
+        try {
+            if (connection == null) connection = new RequestConnection(socket);
+            List<byte[]> answer = connection.exchange(request);
+            for (; text(answer, 0).equals("MORE"); answer = connection.exchange(List.of()))
+                elements.accept(values(answer).getFirst());
+            idle.push(connection);
+            connection = null;
+            return switch (text(answer, 0)) {
+                case "DONE" -> values(answer);
+                case "REFUSED" -> throw new BadRequest(text(answer, 1));
+                default ->
+                    throw new PythonException(
+                            PythonException.Code.PYTHON_FAILED,
+                            List.of(text(answer, 1).split(" ", -1)),
+                            text(answer, 2),
+                            text(answer, 3),
+                            null);
+            };
+        } catch (IOException broken) {
+            if (Thread.interrupted()) throw new InterruptedException();
+            throw lost(broken);
+        } finally {
+            if (connection != null) connection.close();
+        }
+    }
+
+    private static String text(List<byte[]> answer, int piece) {
+        return new String(answer.get(piece), UTF_8);
+    }
+
+    private static List<Object> values(List<byte[]> answer) {
+        var values = new ArrayList<Object>();
+        for (int i = 1; i < answer.size(); i += 2) {
+            String type = text(answer, i);
+            values.add(type.equals("JSON") ? new RawValue(text(answer, i + 1)) : new Media(type, answer.get(i + 1)));
+        }
+        return values;
+    }
+
+    /** Waits for the cause of the worker's end. A worker that lives on cannot be reached, so it is killed. */
+    private RuntimeException lost(IOException broken) throws InterruptedException {
+        if (!serving.join(END_LIMIT)) worker.kill();
+        checkAlive();
+        return new IllegalStateException("The Python worker takes no more requests", broken);
+    }
+
+    private void checkAlive() {
+        RuntimeException ended = failure;
+        if (ended instanceof WorkerLostException) throw ended;
+        worker.checkAlive();
+    }
+
+    @Override
+    public <T> @Nullable T call(Class<T> result, String method, @Nullable Object... arguments)
+            throws InterruptedException {
+        Object value = results(List.of(head("CALL", method, Arrays.asList(arguments))), _ -> {})
+                .getFirst();
+        if (!(value instanceof RawValue json)) return result.cast(value);
+        @SuppressWarnings("unchecked") // a cast would refuse the box of a primitive type
+        T bound = (T) RULES.binder(result).read(json.rawValue().toString());
+        return bound;
+    }
+
+    @Override
+    public void check() throws InterruptedException {
+        try {
+            if (!closing) {
+                var _ = results(List.of(head("CHECK", "check_health", List.of())), _ -> {});
+            }
+        } catch (RuntimeException e) {
+            if (!closing) throw e;
+        }
+    }
+
+    /** Runs on the thread of the replica's last request, which is interrupted if that was cancelled. */
+    @Override
+    public void close() {
+        closing = true;
+        boolean interrupted = Thread.interrupted();
+        try {
+            try {
+                var _ = results(List.of(head("CLOSE", "close", List.of())), _ -> {});
+            } finally {
+                if (serving.join(END_LIMIT)) worker.close();
+            }
+        } catch (InterruptedException e) {
+            interrupted = true;
+        } finally {
+            kill();
+            if (interrupted) Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void kill() {
+        worker.kill();
+        for (RequestConnection each = idle.poll(); each != null; each = idle.poll()) each.close();
+        var _ = socket.toFile().delete(); // otherwise it goes with its folder
+    }
+}

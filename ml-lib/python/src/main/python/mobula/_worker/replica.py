@@ -1,0 +1,202 @@
+"""Runs the requests of a replica on the user's object.
+
+Java opens one connection for each request that runs at the same time, and each connection has a thread. A message is a
+list of byte strings. Java cancels a request by closing its connection.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import inspect
+import json
+import select
+import socket
+import struct
+import threading
+from collections.abc import AsyncIterable, Awaitable, Iterable, Mapping
+from typing import Any
+
+from mobula import serving
+from mobula._worker import resolve
+from mobula._worker.errors import describe
+from mobula._worker.routes import Query, body_of, check_streaming, method_of, read_body, write_result
+
+_LOOK_SECONDS = 0.1
+_END = object()
+
+
+class _Cancelled(BaseException):
+    """Java has closed the connection."""
+
+
+class _Connection:
+    def __init__(self, accepted: socket.socket) -> None:
+        self.socket = accepted
+        self.reader = accepted.makefile("rb")
+
+    def _read(self, size: int) -> bytes:
+        try:
+            data = self.reader.read(size)
+        except OSError:
+            raise _Cancelled from None
+        if len(data) < size:
+            raise _Cancelled
+        return data
+
+    def receive(self) -> list[bytes]:
+        (count,) = struct.unpack(">i", self._read(4))
+        return [self._read(size) for size in struct.unpack(f">{count}i", self._read(4 * count))]
+
+    def send(self, pieces: list[bytes]) -> None:
+        sizes = struct.pack(f">{len(pieces) + 1}i", len(pieces), *map(len, pieces))
+        try:
+            self.socket.sendall(b"".join([sizes, *pieces]))
+        except OSError:
+            raise _Cancelled from None
+
+    def is_closed(self) -> bool:
+        """Java sends nothing while it waits for an answer, so only the end can be read."""
+        poll = select.poll()
+        poll.register(self.socket, select.POLLIN)
+        return bool(poll.poll(0))
+
+
+class Replica:
+    """Creates the user's object and checks its routes. Each route is a method's name, an HTTP method and a style."""
+
+    def __init__(self, target: str, settings: dict[str, Any], address: str) -> None:
+        serving._files.update(settings["files"])
+        self._model = resolve(target)(*settings["folders"], **json.loads(settings["arguments"]))
+        self._bodies: dict[str, str] = {}
+        self._queries: dict[str, Query] = {}
+        for name, http_method, style in settings["routes"]:
+            method = method_of(self._model, name)
+            if style != "STREAM":
+                check_streaming(name, method)
+            if http_method == "GET":
+                self._queries[name] = Query(name, method)
+            else:
+                self._bodies[f"{style} {name}"] = body_of(name, method, batched=style == "BATCH")
+        self._slots = threading.Semaphore(settings["max_ongoing"])
+        self._loop = asyncio.new_event_loop()
+        self._closed = False
+        self._address = address
+        self._listener = socket.socket(socket.AF_UNIX)
+        self._listener.bind(address)
+        self._listener.listen(socket.SOMAXCONN)
+
+    def bodies(self) -> dict[str, str]:
+        """Returns the kind of body of each POST route, by its style and method."""
+        return self._bodies
+
+    def serve(self) -> None:
+        """Accepts connections until the user's object is closed."""
+        threading.Thread(target=self._loop.run_forever, name="mobula-async", daemon=True).start()
+        while not self._closed:
+            connection = _Connection(self._listener.accept()[0])
+            threading.Thread(target=self._answer_all, args=[connection], name="mobula-request", daemon=True).start()
+
+    def _answer_all(self, connection: _Connection) -> None:
+        with connection.socket, connection.reader, contextlib.suppress(_Cancelled):
+            while True:
+                connection.send(self._answer(connection, connection.receive()))
+
+    def _answer(self, connection: _Connection, request: list[bytes]) -> list[bytes]:
+        try:
+            style, name, heads = json.loads(request[0])
+            if style in ("CHECK", "CLOSE"):
+                return self._maintain(connection, style, name)
+            # A cancelled method cannot be interrupted, so it keeps its slot although Java has given it up.
+            while not self._slots.acquire(timeout=_LOOK_SECONDS):
+                if connection.is_closed():
+                    raise _Cancelled
+            try:
+                if connection.is_closed():
+                    raise _Cancelled
+                return self._run(connection, style, name, heads, request[1:])
+            finally:
+                self._slots.release()
+        except _Cancelled:
+            raise
+        except serving.BadInput as refused:
+            return [b"REFUSED", str(refused).encode(errors="backslashreplace")]
+        except BaseException as failure:
+            types, summary, traceback = describe(failure)[2:5]
+            texts = ["FAILED", " ".join(types), summary, traceback]
+            return [text.encode(errors="backslashreplace") for text in texts]
+
+    def _maintain(self, connection: _Connection, style: str, name: str) -> list[bytes]:
+        try:
+            if callable(method := getattr(self._model, name, None)):
+                self._awaited(method(), connection)
+            return [b"DONE"]
+        finally:
+            if style == "CLOSE":
+                self._closed = True
+                with socket.socket(socket.AF_UNIX) as waker:
+                    waker.connect(self._address)
+
+    def _run(self, connection: _Connection, style: str, name: str, heads: Any, contents: list[bytes]) -> list[bytes]:
+        method = method_of(self._model, name)
+        if style == "CALL":
+            result = method(*heads)
+        elif isinstance(heads, dict):
+            result = method(**self._queries[name].arguments(heads))
+        else:
+            remaining = iter(contents)
+            inputs = [read_body(self._bodies[f"{style} {name}"], each, remaining) for each in heads]
+            result = method(inputs if style == "BATCH" else inputs[0])
+        result = self._awaited(result, connection)
+        if style not in ("BATCH", "STREAM"):
+            return [b"DONE", *write_result(result)]
+        is_many = isinstance(result, Iterable) or (style == "STREAM" and isinstance(result, AsyncIterable))
+        if not is_many or isinstance(result, str | bytes | Mapping | serving.Media) or hasattr(result, "columns"):
+            wanted = "a generator" if style == "STREAM" else "a list with one result for each input"
+            raise TypeError(f"The method {name} returned a {type(result).__name__}. It must return {wanted}")
+        if style == "BATCH":
+            return [b"DONE", *(piece for each in result for piece in write_result(each))]
+        self._stream(connection, result)
+        return [b"DONE"]
+
+    def _stream(self, connection: _Connection, result: Any) -> None:
+        """Computes an element only when Java has asked for it."""
+        is_async = isinstance(result, AsyncIterable)
+        elements: Any = aiter(result) if is_async else iter(result)
+        try:
+            while True:
+                element = self._awaited(anext(elements, _END), connection) if is_async else next(elements, _END)
+                if element is _END:
+                    return
+                connection.send([b"MORE", *write_result(element)])
+                connection.receive()
+        finally:
+            if close := getattr(elements, "aclose" if is_async else "close", None):
+                self._awaited(close(), None)
+
+    def _awaited(self, result: Any, connection: _Connection | None) -> Any:
+        if not inspect.isawaitable(result):
+            return result
+        value, failure = asyncio.run_coroutine_threadsafe(self._outcome(result, connection), self._loop).result()
+        if failure is None:
+            return value
+        raise _Cancelled if connection and connection.is_closed() else failure
+
+    async def _outcome(self, work: Awaitable[Any], connection: _Connection | None) -> tuple[Any, BaseException | None]:
+        """Cancels the work when its connection closes. Catches everything, because SystemExit would end the loop."""
+        task = asyncio.current_task()
+
+        def cancel(closed: socket.socket) -> None:
+            self._loop.remove_reader(closed)
+            if task:
+                task.cancel()
+
+        if connection:
+            self._loop.add_reader(connection.socket, cancel, connection.socket)
+        try:
+            return await work, None
+        except BaseException as failure:
+            return None, failure
+        finally:
+            if connection:
+                self._loop.remove_reader(connection.socket)

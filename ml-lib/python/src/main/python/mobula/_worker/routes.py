@@ -1,0 +1,146 @@
+"""Converts requests to the arguments of a replica's methods, and their results to answers."""
+
+from __future__ import annotations
+
+import dataclasses
+import inspect
+import json
+import math
+import re
+import types
+import typing
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from mobula.serving import BadInput, Form, Media, Part
+
+Method = Callable[..., Any]
+
+_BODIES = {Media: "MEDIA", bytes: "BYTES", Form: "FORM"}
+_TRUTHS = {"true": True, "false": False}
+_WANTED = {int: "a whole number", float: "a number", bool: "true or false", str: "text"}
+_GATHERING = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
+
+
+def method_of(model: object, name: str) -> Method:
+    method = getattr(model, name, None)
+    if callable(method):
+        return typing.cast(Method, method)
+    known = [each for each, value in inspect.getmembers(type(model)) if callable(value) and each[0] != "_"]
+    raise AttributeError(f"{type(model).__name__} has no method {name}. Its methods: {', '.join(known) or 'none'}")
+
+
+def check_streaming(name: str, method: Method) -> None:
+    """Refuses a generator on a route that does not stream."""
+    if inspect.isgeneratorfunction(method) or inspect.isasyncgenfunction(method):
+        raise TypeError(f"The method {name} is a generator: list it under post-stream or get-stream")
+
+
+def body_of(name: str, method: Method, *, batched: bool) -> str:
+    """Returns the kind of body that a method takes, by the annotation of its parameter."""
+    signature = inspect.signature(method)
+    try:
+        signature.bind(None)
+    except TypeError:
+        raise TypeError(f"The method {name}{signature} must take one argument: the body of a request") from None
+    wanted = _annotation(method, next(iter(signature.parameters.values())))
+    if batched:
+        wanted = next(iter(typing.get_args(wanted)), None)
+    return _BODIES.get(wanted, "JSON") if isinstance(wanted, type) else "JSON"
+
+
+def _annotation(method: Method, parameter: inspect.Parameter) -> Any:
+    """Reads one annotation alone, because others may name what is imported only for type checkers."""
+    holder = types.SimpleNamespace(__annotations__={"it": parameter.annotation})
+    try:
+        wanted = typing.get_type_hints(holder, getattr(inspect.unwrap(method), "__globals__", {}))["it"]
+    except (NameError, AttributeError, TypeError, SyntaxError):
+        return parameter.annotation
+    choices = [each for each in typing.get_args(wanted) if each is not type(None)]
+    is_optional = typing.get_origin(wanted) in (typing.Union, types.UnionType) and len(choices) == 1
+    return choices[0] if is_optional else wanted
+
+
+def read_body(kind: str, heads: list[list[Any]], contents: Iterator[bytes]) -> Any:
+    """Returns the input of one request. Each head has the name, file name and media type of a part."""
+    parts = [Part(name, file_name, Media(media_type, next(contents))) for name, file_name, media_type in heads]
+    if kind == "FORM":
+        return Form(parts)
+    body = parts[0].content
+    return body if kind == "MEDIA" else body.data if kind == "BYTES" else json.loads(body.data)
+
+
+class Query:
+    """Converts the parameters of a query to keyword arguments, by the annotations of a method."""
+
+    def __init__(self, name: str, method: Method) -> None:
+        parameters = inspect.signature(method).parameters.values()
+        named = [each for each in parameters if each.kind not in _GATHERING]
+        self._takes_others = any(each.kind is each.VAR_KEYWORD for each in parameters)
+        self._required = [each.name for each in named if each.default is each.empty]
+        self._types: dict[str, tuple[type, bool]] = {}
+        for each in named:
+            wanted = _annotation(method, each)
+            if wanted is each.empty:
+                wanted = type(each.default) if type(each.default) in _WANTED else str
+            is_list = (typing.get_origin(wanted) or wanted) is list
+            element = next(iter(typing.get_args(wanted)), str) if is_list else wanted
+            if element not in _WANTED or each.kind is each.POSITIONAL_ONLY:
+                raise TypeError(
+                    f"A query cannot fill the parameter {each.name} of {name}: "
+                    "it must be a keyword of type str, int, float or bool, or a list of one of these"
+                )
+            self._types[each.name] = element, is_list
+
+    def arguments(self, query: dict[str, str | list[str]]) -> dict[str, Any]:
+        arguments = {}
+        for name, given in query.items():
+            if name not in self._types and (not self._takes_others or name == "self"):
+                raise BadInput(f'Parameter "{name}" is unknown: the route has [{", ".join(self._types)}]')
+            element, is_list = self._types.get(name, (str, isinstance(given, list)))
+            values = [_converted(name, text, element) for text in (given if isinstance(given, list) else [given])]
+            if len(values) > 1 and not is_list:
+                raise BadInput(f'Parameter "{name}" is repeated')
+            arguments[name] = values if is_list else values[0]
+        for name in self._required:
+            if name not in arguments:
+                if not self._types[name][1]:
+                    raise BadInput(f'Parameter "{name}" is missing')
+                arguments[name] = []
+        return arguments
+
+
+def _converted(name: str, text: str, wanted: type) -> Any:
+    if wanted is str:
+        return text
+    if wanted is bool and text in _TRUTHS:
+        return _TRUTHS[text]
+    if wanted is int and re.fullmatch(r"-?[0-9]{1,1000}", text):
+        return int(text)
+    is_decimal = re.fullmatch(r"-?([0-9]+(\.[0-9]*)?|\.[0-9]+)([eE][-+]?[0-9]+)?", text)
+    if wanted is float and is_decimal and math.isfinite(float(text)):
+        return float(text)
+    raise BadInput(f'Parameter "{name}" does not fit: it must be {_WANTED[wanted]}')
+
+
+def _plain(value: Any) -> Any:
+    if hasattr(value, "tolist"):
+        return value.tolist()
+    if dataclasses.is_dataclass(value):
+        return {field.name: getattr(value, field.name) for field in dataclasses.fields(value)}
+    raise TypeError(f"it contains an object of type {type(value).__name__}")
+
+
+_ENCODER = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"), default=_plain)
+
+
+def write_result(result: Any) -> list[bytes]:
+    """Returns the media type, or `JSON`, and the bytes of a result."""
+    if isinstance(result, bytes | bytearray):
+        result = Media("application/octet-stream", bytes(result))
+    if isinstance(result, Media):
+        return [result.type.encode(), bytes(memoryview(result.data))]
+    try:
+        return [b"JSON", _ENCODER.encode(result).encode(errors="backslashreplace")]
+    except (TypeError, ValueError) as unfit:
+        raise TypeError(f"The answer cannot be written as JSON: {unfit}") from None

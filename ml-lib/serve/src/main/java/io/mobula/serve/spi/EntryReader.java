@@ -1,0 +1,40 @@
+package io.mobula.serve.spi;
+
+import io.mobula.serve.Deployment;
+import io.mobula.serve.Handle;
+import io.mobula.yaml.YamlNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Reads the entries of a file of deployments that name no Java class. Each file gets a new reader.
+ *
+ * @param <A> the class of the replicas' objects
+ */
+public interface EntryReader<A> {
+    /**
+     * An entry without mistakes.
+     *
+     * @param deploy gets the deployment when it has a cluster and its token
+     */
+    record Entry<A>(Deployment<A> deployment, Function<Deployment<A>, Handle<A>> deploy) {}
+
+    Class<A> type();
+
+    /** The keys that it reads at the top of the file. */
+    List<String> fileKeys();
+
+    /** The keys that it reads in an entry. These replace the keys for Java's classes and routes. */
+    List<String> entryKeys();
+
+    boolean claims(YamlNode entry);
+
+    /**
+     * Throws {@link io.mobula.yaml.Mistake} if the entry is wrong.
+     *
+     * @param deployment has the options of all other keys
+     * @param folder the base of relative paths
+     */
+    Entry<A> read(Deployment<A> deployment, YamlNode entry, YamlNode file, Path folder);
+}

@@ -1,0 +1,7 @@
+package io.mobula.serve.spi;
+
+/** A deployed object with a child process, which must end with its replica even if the replica was not drained. */
+public interface ProcessOwner {
+    /** Returns when the process has ended. May be called after {@code close()}. */
+    void kill();
+}
