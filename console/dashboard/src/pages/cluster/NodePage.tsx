@@ -23,6 +23,7 @@ import { TaskTable } from '../jobs/TaskTable';
 import { LatestEvents } from '../logs/EventsPage';
 import { NodeLog } from '../logs/logs';
 import { Diagnosis } from './Diagnosis';
+import { GpuCard } from './GpuCard';
 import { JobLink } from './links';
 import { bytesBar } from './nodeColumns';
 import { formatOfResource, formatResources, isWorthShowing, resourceLabel } from './resources';
@@ -167,6 +168,7 @@ function describeHolder({ kind, name, id, count }: Schemas['ResourceHolder']): s
 function Summary({ detail: { node, holders, processes, storeDetail: store } }: { detail: Schemas['NodeDetail'] }) {
   return (
     <>
+      {node.gpus && <GpuCard gpus={node.gpus} />}
       <Card title="Who holds the resources" flush>
         <Table
           label="Holders of resources"

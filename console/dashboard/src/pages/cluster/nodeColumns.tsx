@@ -17,7 +17,7 @@ function reservedBar(node: Node, name: string): ReactNode {
   ) : undefined;
 }
 
-function loadBar(load: number | undefined): ReactNode {
+export function loadBar(load: number | undefined): ReactNode {
   return load === undefined ? undefined : <UsageBar used={load} total={1} text={formatPercent(load)} tone="busy" />;
 }
 

@@ -1,5 +1,6 @@
 package io.mobula.api;
 
+import io.mobula.api.spi.CudaDevices;
 import io.mobula.api.spi.Providers;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +48,7 @@ public final class Gpus {
      * this JVM has that variable itself: with {@code 4,5}, number 1 has the id {@code 5}.
      */
     public List<String> ids() {
-        String[] own = System.getenv().getOrDefault(VARIABLE, "").split(",", -1);
-        return numbers().stream()
-                .map(number -> number < own.length && !own[number].isBlank() ? own[number].strip() : number.toString())
-                .toList();
+        return CudaDevices.ids(numbers());
     }
 
     /**
@@ -58,7 +56,7 @@ public final class Gpus {
      * GPU. There are no variables outside a body, and on a node without GPUs.
      */
     public Map<String, String> environment() {
-        return given.isEmpty() ? Map.of() : Map.of(VARIABLE, String.join(",", ids()));
+        return CudaDevices.environment(given);
     }
 
     @Override

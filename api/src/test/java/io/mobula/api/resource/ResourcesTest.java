@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.PlacementException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ResourcesTest {
@@ -58,5 +59,22 @@ class ResourcesTest {
         var refused = assertThrows(IllegalArgumentException.class, () -> Bytes.of(-1));
         assertEquals("A size of -1 bytes: it must not be negative", refused.getMessage());
         assertThrows(ArithmeticException.class, () -> Bytes.gibi(Long.MAX_VALUE));
+    }
+
+    @Test
+    void moreThanOneGpuMustBeAWholeNumberUnlessItWasStored() {
+        String message = assertThrows(
+                        PlacementException.class, () -> Resources.none().gpus(1.5))
+                .getMessage();
+        assertTrue(message.contains("Ask for 1 or 2 GPUs"), message);
+        assertEquals(1.5, new Resources(Map.of("gpu", 1.5)).and("cpu", 1).amount("gpu"));
+    }
+
+    @Test
+    void aFractionOfAGpuFitsOnlyWithinOneDevice() {
+        Resources node = Resources.cpus(0.3).gpus(2);
+        assertEquals(2, Resources.none().gpus(0.6).where("ssd").timesIn(node));
+        assertEquals(3, Resources.cpus(0.1).gpus(0.5).timesIn(node));
+        assertEquals(0, Resources.none().gpus(3).timesIn(node));
     }
 }

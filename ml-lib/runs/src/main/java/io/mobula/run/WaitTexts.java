@@ -5,7 +5,7 @@ import io.mobula.api.resource.Resources;
 import io.mobula.run.core.Demand;
 import io.mobula.run.core.Wait;
 import java.math.BigDecimal;
-import java.util.TreeMap;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Says why the steps of a run wait, and what would help. */
@@ -26,13 +26,19 @@ final class WaitTexts {
     }
 
     private static String amounts(Demand demand) {
-        return new TreeMap<>(demand.amounts())
-                .entrySet().stream()
-                        .map(amount -> amount.getKey().equals(Resources.MEMORY)
-                                ? new Bytes(amount.getValue().longValue()) + " of memory"
-                                : BigDecimal.valueOf(amount.getValue())
-                                                .stripTrailingZeros()
-                                                .toPlainString() + " " + amount.getKey())
-                        .collect(Collectors.joining(" and "));
+        var resources = new Resources(demand.amounts());
+        List<String> selectors = resources.selectors();
+        return amounts(resources.withoutSelectors())
+                + (selectors.isEmpty() ? "" : " with the labels " + String.join(", ", selectors));
+    }
+
+    private static String amounts(Resources resources) {
+        return resources.amounts().entrySet().stream()
+                .map(amount -> amount.getKey().equals(Resources.MEMORY)
+                        ? new Bytes(amount.getValue().longValue()) + " of memory"
+                        : BigDecimal.valueOf(amount.getValue())
+                                        .stripTrailingZeros()
+                                        .toPlainString() + " " + amount.getKey())
+                .collect(Collectors.joining(" and "));
     }
 }

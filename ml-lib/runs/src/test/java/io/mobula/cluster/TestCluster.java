@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -60,6 +61,18 @@ public final class TestCluster implements AutoCloseable {
     /** @param options more options of {@code cluster up} */
     public static TestCluster start(Path dir, String classPath, int nodes, List<String> options, String... settings)
             throws Exception {
+        return start(dir, classPath, nodes, options, Map.of(), settings);
+    }
+
+    /** @param variables more environment variables of the nodes */
+    public static TestCluster start(
+            Path dir,
+            String classPath,
+            int nodes,
+            List<String> options,
+            Map<String, String> variables,
+            String... settings)
+            throws Exception {
         var folder = new ClusterFolder(dir);
         Path log = folder.dir().resolve("up.log");
         var arguments = new ArrayList<>(List.of("cluster", "up", "--foreground", "--until-stdin-ends"));
@@ -68,10 +81,10 @@ public final class TestCluster implements AutoCloseable {
         // These nodes end before the optimising compiler would pay for itself.
         arguments.addAll(List.of("--set", "node.flags=[\"-XX:TieredStopAtLevel=1\"]"));
         for (String setting : settings) arguments.addAll(List.of("--set", setting));
-        Process supervisor = new ProcessBuilder(JvmCommand.small(classPath).running(Main.class.getName(), arguments))
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+        var builder = new ProcessBuilder(JvmCommand.small(classPath).running(Main.class.getName(), arguments));
+        builder.environment().putAll(variables);
+        Process supervisor =
+                builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         TestCluster cluster = new TestCluster(folder, supervisor, nodes);
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
         while (!cluster.isReady()) {

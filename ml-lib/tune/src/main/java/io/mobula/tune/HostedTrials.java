@@ -165,7 +165,8 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
 
         Cluster.Node node = cluster.nodes().stream()
                 .filter(one -> !unfitNodes.contains(one.id()))
-                .max(Comparator.<Cluster.Node, Boolean>comparing(one -> !draining.contains(one))
+                .max(Comparator.<Cluster.Node, Boolean>comparing(one -> setup.room(one) > 0)
+                        .thenComparing(one -> !draining.contains(one))
                         .thenComparingLong(one -> setup.room(one) - load.getOrDefault(one.name(), 0L)))
                 .orElseThrow(() -> setup.lost("no node could start a host for its trials", null));
         Host host = hosts.stream()

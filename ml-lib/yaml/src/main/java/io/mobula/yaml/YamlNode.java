@@ -171,15 +171,19 @@ public final class YamlNode {
         return parts.group(2).equals("MiB") ? Bytes.mebi(count) : Bytes.gibi(count);
     }
 
-    /** An amount for each key; that of {@code memory} is a size. */
+    /** An amount for each key; that of {@code memory} is a size. A text under {@code where} is a selector of nodes. */
     public Resources resources() {
         Resources resources = Resources.none();
         for (Field field : fields()) {
             Resources before = resources;
             String name = field.key.text();
             YamlNode amount = field.value;
-            resources = amount.checked(() ->
-                    name.equals(Resources.MEMORY) ? before.memory(amount.size()) : before.and(name, amount.number()));
+            resources = amount.checked(() -> switch (name) {
+                case Resources.MEMORY -> before.memory(amount.size());
+                case "where" ->
+                    amount.text().matches("[\\d.]+") ? before.and(name, amount.number()) : before.where(amount.text());
+                default -> before.and(name, amount.number());
+            });
         }
         return resources;
     }

@@ -7,6 +7,7 @@ import io.mobula.cli.text.Figures;
 import io.mobula.cli.text.Table;
 import io.mobula.cli.text.Table.Column;
 import io.mobula.report.ClusterStatus;
+import io.mobula.report.GpuUse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -40,6 +41,7 @@ final class StatusReport {
                 console.line("  "
                         + PrintableText.of(
                                 "%s is being drained and waits for %s.".formatted(node.name(), node.leaving())));
+        gpus(status.nodes(), console);
         faults(status.faults(), console);
         releases(status.nodes(), console);
         brokenLinks(status.brokenLinks(), console);
@@ -50,6 +52,31 @@ final class StatusReport {
         } else {
             drivers(status).print(console);
         }
+        console.line("");
+    }
+
+    private static void gpus(List<ClusterStatus.Node> nodes, Console console) {
+        if (nodes.stream().allMatch(node -> node.gpus().isEmpty())) return;
+        var table = new Table(
+                Column.text("NODE"),
+                Column.text("GPU"),
+                Column.text("TYPE"),
+                Column.figure("RESERVED"),
+                Column.figure("LOAD"),
+                Column.figure("MEMORY"));
+        for (ClusterStatus.Node node : nodes)
+            for (GpuUse gpu : node.gpus())
+                table.row(
+                        node.name(),
+                        gpu.id(),
+                        gpu.name().orElse("-"),
+                        Figures.amount(gpu.reserved()),
+                        gpu.load().map(load -> Math.round(load * 100) + "%").orElse("-"),
+                        gpu.memoryUsedBytes()
+                                .flatMap(used -> gpu.memoryTotalBytes()
+                                        .map(total -> Figures.bytes(used) + "/" + Figures.bytes(total)))
+                                .orElse("-"));
+        table.print(console);
         console.line("");
     }
 

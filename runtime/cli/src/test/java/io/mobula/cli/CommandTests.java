@@ -38,7 +38,8 @@ abstract class CommandTests {
                     65_000,
                     "",
                     Optional.empty(),
-                    "0.1.0")),
+                    "0.1.0",
+                    List.of())),
             List.of(new ClusterStatus.Driver("driver-7", "sweep", "left", 5_000, 2)));
 
     final FakeJobs jobs = new FakeJobs();

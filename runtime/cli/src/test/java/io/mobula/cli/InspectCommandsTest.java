@@ -162,7 +162,8 @@ class InspectCommandsTest extends CommandTests {
                 1,
                 "",
                 Optional.empty(),
-                "0.1.0");
+                "0.1.0",
+                List.of());
         StatusReport.print(new ClusterStatus("3f2a", List.of(node), List.of()), Console.plain(out, err));
         assertTrue(out.toString().contains("100 KiB/1 GiB + 5 MiB on disk"), out.toString());
     }

@@ -9,6 +9,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.report.ClusterMemory;
+import io.mobula.report.GpuUse;
 import io.mobula.submit.SubmitAnswer;
 import io.mobula.submit.SubmitAsk;
 import io.mobula.watch.WatchAnswer;
@@ -42,6 +43,10 @@ public interface AttachHost {
     /** The address of this node's control API; empty if it has none. */
     default Optional<String> apiUrl() {
         return Optional.empty();
+    }
+
+    default List<GpuUse> gpus() {
+        return List.of();
     }
 
     /** The bad states of this node that last, such as a full disk. */

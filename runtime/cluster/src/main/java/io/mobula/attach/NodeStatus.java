@@ -3,6 +3,7 @@ package io.mobula.attach;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.place.BrokenPair;
+import io.mobula.report.GpuUse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,11 +30,13 @@ public record NodeStatus(
         Map<Demand, Integer> waitingTasks,
         String release,
         boolean keepsLog,
-        List<String> faults) {
+        List<String> faults,
+        List<GpuUse> gpus) {
     public NodeStatus {
         drivers = List.copyOf(drivers);
         brokenPairs = List.copyOf(brokenPairs);
         faults = List.copyOf(faults);
+        gpus = List.copyOf(gpus);
     }
 
     /**

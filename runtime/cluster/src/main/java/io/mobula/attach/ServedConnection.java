@@ -362,7 +362,8 @@ final class ServedConnection {
                     services.leases().queuedTasksAnd(services.host().waitingTasks()),
                     ThisRelease.name(),
                     services.control().journal().isPresent(),
-                    services.host().faults());
+                    services.host().faults(),
+                    services.host().gpus());
             return new ToDriver.Status(services.capabilities().cluster(), view, status);
         } catch (RuntimeException e) {
             return failed("Could not determine the status", e);

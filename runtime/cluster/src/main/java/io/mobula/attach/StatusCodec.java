@@ -8,6 +8,7 @@ import io.mobula.attach.proto.WaitingTasksProto;
 import io.mobula.control.codec.RecordCodec;
 import io.mobula.core.message.Demand;
 import io.mobula.core.place.BrokenPair;
+import io.mobula.report.GpuUse;
 import io.mobula.wire.CommonProtos;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +39,7 @@ final class StatusCodec {
                 .setStoreCapacityBytes(figures.stored().capacityBytes())
                 .setObjects(figures.stored().objects())
                 .setSpilledBytes(figures.stored().spilledBytes());
+        status.node().gpus().forEach(gpu -> node.addGpus(encode(gpu)));
         figures.leaving().ifPresent(node::setLeaving);
         status.node().apiUrl().ifPresent(node::setApiUrl);
         status.node().certificateEnd().ifPresent(end -> node.setCertificateEndEpochMillis(end.toEpochMilli()));
@@ -97,7 +99,27 @@ final class StatusCodec {
                         decode(node.getWaitingTasks()),
                         node.getRelease(),
                         node.getKeepsLog(),
-                        node.getFaultsList()));
+                        node.getFaultsList(),
+                        node.getGpusList().stream().map(StatusCodec::decode).toList()));
+    }
+
+    private static NodeProto.GpuProto encode(GpuUse gpu) {
+        var proto = NodeProto.GpuProto.newBuilder().setId(gpu.id()).setReserved(gpu.reserved());
+        gpu.name().ifPresent(proto::setName);
+        gpu.load().ifPresent(proto::setLoad);
+        gpu.memoryUsedBytes().ifPresent(proto::setMemoryUsedBytes);
+        gpu.memoryTotalBytes().ifPresent(proto::setMemoryTotalBytes);
+        return proto.build();
+    }
+
+    private static GpuUse decode(NodeProto.GpuProto gpu) {
+        return new GpuUse(
+                gpu.getId(),
+                Optional.of(gpu.getName()).filter(_ -> gpu.hasName()),
+                gpu.getReserved(),
+                Optional.of(gpu.getLoad()).filter(_ -> gpu.hasLoad()),
+                Optional.of(gpu.getMemoryUsedBytes()).filter(_ -> gpu.hasMemoryUsedBytes()),
+                Optional.of(gpu.getMemoryTotalBytes()).filter(_ -> gpu.hasMemoryTotalBytes()));
     }
 
     static WaitingTasksProto encode(Map<Demand, Integer> tasks) {

@@ -5,16 +5,22 @@ import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
 import io.mobula.code.JobLoader;
+import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.GpuDevices;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Selector;
+import io.mobula.gpu.MachineGpus;
 import io.mobula.runstorage.EmbeddedRunStorage;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.setup.EmbeddedNode;
+import io.mobula.system.LazyLogger;
 import io.mobula.trace.TraceVariables;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Starts an embedded node in this JVM, without Pekko or Ratis and without opening a port. */
 final class EmbeddedBoot {
@@ -38,7 +44,7 @@ final class EmbeddedBoot {
                 new Demand.Amount(Selector.label(Selector.NODE, "embedded"), Selector.PLENTY),
                 new Demand.Amount("memory", memoryUnits())));
         return new EmbeddedNode.Settings(
-                capacity,
+                Amounts.sum(capacity, Found.GPUS),
                 jobShare,
                 (long) (Defaults.storeCapacity().count() * Defaults.ARGUMENT_SHARE),
                 Defaults.SHARDS,
@@ -47,6 +53,23 @@ final class EmbeddedBoot {
                 Defaults.storeCapacity(),
                 Defaults.INLINE_LIMIT_BYTES,
                 Defaults.LINEAGE_BYTES);
+    }
+
+    /** Asks {@code nvidia-smi} only once in a JVM. */
+    private static final class Found {
+        static final Demand GPUS = gpus();
+
+        private static Demand gpus() {
+            MachineGpus found = MachineGpus.find(System.getenv(), Optional.empty());
+            if (found.problem().isPresent())
+                LazyLogger.of(EmbeddedBoot.class).warn(found.problem().get());
+            if (found.count() == 0) return Demand.NONE;
+            var amounts = new ArrayList<>(List.of(new Demand.Amount(GpuDevices.GPU, found.count() * Demand.UNIT)));
+            found.type()
+                    .ifPresent(type -> amounts.add(
+                            new Demand.Amount(Selector.label(MachineGpus.TYPE_LABEL, type), Selector.PLENTY)));
+            return new Demand(amounts);
+        }
     }
 
     /** The memory that tasks may reserve: this JVM's heap. */

@@ -22,6 +22,7 @@ import io.mobula.session.JobRuntime;
 import io.mobula.session.RunningTask;
 import io.mobula.session.SessionBound;
 import io.mobula.session.host.Sessions;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,6 +74,11 @@ public final class RuntimeProvider implements MobulaProvider {
     public double reservedCpus() {
         RunningTask running = RunningTask.current();
         return running == null ? 0 : running.reservedCpus();
+    }
+
+    @Override
+    public Optional<List<Integer>> gpuNumbers() {
+        return Sessions.gpuNumbers();
     }
 
     @Override

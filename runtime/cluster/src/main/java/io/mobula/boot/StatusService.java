@@ -134,7 +134,8 @@ public final class StatusService implements StatusSource {
                 figures.uptime().toMillis(),
                 figures.leaving().orElse(""),
                 status.certificateEnd(),
-                status.release());
+                status.release(),
+                status.gpus());
     }
 
     private static ClusterStatus.Node silent(ClusterView.Node node) {
@@ -155,7 +156,8 @@ public final class StatusService implements StatusSource {
                 0,
                 "",
                 Optional.empty(),
-                "");
+                "",
+                List.of());
     }
 
     private static ClusterStatus.Driver driver(NodeStatus.HomeDriver driver, ClusterView.Node home) {

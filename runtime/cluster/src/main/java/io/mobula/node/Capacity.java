@@ -1,10 +1,13 @@
 package io.mobula.node;
 
+import io.mobula.api.resource.Resources;
 import io.mobula.config.ExecutorConfig;
+import io.mobula.config.MobulaConfig;
 import io.mobula.config.NodeConfig;
 import io.mobula.core.control.ExecutorLabels;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Selector;
+import io.mobula.gpu.MachineGpus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Map;
@@ -13,6 +16,14 @@ import java.util.TreeMap;
 /** Computes the resources that a node offers to tasks and actors. Labels count as resources that never run out. */
 final class Capacity {
     private Capacity() {}
+
+    /** Adds the GPUs that were found, and their type, to the settings of a node and its executors. */
+    static MobulaConfig withGpus(MobulaConfig config, MachineGpus gpus) {
+        if (gpus.count() == 0) return config;
+        return config.withDefaults(
+                Map.of(Resources.GPU, (double) gpus.count()),
+                gpus.type().map(type -> Map.of(MachineGpus.TYPE_LABEL, type)).orElse(Map.of()));
+    }
 
     static Demand of(NodeConfig config, ExecutorConfig executors) {
         var amounts = new TreeMap<String, Double>(config.resources());

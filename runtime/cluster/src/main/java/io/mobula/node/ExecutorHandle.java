@@ -55,6 +55,7 @@ final class ExecutorHandle implements Attached {
         this.loans = loans;
         this.control = control;
         this.replacer = replacer;
+        if (bundle != null) loans.processStarted(bundle);
     }
 
     void enlisted(ProcessId self, LoanNotifier notifier) {
@@ -68,6 +69,7 @@ final class ExecutorHandle implements Attached {
 
     /** Records the exit. Calls {@code report} as soon as the control log has given the executor an id. */
     void exited(Consumer<ProcessId> report) {
+        if (bundle != null) loans.processEnded(bundle);
         var _ = identity.thenAccept(self -> {
             loans.ended(self);
             report.accept(self);

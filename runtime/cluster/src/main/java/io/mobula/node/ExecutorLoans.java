@@ -1,20 +1,27 @@
 package io.mobula.node;
 
 import io.mobula.attach.LoanNotifier;
+import io.mobula.core.directory.DirectoryRequest.BundleReserved;
+import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.ResourceLender;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
+import io.mobula.process.LocalProcess;
+import io.mobula.process.NodeLender;
 import io.mobula.system.Threads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Lends a node's resources to its executors. Runs on its own thread, so a request never waits for a message to another executor. */
 final class ExecutorLoans implements AutoCloseable {
     private final ExecutorService thread = Threads.executor("mobula-lender");
+    private volatile Consumer<HostEvent> nodeHost = _ -> {};
+    private volatile Demand lentDevices = Demand.NONE;
 
     // Only that thread uses the fields below.
     private final ResourceLender lender;
@@ -22,6 +29,60 @@ final class ExecutorLoans implements AutoCloseable {
 
     ExecutorLoans(Demand capacity) {
         lender = new ResourceLender(capacity);
+    }
+
+    /** The parts of the GPUs that the node's processes have now. */
+    Demand lentDevices() {
+        return lentDevices;
+    }
+
+    /** Lends GPUs to the node's own process too. */
+    void serve(LocalProcess node) {
+        nodeHost = node.core().host()::accept;
+        began(node.self(), notifierOf(node));
+        node.setLender(new NodeLender() {
+            @Override
+            public void borrow(Demand lacking) {
+                asked(node.self(), lacking);
+            }
+
+            @Override
+            public void giveBack(Demand units) {
+                gaveBack(node.self(), units);
+            }
+        });
+    }
+
+    /** Passes the lender's orders to the core of a process. */
+    static LoanNotifier notifierOf(LocalProcess process) {
+        return new LoanNotifier() {
+            @Override
+            public void lent(Demand units) {
+                process.core().host().accept(new HostEvent.Lent(units));
+            }
+
+            @Override
+            public void wantedBack(Demand units) {
+                process.core().host().accept(new HostEvent.WantedBack(units));
+            }
+        };
+    }
+
+    /** Keeps the GPUs of a bundle until its process has ended. */
+    void processStarted(BundleReserved bundle) {
+        tellNode(new HostEvent.BundleProcessStarted(bundle));
+    }
+
+    void processEnded(BundleReserved bundle) {
+        tellNode(new HostEvent.BundleProcessEnded(bundle));
+    }
+
+    /** Uses this class's thread, because the caller may hold a lock that the core's effects take. */
+    private void tellNode(HostEvent event) {
+        perform(() -> {
+            nodeHost.accept(event);
+            return List.of();
+        });
     }
 
     void began(ProcessId executor, LoanNotifier notifier) {
@@ -48,7 +109,11 @@ final class ExecutorLoans implements AutoCloseable {
 
     private void perform(Supplier<List<ResourceLender.Order>> what) {
         try {
-            thread.execute(() -> what.get().forEach(this::tell));
+            thread.execute(() -> {
+                List<ResourceLender.Order> orders = what.get();
+                lentDevices = lender.lentDevices();
+                orders.forEach(this::tell);
+            });
         } catch (RejectedExecutionException closed) {
             // The node is stopping, and so are its executors.
         }

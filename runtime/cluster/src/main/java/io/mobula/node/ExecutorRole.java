@@ -3,7 +3,6 @@ package io.mobula.node;
 import io.mobula.api.Isolation;
 import io.mobula.attach.ExecutorControl;
 import io.mobula.attach.ExecutorRegistration;
-import io.mobula.attach.LoanNotifier;
 import io.mobula.call.Dialer;
 import io.mobula.control.ControlClient;
 import io.mobula.core.control.NodeDescription;
@@ -11,11 +10,9 @@ import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.host.CapacityMode;
-import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
-import io.mobula.core.message.Demand;
 import io.mobula.executor.BodyInvoker;
 import io.mobula.process.LocalProcess;
 import io.mobula.session.host.OverdueBody;
@@ -161,17 +158,7 @@ final class ExecutorRole implements ProcessRole {
     @Override
     public void prepare(LocalProcess process) {
         ExecutorControl node = Objects.requireNonNull(control, "the executor has not registered");
-        process.setLender(node.lender(new LoanNotifier() {
-            @Override
-            public void lent(Demand units) {
-                process.core().host().accept(new HostEvent.Lent(units));
-            }
-
-            @Override
-            public void wantedBack(Demand units) {
-                process.core().host().accept(new HostEvent.WantedBack(units));
-            }
-        }));
+        process.setLender(node.lender(ExecutorLoans.notifierOf(process)));
     }
 
     @Override

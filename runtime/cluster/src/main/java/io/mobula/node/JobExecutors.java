@@ -91,7 +91,7 @@ final class JobExecutors implements AutoCloseable {
     private final Node node;
     private final ControlClient control;
     private final boolean perJob;
-    private final ExecutorLoans loans;
+    final ExecutorLoans loans;
 
     private final StallGuard stallGuard;
     private final DetachedStarts detached;

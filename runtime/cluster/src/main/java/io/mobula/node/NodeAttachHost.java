@@ -15,8 +15,10 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
+import io.mobula.gpu.GpuWatch;
 import io.mobula.process.LocalProcess;
 import io.mobula.report.ClusterMemory;
+import io.mobula.report.GpuUse;
 import io.mobula.store.ObjectStore;
 import io.mobula.store.StoreStats;
 import io.mobula.submit.SubmitAnswer;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** Answers drivers and the command line for a node: its status, its submitted jobs, the output of bodies. */
 final class NodeAttachHost implements AttachHost {
@@ -47,7 +50,8 @@ final class NodeAttachHost implements AttachHost {
             NodeDrain drain,
             PrintedSenders printed,
             NodeApi api,
-            Optional<DiskWatch> disks) {}
+            Optional<DiskWatch> disks,
+            Optional<GpuWatch> gpus) {}
 
     private final Node node;
     private final NodeWatch watch;
@@ -118,7 +122,16 @@ final class NodeAttachHost implements AttachHost {
 
     @Override
     public List<String> faults() {
-        return node.disks().flatMap(DiskWatch::fault).stream().toList();
+        Optional<String> ofGpus =
+                node.gpus().flatMap(GpuWatch::fault).map(text -> node.setup().name() + ": " + text);
+        return Stream.concat(node.disks().flatMap(DiskWatch::fault).stream(), ofGpus.stream())
+                .toList();
+    }
+
+    @Override
+    public List<GpuUse> gpus() {
+        Demand reserved = node.executors().map(jobs -> jobs.loans.lentDevices()).orElse(Demand.NONE);
+        return node.gpus().map(gpus -> gpus.use(reserved)).orElse(List.of());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.mobula.node;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
+import io.mobula.api.resource.Resources;
 import io.mobula.attach.PrintedSenders;
 import io.mobula.code.CodeStore;
 import io.mobula.config.MobulaConfig;
@@ -16,6 +17,8 @@ import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.durable.NodeValues;
+import io.mobula.gpu.GpuWatch;
+import io.mobula.gpu.MachineGpus;
 import io.mobula.output.NodeLogs;
 import io.mobula.output.OutputLog;
 import io.mobula.process.LocalProcess;
@@ -55,6 +58,7 @@ public final class NodeDaemon implements AutoCloseable {
     private final Optional<MemoryGuard> memoryGuard;
     private final NodeDrain drain;
     private final Optional<DiskWatch> disks;
+    private final Optional<GpuWatch> gpus;
     private final NodeServer server;
     private final NodeApi api;
     private volatile boolean restarts;
@@ -85,8 +89,11 @@ public final class NodeDaemon implements AutoCloseable {
     }
 
     private static NodeDaemon start(MobulaConfig config, Optional<OutputLog> output) {
-        NodeSetup setup = NodeSetup.ofNode(config);
-        return new NodeDaemon(setup, new NodeRole(setup), output);
+        var gpus = MachineGpus.find(
+                System.getenv(), Optional.ofNullable(config.node().resources().get(Resources.GPU)));
+        gpus.problem().ifPresent(LOG::warn);
+        NodeSetup setup = NodeSetup.ofNode(Capacity.withGpus(config, gpus));
+        return new NodeDaemon(setup, new NodeRole(setup), output, Optional.of(new GpuWatch(gpus)));
     }
 
     /**
@@ -98,13 +105,15 @@ public final class NodeDaemon implements AutoCloseable {
     static NodeDaemon executor(MobulaConfig config, Optional<Demand> bundle, Supplier<Assignment> assignments) {
         NodeSetup setup = NodeSetup.ofExecutor(config, bundle);
         CapacityMode capacityMode = bundle.isPresent() ? CapacityMode.OWN : CapacityMode.SHARED;
-        return new NodeDaemon(setup, new ExecutorRole(setup, capacityMode, assignments), Optional.empty());
+        return new NodeDaemon(
+                setup, new ExecutorRole(setup, capacityMode, assignments), Optional.empty(), Optional.empty());
     }
 
-    private NodeDaemon(NodeSetup setup, ProcessRole role, Optional<OutputLog> output) {
+    private NodeDaemon(NodeSetup setup, ProcessRole role, Optional<OutputLog> output, Optional<GpuWatch> gpus) {
         long startNanos = System.nanoTime();
         this.setup = setup;
         this.role = role;
+        this.gpus = gpus;
         MobulaConfig config = setup.config();
         // Commands belong to a library, which cannot read the configuration.
         config.executor()
@@ -142,7 +151,8 @@ public final class NodeDaemon implements AutoCloseable {
                     drain,
                     printed,
                     api,
-                    disks);
+                    disks,
+                    gpus);
             server = new NodeServer(setup, control, peers, new NodeAttachHost(answering, startNanos, this::close));
             followLog();
             server.listen(executors);
@@ -157,6 +167,7 @@ public final class NodeDaemon implements AutoCloseable {
         }
         memoryGuard = executors.map(jobs -> MemoryGuard.of(config.executor().memoryFloor(), jobs, submitted));
         disks.ifPresent(DiskWatch::start);
+        gpus.ifPresent(GpuWatch::start);
         control.onFirstReplica(() -> api.listen(control::journal));
         reportStarted();
         begun.complete(null);
@@ -176,6 +187,7 @@ public final class NodeDaemon implements AutoCloseable {
                     var _ = process.directory().askForLong(request);
                 });
         var started = new JobExecutors(node, control);
+        started.loans.serve(process);
         process.setProcessStarter(started::startFor);
         process.onExecutorWanted(started::wanted);
         return started;
@@ -288,6 +300,7 @@ public final class NodeDaemon implements AutoCloseable {
         drain.close();
         memoryGuard.ifPresent(MemoryGuard::close);
         disks.ifPresent(DiskWatch::close);
+        gpus.ifPresent(GpuWatch::close);
         api.close();
         submitted.close(); // first, because drivers say goodbye to a node that still answers
         executors.ifPresent(JobExecutors::close);

@@ -52,7 +52,7 @@ record NodeRole(NodeSetup setup) implements ProcessRole {
 
     @Override
     public CapacityMode capacityMode() {
-        return CapacityMode.OWN;
+        return setup.capacity().gpus() > 0 ? CapacityMode.SHARED_GPUS : CapacityMode.OWN;
     }
 
     @Override

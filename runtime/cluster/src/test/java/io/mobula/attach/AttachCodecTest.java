@@ -19,6 +19,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.report.ClusterMemory;
+import io.mobula.report.GpuUse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -113,7 +114,8 @@ class AttachCodecTest {
                 Map.of(),
                 "0.1.0",
                 true,
-                List.of("The disk is full"));
+                List.of("The disk is full"),
+                List.of(new GpuUse("4", Optional.of("T4"), 0.5, Optional.of(0.0), Optional.empty(), Optional.of(7L))));
         for (ToDriver message : List.of(
                 new ToDriver.Started(
                         CLUSTER,

@@ -298,6 +298,11 @@ final class LocalEffects implements ProcessEffects {
     }
 
     @Override
+    public void bundleReserved(DirectoryRequest.BundleReserved bundle, Optional<List<Integer>> gpuNumbers) {
+        process.bundleReserved(bundle, gpuNumbers);
+    }
+
+    @Override
     public void tell(DirectoryRequest request) {
         process.tell(request);
     }

@@ -1,5 +1,6 @@
 package io.mobula.process;
 
+import io.mobula.api.spi.CudaDevices;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.DirectoryChange;
@@ -19,6 +20,8 @@ import io.mobula.core.process.ProcessEffects;
 import io.mobula.executor.BodyInvoker;
 import io.mobula.executor.BodyWatch;
 import io.mobula.executor.Runner;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -298,15 +301,16 @@ public final class LocalProcess implements AutoCloseable {
 
     /** Sends a request to the directory without waiting for the answer. */
     public void tell(DirectoryRequest request) {
-        OwnProcesses starter = processes;
-        if (starter != null && request instanceof DirectoryRequest.BundleReserved reserved) {
-            GroupRecord group = groups.latest(reserved.bundle().group());
-            if (group != null && group.spec().process().isPresent()) {
-                if (!group.isRemoved()) starter.start(group.spec(), reserved);
-                return;
-            }
-        }
         var _ = directory.askForLong(request);
+    }
+
+    /** Starts the bundle's own process if it asks for one, and otherwise tells the directory. */
+    void bundleReserved(DirectoryRequest.BundleReserved reserved, Optional<List<Integer>> gpuNumbers) {
+        OwnProcesses starter = processes;
+        GroupRecord group = groups.latest(reserved.bundle().group());
+        if (starter == null || group == null || group.spec().process().isEmpty()) tell(reserved);
+        else if (!group.isRemoved())
+            starter.start(group.spec().withVariables(CudaDevices.environment(gpuNumbers)), reserved);
     }
 
     /** Ends all open waits, because no other process answers any longer. Tasks that are submitted later end at once. */

@@ -18,22 +18,26 @@ public final class Demands {
 
     static Demand of(Resources resources, Selector selector, Selector wishes) {
         var amounts = new TreeMap<String, Long>();
-        resources.amounts().forEach((name, amount) -> {
+        resources.withoutSelectors().amounts().forEach((name, amount) -> {
             if (amount > 0) amounts.put(name, Math.max(1, Math.round(amount * Demand.UNIT)));
         });
-        for (Selector.Term term : selector.terms()) amounts.put(term.resource(), ONE);
+        for (Selector.Term term : selector.and(selector(resources)).terms()) amounts.put(term.resource(), ONE);
         for (Selector.Term term : wishes.terms()) amounts.put(term.asPreference(), ONE);
         return new Demand(amounts.entrySet().stream()
                 .map(amount -> new Demand.Amount(amount.getKey(), amount.getValue()))
                 .toList());
     }
 
+    /** The terms of all selectors in the resources. */
+    static Selector selector(Resources resources) {
+        return resources.selectors().stream().map(RemoteSettings::selector).reduce(Selector.ANY, Selector::and);
+    }
+
     /** The resources without labels and selectors. */
     static Resources resources(Demand demand) {
-        Resources resources = Resources.none();
-        for (Demand.Amount amount : demand.resources().amounts()) {
-            resources = resources.and(amount.resource(), amount.units() / (double) Demand.UNIT);
-        }
-        return resources;
+        var amounts = new TreeMap<String, Double>();
+        for (Demand.Amount amount : demand.resources().amounts())
+            amounts.put(amount.resource(), amount.units() / (double) Demand.UNIT);
+        return new Resources(amounts);
     }
 }

@@ -59,7 +59,7 @@ record RemoteSettings(
 
     /**
      * The resources reserved from the placement group's bundle. The bundle's node was already chosen with the group, so
-     * selectors are refused.
+     * selectors are refused, except those in the resources that the bundle has too.
      */
     Demand inBundle(String what) {
         Demand demand = demand();
@@ -71,11 +71,15 @@ record RemoteSettings(
                     "%s asks for bundle %s and for nodes of its own choice (%s), but the bundle's node is chosen with its group. Give the selector to the bundle: bundles(…, selector)"
                             .formatted(what, part.id(), selector.and(wishes)),
                     null);
-        if (demand.fitsIn(part.demand())) return demand;
+        if (demand.fitsIn(part.demand())) return demand.resources();
         throw new PlacementException(
                 ErrorCode.PLACEMENT_INFEASIBLE,
                 "%s asks for %s in bundle %s, which has %s. Ask for less, or reserve a larger bundle"
-                        .formatted(what, demand, part.id(), part.demand().resources()),
+                        .formatted(
+                                what,
+                                demand,
+                                part.id(),
+                                resources.selectors().isEmpty() ? part.demand().resources() : part.demand()),
                 null);
     }
 

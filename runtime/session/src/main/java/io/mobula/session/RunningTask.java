@@ -19,6 +19,7 @@ import io.mobula.output.TaskOutputStream;
 import io.mobula.output.TaskOutputs;
 import io.mobula.session.error.ActorNames;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -150,6 +151,12 @@ public final class RunningTask implements TaskContext {
                 ? task.demand()
                 : Objects.requireNonNull(actor).spec().demand();
         return (double) demand.units("cpu") / Demand.UNIT;
+    }
+
+    /** The numbers of the body's GPUs; empty if the node has none. */
+    public Optional<List<Integer>> gpuNumbers() {
+        if (actor != null) return actor.hosted().gpuNumbers();
+        return task == null ? Optional.empty() : task.gpuNumbers();
     }
 
     public boolean isMaking() {

@@ -3,6 +3,8 @@ package io.mobula.session;
 import io.mobula.api.Cluster;
 import io.mobula.api.resource.Resources;
 import io.mobula.core.control.ClusterView;
+import io.mobula.core.message.Demand;
+import io.mobula.core.message.Selector;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -20,6 +22,14 @@ record ViewedCluster(ClusterView view, Traffic traffic) implements Cluster {
                 .filter(node -> view.draining(node.process()).isPresent())
                 .map(ViewedCluster::node)
                 .toList();
+    }
+
+    @Override
+    public boolean matches(Node node, Resources each) {
+        if (each.selectors().isEmpty()) return true;
+        Demand terms = Demands.of(Resources.none(), Demands.selector(each), Selector.ANY);
+        return view.nodes().stream()
+                .anyMatch(known -> known.name().equals(node.name()) && terms.fitsIn(known.capacity()));
     }
 
     private static Node node(ClusterView.Node node) {

@@ -6,6 +6,7 @@ import io.mobula.core.id.ActorId;
 import io.mobula.core.id.BundleId;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ final class SimActors {
                 "default",
                 policy.detached() ? "actor-" + id : "",
                 id % 2 == 0 ? RESTORABLE : "sim.Actor",
-                random.nextBoolean() ? Demand.NONE : cpus(random.nextInt(12) == 0 ? 3 : 1),
+                random.nextBoolean() ? Demand.NONE : withGpu(cpus(random.nextInt(12) == 0 ? 3 : 1), id),
                 bundle,
                 LANES,
                 policy);
@@ -74,7 +75,7 @@ final class SimActors {
     GroupSpec group(ProcessId owner) {
         GroupSpec.Strategy[] strategies = GroupSpec.Strategy.values();
         var bundles = new ArrayList<Demand>();
-        for (int n = random.nextInt(1, 3); n > 0; n--) bundles.add(cpus(1));
+        for (int n = random.nextInt(1, 3); n > 0; n--) bundles.add(withGpu(cpus(1), ids));
         long id = ++ids;
         var spec = new GroupSpec(
                 new GroupId(id, id), owner, owner, "", strategies[random.nextInt(strategies.length)], bundles);
@@ -84,6 +85,12 @@ final class SimActors {
     /** Makes a group available after the directory has accepted it. */
     void reserved(GroupSpec group) {
         groups.add(group);
+    }
+
+    /** Adds 0.6 GPUs for every third id. Two fit on a node, as do two CPUs. */
+    private static Demand withGpu(Demand demand, long id) {
+        if (id % 3 != 0) return demand;
+        return Amounts.sum(demand, new Demand(List.of(new Demand.Amount("gpu", Demand.UNIT * 6 / 10))));
     }
 
     private static Demand cpus(int count) {

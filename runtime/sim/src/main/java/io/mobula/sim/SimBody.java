@@ -204,6 +204,7 @@ final class SimBody {
     }
 
     void answer(Outcome outcome) {
+        process.world.checks().gpus.ended(task);
         process.core().host().accept(new HostEvent.BodyEnded(task, outcome, script.runNanos()));
     }
 

@@ -18,6 +18,8 @@ import java.util.Map;
  * failure.
  */
 final class SimChecks {
+    final SimGpus gpus = new SimGpus();
+
     private final SimWorld world;
     private final SimControl control;
     private final Map<ProcessId, SimProcess> processes;
@@ -40,6 +42,7 @@ final class SimChecks {
             callStarted(task, result);
             return;
         }
+        gpus.began(host, task, result.demand, task.gpuNumbers());
         if (result.recomputing && ++result.startsInRecomputation > 1) world.reached(SimProbes.LOST_WHILE_MADE_AGAIN);
         boolean mayFail =
                 result.script.failures() > 0 || !result.script.children().isEmpty();

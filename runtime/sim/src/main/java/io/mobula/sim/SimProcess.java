@@ -39,7 +39,7 @@ final class SimProcess implements ProcessEffects {
     static final long GRACE_NANOS = 300_000_000;
 
     private final ProcessId self;
-    private final SimWorld world;
+    final SimWorld world;
     private final SimPorts ports;
     private final ProcessCore core;
     private final SplittableRandom random;

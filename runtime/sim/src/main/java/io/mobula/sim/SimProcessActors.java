@@ -19,6 +19,9 @@ import java.util.SplittableRandom;
 
 /** Creates, restores and drops the actors of one simulated process, and looks up the actors that it calls. */
 final class SimProcessActors {
+    /** The time for which an ended actor still uses its GPUs. */
+    private static final long CLOSE_NANOS = 20_000_000;
+
     /** Number of lookups before an actor counts as unknown. It may be called while it is still being created. */
     private static final int LOOK_UPS = 20;
 
@@ -43,6 +46,7 @@ final class SimProcessActors {
                 : null;
         var instance = new SimActorInstance(restorable);
         actor.shell = instance;
+        world.checks().gpus.began(process.self(), actor, actor.spec.demand(), actor.gpuNumbers());
         process.later(random.nextLong(100_000, 5_000_000), actor + " is made", () -> {
             if (world.control().ask(new FetchCreation(actor.spec.id(), actor.epoch)) instanceof Creation creation
                     && random.nextInt(30) > 0) {
@@ -65,6 +69,11 @@ final class SimProcessActors {
         if (!(actor.shell instanceof SimActorInstance instance)) return;
         instance.dropped = true;
         if (instance.restorable != null) restorables.remove(instance.restorable);
+        if (actor.gpuUnits() == 0) return;
+        process.later(CLOSE_NANOS, actor + " is closed", () -> {
+            world.checks().gpus.ended(actor);
+            process.core().host().accept(new HostEvent.ActorDropped(actor));
+        });
     }
 
     void lookUp(ActorId actor) {

@@ -28,20 +28,22 @@ final class SimResources {
     private static final List<JobShare> JOB_SHARES =
             List.of(new JobShare(Share.EQUAL, JobShare.ALL / 2), new JobShare(3 * Share.EQUAL, JobShare.ALL));
 
+    private static final List<Long> GPU_UNITS = List.of(2 * Demand.UNIT, Demand.UNIT * 6 / 10, Demand.UNIT / 3);
+
     /** The resources that a task needs, and the strategy for choosing its node. */
     record Kind(Demand demand, Anywhere strategy) {}
 
     private SimResources() {}
 
     /**
-     * A node's capacity: two CPUs, one GPU, and labels for its name, its zone and, on node 3, an SSD. Empty for a
+     * A node's capacity: two CPUs, two GPUs, and labels for its name, its zone and, on node 3, an SSD. Empty for a
      * driver.
      */
     static Demand capacity(ProcessId process) {
         if (!process.isNode()) return Demand.NONE;
         var amounts = new TreeMap<String, Long>();
         amounts.put("cpu", 2 * Demand.UNIT);
-        amounts.put("gpu", Demand.UNIT);
+        amounts.put("gpu", 2 * Demand.UNIT);
         amounts.put(Selector.label(Selector.NODE, "node-" + process.number()), Selector.PLENTY);
         amounts.put(Selector.label("zone", process.number() % 2 == 1 ? "a" : "b"), Selector.PLENTY);
         if (process.number() == 3) amounts.put(Selector.label("ssd", "yes"), Selector.PLENTY);
@@ -51,7 +53,7 @@ final class SimResources {
     static Kind any(SplittableRandom random) {
         var amounts = new TreeMap<String, Long>();
         amounts.put("cpu", random.nextInt(4) == 0 ? 2 * Demand.UNIT : Demand.UNIT / random.nextInt(1, 3));
-        if (random.nextInt(3) == 0) amounts.put("gpu", Demand.UNIT / random.nextInt(1, 4));
+        if (random.nextInt(3) == 0) amounts.put("gpu", GPU_UNITS.get(random.nextInt(GPU_UNITS.size())));
         if (random.nextInt(2) == 0)
             for (Selector.Term term : selector(random).terms()) amounts.put(term.resource(), 1L);
         if (random.nextInt(3) == 0)

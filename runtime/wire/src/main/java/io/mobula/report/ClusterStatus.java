@@ -79,7 +79,8 @@ public record ClusterStatus(
             long uptimeMillis,
             String leaving,
             Optional<Instant> certificateEnd,
-            String release) {}
+            String release,
+            List<GpuUse> gpus) {}
 
     /**
      * A program that is connected to the cluster.

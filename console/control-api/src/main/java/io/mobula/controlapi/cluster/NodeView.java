@@ -2,6 +2,7 @@ package io.mobula.controlapi.cluster;
 
 import io.mobula.api.Cluster;
 import io.mobula.report.ClusterStatus;
+import io.mobula.report.GpuUse;
 import io.mobula.report.MachineUse;
 import io.mobula.report.NodeUse;
 import java.time.Instant;
@@ -27,7 +28,8 @@ record NodeView(
         Optional<Long> tasksWaiting,
         Optional<MachineUse> machine,
         Optional<Long> residentBytes,
-        Optional<Store> store) {
+        Optional<Store> store,
+        Optional<List<GpuUse>> gpus) {
 
     enum State {
         ALIVE,
@@ -61,7 +63,8 @@ record NodeView(
                                 load.status().storeUsedBytes(),
                                 load.status().storeTotalBytes(),
                                 load.status().storeSpilledBytes(),
-                                load.objects())));
+                                load.objects())),
+                status.map(ClusterStatus.Node::gpus).filter(gpus -> !gpus.isEmpty()));
     }
 
     /** An embedded node, of which only the capacity is known. */
@@ -79,6 +82,7 @@ record NodeView(
                 Optional.empty(),
                 List.of(),
                 resources,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -3,6 +3,7 @@ package io.mobula.controlapi.metrics;
 import io.mobula.report.ClusterStatus;
 import io.mobula.report.ClusterUse;
 import io.mobula.report.EndedTasks;
+import io.mobula.report.GpuUse;
 import io.mobula.report.MachineUse;
 import io.mobula.report.NodeUse;
 import io.mobula.report.TaskRow;
@@ -51,6 +52,11 @@ final class NodeSamples {
                             node,
                             load,
                             (metric, value) -> samples.add(metric.of(value.doubleValue(), "node", node.name()))));
+            for (GpuUse gpu : node.load().map(load -> load.status().gpus()).orElse(List.of()))
+                addGpu(
+                        gpu,
+                        (metric, value) ->
+                                samples.add(metric.of(value.doubleValue(), "node", node.name(), "gpu", gpu.id())));
             addEnded(node, samples);
         }
         return samples;
@@ -79,6 +85,13 @@ final class NodeSamples {
         add.accept(Metric.STORE_CAPACITY, status.storeTotalBytes());
         add.accept(Metric.STORE_SPILLED, status.storeSpilledBytes());
         add.accept(Metric.STORE_OBJECTS, load.objects());
+    }
+
+    private static void addGpu(GpuUse gpu, BiConsumer<Metric, Number> add) {
+        add.accept(Metric.GPU_RESERVED, gpu.reserved());
+        gpu.load().ifPresent(value -> add.accept(Metric.GPU_LOAD, value));
+        gpu.memoryUsedBytes().ifPresent(value -> add.accept(Metric.GPU_MEMORY_USED, value));
+        gpu.memoryTotalBytes().ifPresent(value -> add.accept(Metric.GPU_MEMORY_CAPACITY, value));
     }
 
     private void addEnded(NodeUse node, List<Sample> samples) {

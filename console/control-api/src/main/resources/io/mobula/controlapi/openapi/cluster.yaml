@@ -536,6 +536,18 @@ components:
         machine: { $ref: "#/components/schemas/MachineUse" }
         residentBytes: { type: integer, format: int64, description: Memory of the node's process and its executors. }
         store: { $ref: "#/components/schemas/StoreUse" }
+        gpus: { type: array, items: { $ref: "#/components/schemas/GpuUse" }, description: Absent if the node has none. }
+    GpuUse:
+      description: One GPU of a node. Figures that `nvidia-smi` does not report are absent.
+      type: object
+      required: [id, reserved]
+      properties:
+        id: { type: string, description: The device as `CUDA_VISIBLE_DEVICES` names it. }
+        name: { type: string }
+        reserved: { type: number, description: "The part that tasks, actors and placement groups have, from 0 to 1." }
+        load: { type: number, description: "The share of the time in which it has computed lately, from 0 to 1." }
+        memoryUsedBytes: { type: integer, format: int64 }
+        memoryTotalBytes: { type: integer, format: int64 }
     MachineUse:
       description: The machine or container of a node. Figures that the system does not report are absent.
       type: object

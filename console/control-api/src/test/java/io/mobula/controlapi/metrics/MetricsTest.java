@@ -10,6 +10,7 @@ import io.mobula.controlapi.operation.ApiJson;
 import io.mobula.report.ClusterStatus;
 import io.mobula.report.ClusterUse;
 import io.mobula.report.EndedTasks;
+import io.mobula.report.GpuUse;
 import io.mobula.report.MachineUse;
 import io.mobula.report.NodeUse;
 import io.mobula.report.ProcessUse;
@@ -72,7 +73,23 @@ class MetricsTest {
 
     private static NodeUse node(String name, int life, long finished) {
         var status = new ClusterStatus.Node(
-                name, 1, life, "h:1", true, 1, 2, 3, 4, 5, 6, 7, 8, "", Optional.of(Instant.EPOCH), "0.1.0");
+                name,
+                1,
+                life,
+                "h:1",
+                true,
+                1,
+                2,
+                3,
+                4,
+                5,
+                6,
+                7,
+                8,
+                "",
+                Optional.of(Instant.EPOCH),
+                "0.1.0",
+                List.of(new GpuUse("1", Optional.of("T4"), 0.6, Optional.of(0.25), Optional.of(2L), Optional.of(3L))));
         Optional<Long> bytes = Optional.of(1L);
         return new NodeUse(
                 name,
@@ -131,6 +148,7 @@ class MetricsTest {
         assertScraped(
                 "mobula_source_up{source=\"broken\"} 0.0",
                 "mobula_source_up{source=\"nodes\"} 1.0",
+                "mobula_node_gpu_load_ratio{gpu=\"1\",node=\"left\"} 0.25",
                 "mobula_tasks{state=\"queued\"} 7.0",
                 "mobula_tasks{state=\"running\"} 0.0",
                 "mobula_triggers{state=\"behind\"} 1.0",

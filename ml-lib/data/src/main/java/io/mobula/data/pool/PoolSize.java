@@ -17,7 +17,8 @@ public sealed interface PoolSize extends Serializable {
 
     /** The actors to start on these nodes. Work of others is not counted, because it will end. */
     default int on(List<Cluster.Node> nodes, Resources each) {
-        long fit = nodes.stream().mapToLong(node -> fit(node.capacity(), each)).sum();
+        long fit =
+                nodes.stream().mapToLong(node -> each.timesIn(node.capacity())).sum();
         return switch (this) {
             case UpTo(int actors) -> actors;
             case Exactly(int actors) when actors <= fit -> actors;
@@ -25,14 +26,6 @@ public sealed interface PoolSize extends Serializable {
             case AllThatFit() when fit == 0 -> throw tooLarge(1, fit, nodes, each);
             case AllThatFit() -> fit >= Integer.MAX_VALUE ? nodes.size() : (int) fit;
         };
-    }
-
-    private static long fit(Resources node, Resources each) {
-        double rounding = 1e-9; // 0.3 / 0.1 is just below 3
-        return each.amounts().entrySet().stream()
-                .filter(need -> need.getValue() > 0)
-                .mapToLong(need -> (long) (node.amount(need.getKey()) / need.getValue() + rounding))
-                .reduce(Integer.MAX_VALUE, Math::min);
     }
 
     private static TableException tooLarge(int actors, long fit, List<Cluster.Node> nodes, Resources each) {

@@ -1,6 +1,7 @@
 package io.mobula.run.host;
 
 import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.RunStorage;
@@ -15,10 +16,12 @@ import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +52,9 @@ public final class Hosts {
     private final Map<String, HostLink> links = new HashMap<>();
     private final Map<AttemptId, Pending> pending = new HashMap<>();
     private final Map<String, Map<String, Wait>> unsavedOfHost = new HashMap<>();
+    /** The selectors that steps have had. Each is a resource without limit on the nodes that match it. */
+    private final Set<Resources> selectors = new HashSet<>();
+
     private final long startNanos = System.nanoTime();
     private long hostsStarted;
 
@@ -71,6 +77,7 @@ public final class Hosts {
         var attempt = new Pending();
         attempt.observer = observer;
         pending.put(request.id(), attempt);
+        learnSelectors(request.demand());
         dispatcher.submit(request);
         dispatcher.dispatch();
         return attempt.result;
@@ -81,6 +88,7 @@ public final class Hosts {
         Pending attempt = pending.get(id);
         if (attempt == null) return CompletableFuture.completedFuture(lostResult(id));
         attempt.observer = observer;
+        learnSelectors(demand);
         dispatcher.adopt(id, demand);
         return attempt.result;
     }
@@ -124,13 +132,7 @@ public final class Hosts {
      */
     @CanIgnoreReturnValue
     public synchronized Map<String, Wait> tick() {
-        var nodes = new HashMap<String, Map<String, Double>>();
-        directory
-                .mobula()
-                .cluster()
-                .nodes()
-                .forEach(node -> nodes.put(node.name(), node.capacity().amounts()));
-        dispatcher.tick(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos), nodes);
+        updateNodes();
         dispatcher.dispatch();
         links.values().forEach(HostLink::flush);
         var queued = new HashMap<Resources, Integer>();
@@ -139,6 +141,24 @@ public final class Hosts {
         var waits = new HashMap<>(dispatcher.waits(WAIT_WORTH_TELLING_MILLIS));
         unsavedOfHost.values().forEach(waits::putAll);
         return waits;
+    }
+
+    private void learnSelectors(Demand demand) {
+        for (String name : demand.amounts().keySet())
+            if (name.indexOf(':') >= 0 && selectors.add(Resources.none().and(name, 1))) updateNodes();
+    }
+
+    private void updateNodes() {
+        Cluster cluster = directory.mobula().cluster();
+        var nodes = new HashMap<String, Map<String, Double>>();
+        for (Cluster.Node node : cluster.nodes()) {
+            var capacity = new HashMap<>(node.capacity().amounts());
+            for (Resources selector : selectors)
+                if (cluster.matches(node, selector))
+                    selector.amounts().keySet().forEach(name -> capacity.put(name, Double.MAX_VALUE));
+            nodes.put(node.name(), capacity);
+        }
+        dispatcher.tick(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos), nodes);
     }
 
     /** Ends all hosts, and the steps that they run. */

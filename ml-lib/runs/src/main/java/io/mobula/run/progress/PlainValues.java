@@ -79,13 +79,14 @@ public final class PlainValues {
 
     /** For example {@code cpu=0.5, gpu=1}. */
     public static String resources(Resources resources) {
-        String amounts = resources.amounts().entrySet().stream()
+        String amounts = resources.withoutSelectors().amounts().entrySet().stream()
                 .map(need -> need.getKey() + "="
                         + BigDecimal.valueOf(need.getValue())
                                 .stripTrailingZeros()
                                 .toPlainString())
                 .collect(Collectors.joining(", "));
-        return amounts.isEmpty() ? "no resources" : message(amounts);
+        String nodes = resources.selectors().isEmpty() ? "" : " where " + String.join(", ", resources.selectors());
+        return message((amounts.isEmpty() ? "no resources" : amounts) + nodes);
     }
 
     public static String message(String text) {

@@ -21,8 +21,6 @@ public record GroupRoom(Mobula mobula, String run, TrainSettings settings) {
     private static final Duration NODE_LOOK = Duration.ofMillis(500);
     /** How long to wait for room beyond the minimum, while processes start or running tasks end. */
     private static final Duration TRY = Duration.ofSeconds(10);
-    /** Makes up for the rounding in a division such as 0.3 / 0.1. */
-    private static final double ROUNDING = 1e-9;
 
     /** Whether to wait for nodes if even the smallest group does not fit into the cluster. */
     public enum MissingNodes {
@@ -88,7 +86,7 @@ public record GroupRoom(Mobula mobula, String run, TrainSettings settings) {
         Cluster cluster = mobula.cluster();
         List<Cluster.Node> draining = cluster.draining();
         List<Resources> capacities = cluster.nodes().stream()
-                .filter(node -> !draining.contains(node))
+                .filter(node -> !draining.contains(node) && cluster.matches(node, settings.each()))
                 .map(Cluster.Node::capacity)
                 .toList();
         return (int) Math.min(settings.size().most(), capacity(capacities, settings.each(), settings.strategy()));
@@ -96,11 +94,8 @@ public record GroupRoom(Mobula mobula, String run, TrainSettings settings) {
 
     public static long capacity(List<Resources> nodes, Resources each, Strategy strategy) {
         IntSummaryStatistics counts = nodes.stream()
-                .mapToInt(node -> each.amounts().entrySet().stream()
-                        .filter(need -> need.getValue() > 0)
-                        .mapToInt(need -> (int) (node.amount(need.getKey()) / need.getValue() + ROUNDING))
-                        .min()
-                        .orElse(1))
+                .mapToInt(each::timesIn)
+                .map(count -> count == Integer.MAX_VALUE ? 1 : count) // ranks without resources
                 .filter(count -> count > 0)
                 .summaryStatistics();
         return switch (strategy) {

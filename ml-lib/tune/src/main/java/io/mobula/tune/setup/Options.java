@@ -134,7 +134,7 @@ public final class Options<C, M> implements Cloneable {
 
     /** Whether a waiting task releases all of its resources. It only releases CPUs: if it kept other resources, trials that need them could never start, and it would wait forever. */
     private boolean waitsLendAll() {
-        return resources.amounts().entrySet().stream()
+        return resources.withoutSelectors().amounts().entrySet().stream()
                 .allMatch(entry -> entry.getKey().equals(Resources.CPU) || entry.getValue() == 0);
     }
 

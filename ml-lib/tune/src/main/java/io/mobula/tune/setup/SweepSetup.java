@@ -2,7 +2,6 @@ package io.mobula.tune.setup;
 
 import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
-import io.mobula.api.resource.Resources;
 import io.mobula.tune.SweepException;
 import io.mobula.tune.Trainable;
 import io.mobula.tune.core.SweepRules;
@@ -46,12 +45,7 @@ public record SweepSetup<C, M>(Mobula mobula, String name, Trainable<C, M> train
 
     /** The number of trials that fit on the node if it has no other work. */
     public long room(Cluster.Node node) {
-        Resources capacity = node.capacity();
-        return options.resources.amounts().entrySet().stream()
-                .filter(need -> need.getValue() > 0)
-                .mapToLong(
-                        need -> (long) Math.min(Options.MAX_TRIALS, capacity.amount(need.getKey()) / need.getValue()))
-                .min()
-                .orElse(Options.MAX_TRIALS);
+        if (!mobula.cluster().matches(node, options.resources)) return 0;
+        return Math.min(Options.MAX_TRIALS, options.resources.timesIn(node.capacity()));
     }
 }

@@ -93,7 +93,7 @@ properties:
       cpus: &amount {type: number, minimum: 0}
       gpus: *amount
       memory: &size {type: string, pattern: "^\\d{1,9} ?(MiB|GiB)$"}
-      resources: &resources {type: object, properties: {memory: *size}, additionalProperties: *amount}
+      resources: &resources {type: object, properties: {memory: *size, where: {type: [string, number]}}, additionalProperties: *amount}
       priority: &priority {enum: [low, normal, high]}
       cache: &cache
         description: Reuses a result of any run with the same code and values for this time.

@@ -66,20 +66,19 @@ public final class ClusterRun {
                 new ClusterPlanner(folder, base).plan(request.nodes(), request.keepers(), request.cpusPerNode());
         PerNodeSettings.warnings(base, plans.getFirst()).forEach(console::line);
         if (base.tls().on()) MissingCertificates.make(folder, base, plans);
-        JvmCommand jvm = JvmCommand.node(base);
         Supervisor supervisor = new Supervisor(RestartBudget.NONE, System::nanoTime, line -> console.line("  " + line));
         for (NodePlan plan : plans) {
             var _ = Installation.takeRequest(folder, plan.name()); // left by an upgrade of an earlier run
         }
         supervisor.setUpgrades(before -> Installation.takeRequest(folder, before.name())
-                .map(next -> launch(jvm, next, before.name(), before.log())));
+                .map(next -> launch(base, next, before.name(), before.log())));
         Thread hook = new Thread(() -> stopAndWait(supervisor), "stop-nodes");
         Runtime.getRuntime().addShutdownHook(hook);
         if (request.lifetime() == UpRequest.Lifetime.UNTIL_STDIN_ENDS)
             ParentWatcher.onEnd(System.in, supervisor::requestStop);
         try {
             try (var progress = new StartProgress(console)) {
-                if (!startAll(plans, jvm, supervisor, progress)) return;
+                if (!startAll(plans, base, supervisor, progress)) return;
             }
             supervisor.allowRestarts(RestartBudget.DEFAULT);
             SupervisorState ready = state(Phase.READY, folder, plans, supervisor.pids(), supervisor);
@@ -112,17 +111,23 @@ public final class ClusterRun {
                 ConfigSources.ofProcess().withFile(folder.conf()).withOverrides(request.overrides()));
     }
 
-    private Supervisor.Launch launch(JvmCommand jvm, Installation installation, String node, RollingLog log) {
+    private Supervisor.Launch launch(MobulaConfig base, Installation installation, String node, RollingLog log) {
         List<String> arguments = new ArrayList<>(request.nodeArguments());
         arguments.addAll(List.of("--config", request.folder().nodeConf(node).toString(), "--until-stdin-ends"));
         for (String override : PerNodeSettings.without(request.overrides()))
             arguments.addAll(List.of("--set", override));
         return new Supervisor.Launch(
-                node, jvm.nodeOf(installation).running(request.nodeMain(), arguments), log, installation.id(), "");
+                        node,
+                        JvmCommand.node(base).nodeOf(installation).running(request.nodeMain(), arguments),
+                        log,
+                        installation.id(),
+                        "",
+                        false)
+                .with(base);
     }
 
     /** Starts the nodes, a few at a time, and waits until all have joined the cluster. Returns false if a stop was requested meanwhile. */
-    private boolean startAll(List<NodePlan> plans, JvmCommand jvm, Supervisor supervisor, StartProgress progress)
+    private boolean startAll(List<NodePlan> plans, MobulaConfig base, Supervisor supervisor, StartProgress progress)
             throws InterruptedException {
         ClusterFolder folder = request.folder();
         String token = Tokens.read(folder.token());
@@ -139,7 +144,7 @@ public final class ClusterRun {
             if (due > launched) {
                 supervisor.start(order.subList(launched, due).stream()
                         .map(plan -> launch(
-                                jvm,
+                                base,
                                 Installation.ofThisProcess(),
                                 plan.name(),
                                 new RollingLog(folder.nodeLog(plan.name()), RollingLog.MAX_FILE_BYTES)))

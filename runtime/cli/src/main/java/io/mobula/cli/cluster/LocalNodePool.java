@@ -122,7 +122,7 @@ public final class LocalNodePool implements NodeProvider.Pool {
         var command = new ArrayList<>(IGNORING_CTRL_C);
         command.addAll(JvmCommand.node(config).running(nodeMain, arguments));
         var log = new RollingLog(folder.nodeLog(name), RollingLog.MAX_FILE_BYTES);
-        children.put(name, launch(new Supervisor.Launch(name, command, log)));
+        children.put(name, launch(new Supervisor.Launch(name, command, log).with(config)));
         return name;
     }
 

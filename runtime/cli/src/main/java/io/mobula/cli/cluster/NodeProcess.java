@@ -1,5 +1,6 @@
 package io.mobula.cli.cluster;
 
+import io.mobula.api.Gpus;
 import io.mobula.credential.JobToken;
 import io.mobula.output.ExitCode;
 import io.mobula.system.Threads;
@@ -30,6 +31,7 @@ final class NodeProcess {
             PerNodeSettings.variables().forEach(builder.environment()::remove);
             builder.environment().remove(JobToken.USER_VARIABLE); // a node reads the token's file
             if (!node.endBefore().isEmpty()) builder.environment().put(ExitCode.BEFORE, node.endBefore());
+            if (node.hidesGpus()) builder.environment().put(Gpus.VARIABLE, "");
             Process process = builder.start();
             Thread log = Thread.ofPlatform()
                     .daemon()

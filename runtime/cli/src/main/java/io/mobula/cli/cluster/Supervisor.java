@@ -1,7 +1,9 @@
 package io.mobula.cli.cluster;
 
+import io.mobula.api.resource.Resources;
 import io.mobula.cli.cluster.RestartBudget.Decision;
 import io.mobula.cli.text.Figures;
+import io.mobula.config.MobulaConfig;
 import io.mobula.output.ExitCode;
 import java.time.Duration;
 import java.util.Collections;
@@ -28,19 +30,32 @@ final class Supervisor {
      * @param log receives the output of the node
      * @param installation see {@link Installation#id}
      * @param endBefore description of how the node's previous process ended; empty if there was none or it ended as intended
+     * @param hidesGpus whether the machine's GPUs belong to another node
      */
-    record Launch(String name, List<String> command, RollingLog log, String installation, String endBefore) {
+    record Launch(
+            String name,
+            List<String> command,
+            RollingLog log,
+            String installation,
+            String endBefore,
+            boolean hidesGpus) {
         Launch {
             command = List.copyOf(command);
         }
 
         Launch(String name, List<String> command, RollingLog log) {
-            this(name, command, log, "", "");
+            this(name, command, log, "", "", false);
         }
 
         /** The same start, with the end of the previous process. */
         Launch after(String end) {
-            return new Launch(name, command, log, installation, end);
+            return new Launch(name, command, log, installation, end, hidesGpus);
+        }
+
+        /** Leaves the GPUs to the first node, unless the settings give each node its number. */
+        Launch with(MobulaConfig config) {
+            boolean hides = !name.equals("node-1") && !config.node().resources().containsKey(Resources.GPU);
+            return new Launch(name, command, log, installation, endBefore, hides);
         }
     }
 

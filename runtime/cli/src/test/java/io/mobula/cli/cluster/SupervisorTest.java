@@ -46,7 +46,7 @@ class SupervisorTest {
         var supervisor = new Supervisor(RestartBudget.NONE, System::nanoTime, said::add);
         var requests = new ArrayDeque<>(List.of("exit 1"));
         supervisor.setUpgrades(old -> Optional.ofNullable(requests.poll())
-                .map(script -> new Launch(old.name(), List.of("/bin/sh", "-c", script), old.log(), "new", "")));
+                .map(script -> new Launch(old.name(), List.of("/bin/sh", "-c", script), old.log(), "new", "", false)));
         Path ran = dir.resolve("ran");
         String restartsOnce =
                 "echo '%s'; [ -e %s ] && exit 0; touch %s; exit 75".formatted(ClusterRun.NODE_IS_UP, ran, ran);

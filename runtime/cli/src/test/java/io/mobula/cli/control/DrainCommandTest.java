@@ -62,7 +62,23 @@ class DrainCommandTest {
 
     private static ClusterStatus.Node node(int incarnation, String leaving) {
         return new ClusterStatus.Node(
-                "right", 2, incarnation, "h:2", false, 0, 4, 0, 1, 0, 0, 0, 1_000, leaving, Optional.empty(), "0.1.0");
+                "right",
+                2,
+                incarnation,
+                "h:2",
+                false,
+                0,
+                4,
+                0,
+                1,
+                0,
+                0,
+                0,
+                1_000,
+                leaving,
+                Optional.empty(),
+                "0.1.0",
+                List.of());
     }
 
     /** Drains a node of a cluster whose status requests return these answers in turn. Returns the exit code. */

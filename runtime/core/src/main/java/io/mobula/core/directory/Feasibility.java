@@ -2,9 +2,11 @@ package io.mobula.core.directory;
 
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.GpuDevices;
 import io.mobula.core.message.Selector;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 
 /** Finds out whether the current cluster could meet a demand if it were empty, and explains why not. */
@@ -19,6 +21,30 @@ public final class Feasibility {
     }
 
     static Optional<String> obstacle(GroupSpec group, List<ClusterInfo.Site> sites) {
+        return amountsObstacle(group, sites).or(() -> devicesObstacle(group, sites));
+    }
+
+    /** Fractions of GPUs may fit by their sum and yet not on the devices. */
+    private static Optional<String> devicesObstacle(GroupSpec group, List<ClusterInfo.Site> sites) {
+        long least = group.bundles().stream()
+                .mapToLong(Demand::gpus)
+                .filter(units -> units > 0)
+                .min()
+                .orElse(0);
+        if (least == 0) return Optional.empty();
+        long count =
+                group.bundles().stream().filter(bundle -> bundle.gpus() > 0).count();
+        LongSummaryStatistics rooms = sites.stream()
+                .mapToLong(site -> GpuDevices.times(least, site.capacity().gpus()))
+                .summaryStatistics();
+        long room = group.strategy() == GroupSpec.Strategy.STRICT_PACK ? rooms.getMax() : rooms.getSum();
+        if (count <= room) return Optional.empty();
+        var each = new Demand(List.of(new Demand.Amount(GpuDevices.GPU, least)));
+        return Optional.of(count + " bundles need at least " + each + " each, and the GPUs have room for " + room
+                + ", because no bundle can be split between nodes, and no fraction between devices");
+    }
+
+    private static Optional<String> amountsObstacle(GroupSpec group, List<ClusterInfo.Site> sites) {
         List<Demand> bundles = group.bundles();
         if (group.strategy() == GroupSpec.Strategy.STRICT_PACK)
             return obstacle(Amounts.sum(bundles), sites)

@@ -3,6 +3,7 @@ package io.mobula.core.directory;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.GpuDevices;
 import io.mobula.core.message.Selector;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,10 +19,13 @@ final class FreeCapacity {
         final ClusterInfo.Site site;
         private Demand free;
         private int count;
+        /** The room on the devices of the node. A part shares it with the whole. */
+        private final long[] gpus;
         /** The whole free capacity of the node, if this is the part that one job may use; else null. */
         private final @Nullable OfNode around;
 
-        private OfNode(ClusterInfo.Site site, Demand free, int count, @Nullable OfNode around) {
+        private OfNode(ClusterInfo.Site site, Demand free, int count, long[] gpus, @Nullable OfNode around) {
+            this.gpus = gpus;
             this.site = site;
             this.free = free;
             this.count = count;
@@ -41,6 +45,16 @@ final class FreeCapacity {
         }
 
         boolean holds(Demand demand) {
+            return holdsAmounts(demand) && GpuDevices.fits(gpus, demand.gpus());
+        }
+
+        boolean holdsAll(List<Demand> demands) {
+            return holdsAmounts(Amounts.sum(demands))
+                    && GpuDevices.takeAll(
+                            gpus.clone(), demands.stream().map(Demand::gpus).toList());
+        }
+
+        private boolean holdsAmounts(Demand demand) {
             return demand.fitsIn(free) && (around == null || demand.fitsIn(around.free));
         }
 
@@ -57,6 +71,7 @@ final class FreeCapacity {
             free = Amounts.left(free, demand);
             count++;
             if (around != null) around.take(demand);
+            else if (demand.gpus() > 0) GpuDevices.takeAll(gpus, List.of(demand.gpus()));
         }
     }
 
@@ -71,7 +86,12 @@ final class FreeCapacity {
         for (ClusterInfo.Site site : cluster.nodes()) {
             if (!cluster.takesNew(site.node())) continue;
             Ledger.Taken taken = ledger.at(site.node());
-            rooms.add(new OfNode(site, Amounts.left(site.capacity(), taken.demand()), taken.count(), null));
+            rooms.add(new OfNode(
+                    site,
+                    Amounts.left(site.capacity(), taken.demand()),
+                    taken.count(),
+                    taken.gpuRoom(site.capacity()),
+                    null));
         }
         return new FreeCapacity(rooms);
     }
@@ -79,13 +99,13 @@ final class FreeCapacity {
     /** The part of each node that one job may use. Resources taken from it are also taken from this object. */
     FreeCapacity within(Map<ProcessId, Demand> allowed) {
         var parts = new ArrayList<OfNode>(rooms.size());
-        for (OfNode room : rooms) parts.add(new OfNode(room.site, allowed.get(room.node()), 0, room));
+        for (OfNode room : rooms) parts.add(new OfNode(room.site, allowed.get(room.node()), 0, room.gpus, room));
         return new FreeCapacity(parts);
     }
 
     FreeCapacity copy() {
         var copies = new ArrayList<OfNode>(rooms.size());
-        for (OfNode room : rooms) copies.add(new OfNode(room.site, room.free(), room.count(), null));
+        for (OfNode room : rooms) copies.add(new OfNode(room.site, room.free(), room.count(), room.gpus.clone(), null));
         return new FreeCapacity(copies);
     }
 
@@ -127,10 +147,19 @@ final class FreeCapacity {
 
     /** The node with room that has the least left afterwards. */
     Optional<OfNode> tightest(Demand demand, Predicate<OfNode> among) {
+        return tightestOf(demand, room -> room.holds(demand) && among.test(room));
+    }
+
+    /** Like {@link #tightest}, for several demands on one node. */
+    Optional<OfNode> tightestForAll(List<Demand> demands) {
+        return tightestOf(Amounts.sum(demands), room -> room.holdsAll(demands));
+    }
+
+    private Optional<OfNode> tightestOf(Demand demand, Predicate<OfNode> withRoom) {
         OfNode best = null;
         double bestSlack = 0;
         for (OfNode room : rooms) {
-            if (!room.holds(demand) || !among.test(room)) continue;
+            if (!withRoom.test(room)) continue;
             double slack = Amounts.slack(room.free(), demand);
             if (best != null && slack >= bestSlack) continue;
             best = room;

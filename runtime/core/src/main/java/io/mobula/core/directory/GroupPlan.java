@@ -1,7 +1,6 @@
 package io.mobula.core.directory;
 
 import io.mobula.core.id.ProcessId;
-import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -97,10 +96,9 @@ final class GroupPlan {
         var open = new ArrayList<Demand>();
         for (int i = 0; i < nodes.length; i++)
             if (nodes[i] == null) open.add(spec.bundles().get(i));
-        Demand all = Amounts.sum(open);
         Optional<FreeCapacity.OfNode> room = bundlesAt.isEmpty()
-                ? rooms.tightest(all, _ -> true)
-                : rooms.at(bundlesAt.firstKey()).filter(kept -> kept.holds(all));
+                ? rooms.tightestForAll(open)
+                : rooms.at(bundlesAt.firstKey()).filter(kept -> kept.holdsAll(open));
         if (room.isEmpty()) return false;
         for (int i = 0; i < nodes.length; i++)
             if (nodes[i] == null) settle(i, room.get().node());

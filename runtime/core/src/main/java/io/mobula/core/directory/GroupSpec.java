@@ -4,7 +4,9 @@ import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A placement group: bundles of resources that are reserved together.
@@ -40,5 +42,14 @@ public record GroupSpec(
     /** Whether this group is the process of a detached actor. */
     public boolean detached() {
         return process.filter(OwnProcess::detached).isPresent();
+    }
+
+    /** A copy whose processes also get these variables, unless the user has set them. */
+    public GroupSpec withVariables(Map<String, String> defaults) {
+        return new GroupSpec(id, job, owner, name, strategy, bundles, process.map(own -> {
+            var variables = new TreeMap<>(defaults);
+            variables.putAll(own.environment());
+            return new OwnProcess(own.heapBytes(), variables, own.folder(), own.detached());
+        }));
     }
 }

@@ -4,6 +4,8 @@ import io.mobula.core.id.BundleId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.GpuDevices;
+import java.util.Collections;
 import java.util.Comparator;
 import org.pcollections.TreePMap;
 
@@ -12,7 +14,7 @@ import org.pcollections.TreePMap;
  * have priority over them.
  */
 public record Ledger(TreePMap<ProcessId, Taken> nodes, TreePMap<BundleId, Taken> bundles) {
-    private static final Taken NOTHING = new Taken(Demand.NONE, 0);
+    private static final Taken NOTHING = new Taken(Demand.NONE, 0, TreePMap.empty());
 
     public static final Ledger EMPTY = new Ledger(
             TreePMap.empty(),
@@ -22,14 +24,28 @@ public record Ledger(TreePMap<ProcessId, Taken> nodes, TreePMap<BundleId, Taken>
      * The resources that actors and bundles use together in one place.
      *
      * @param count number of the actors and bundles, including those that need no resources
+     * @param gpus for each amount of GPUs above 0, the number of those that use it
      */
-    public record Taken(Demand demand, int count) {
+    public record Taken(Demand demand, int count, TreePMap<Long, Integer> gpus) {
         Taken plus(Demand more) {
-            return new Taken(Amounts.sum(demand, more), count + 1);
+            return new Taken(Amounts.sum(demand, more), count + 1, counting(more.gpus(), 1));
         }
 
         Taken minus(Demand less) {
-            return new Taken(Amounts.minus(demand, less), count - 1);
+            return new Taken(Amounts.minus(demand, less), count - 1, counting(less.gpus(), -1));
+        }
+
+        private TreePMap<Long, Integer> counting(long units, int change) {
+            if (units == 0) return gpus;
+            int users = gpus.getOrDefault(units, 0) + change;
+            return users == 0 ? gpus.minus(units) : gpus.plus(units, users);
+        }
+
+        /** The room that is left on the devices if these amounts are packed well. Only the node knows the real one. */
+        long[] gpuRoom(Demand capacity) {
+            long[] room = GpuDevices.room(capacity.gpus());
+            gpus.descendingMap().forEach((units, users) -> GpuDevices.takeAll(room, Collections.nCopies(users, units)));
+            return room;
         }
     }
 

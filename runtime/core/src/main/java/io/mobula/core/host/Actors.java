@@ -65,6 +65,7 @@ final class Actors {
     /** Called when the actor has its resources: runs its factory. */
     void admitted(HostedActor actor) {
         actor.holdsClaim = true;
+        actor.deviceUsers++;
         actor.become(State.MAKING);
         actor.bodies++;
         out.shell().makeActor(actor);
@@ -91,13 +92,22 @@ final class Actors {
     }
 
     private void makingEnded(HostedActor actor) {
-        if (!actor.makingOverdue) bodyEnded(actor);
+        if (actor.makingOverdue) deviceUserEnded(actor);
+        else bodyEnded(actor);
     }
 
-    /** Gives back the actor's resources, although its factory still runs. */
+    /** Frees the devices of an ended actor once nothing can use them any more. */
+    void deviceUserEnded(HostedActor actor) {
+        if (--actor.deviceUsers > 0 || actor.gpuUnits() == 0) return;
+        actor.pool.gpus.give(actor.devices());
+        scheduler.resourcesFreed(actor.pool, actor.bundle);
+    }
+
+    /** Gives back the actor's resources except its devices, although its factory still runs. */
     void makingOverdue(HostedActor actor) {
         if (actor.makingOverdue || !actor.isGone()) return;
         actor.makingOverdue = true;
+        actor.deviceUsers++;
         bodyEnded(actor);
     }
 

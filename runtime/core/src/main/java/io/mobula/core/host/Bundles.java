@@ -41,7 +41,7 @@ final class Bundles {
             return;
         }
         if (known == null) {
-            var bundle = new HostedBundle(assigned, node.slots.claim(assigned.demand()));
+            var bundle = new HostedBundle(assigned, node);
             bundles.put(id, bundle);
             node.await(bundle);
         } else if (epoch > known.epoch) {
@@ -57,7 +57,19 @@ final class Bundles {
     }
 
     private void report(HostedBundle bundle) {
-        out.shell().tell(new DirectoryRequest.BundleReserved(bundle.id, bundle.epoch));
+        var reserved = new DirectoryRequest.BundleReserved(bundle.id, bundle.epoch);
+        out.shell().bundleReserved(reserved, node.gpus.numbers(bundle.devices()));
+    }
+
+    void processStarted(DirectoryRequest.BundleReserved process) {
+        HostedBundle bundle = bundles.get(process.bundle());
+        if (bundle != null && bundle.reserved && bundle.gpuUnits() > 0) bundle.processes.add(process);
+    }
+
+    /** Returns true if resources went back to the node. */
+    boolean processEnded(DirectoryRequest.BundleReserved process) {
+        HostedBundle bundle = bundles.get(process.bundle());
+        return bundle != null && bundle.processes.remove(process) && settle(bundle);
     }
 
     /** Withdraws the bundle. Returns it if it held resources and was not withdrawn before. */
@@ -92,9 +104,11 @@ final class Bundles {
     /** Returns all resources of a withdrawn bundle to the node once nothing in the bundle uses them. */
     boolean settle(HostedBundle bundle) {
         if (!bundle.withdrawn || !bundle.pool.isIdle() || bundles.get(bundle.id) != bundle) return false;
+        if (!bundle.processes.isEmpty()) return false;
         bundles.remove(bundle.id);
         node.lendCpu(bundle, -bundle.cpuReturned);
         node.letGo(bundle);
+        node.gpus.give(bundle.devices());
         if (bundle.wantedAgain > 0)
             assigned(new BundleAssigned(bundle.id, bundle.job(), bundle.wantedAgain, bundle.pool.capacity));
         return true;

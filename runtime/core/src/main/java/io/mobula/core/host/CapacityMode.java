@@ -5,5 +5,7 @@ public enum CapacityMode {
     /** The capacity belongs to this process alone. */
     OWN,
     /** Several executor processes share the node's capacity. The node lends them everything but CPUs. */
-    SHARED
+    SHARED,
+    /** A node with GPUs. It owns all else, but borrows these like its executors, so that no device is given out twice. */
+    SHARED_GPUS
 }

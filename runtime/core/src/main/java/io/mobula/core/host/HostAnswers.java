@@ -42,6 +42,7 @@ final class HostAnswers {
         task.overdue = true;
         if (task.actor != null && !task.actor.isGone())
             return; // ends when the actor is gone and the call is reported as overdue again
+        scheduler.outlives(task);
         bodyEnded(task, new Outcome.Failed(new Failure.Cancelled()), 0);
     }
 
@@ -50,6 +51,7 @@ final class HostAnswers {
             if (task.overdue && ended instanceof Outcome.Stored)
                 out.dropStored(
                         task, new Message.Result(task.push.task(), task.push.push(), ended, List.of(), runNanos));
+            if (task.outlives) scheduler.outlived(task);
             return;
         }
         if (task.overdue && task.actor != null) task.actor.stuck--;

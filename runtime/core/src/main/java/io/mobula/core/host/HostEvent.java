@@ -1,6 +1,7 @@
 package io.mobula.core.host;
 
 import io.mobula.core.directory.ActorSpec;
+import io.mobula.core.directory.DirectoryRequest.BundleReserved;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.BundleId;
 import io.mobula.core.id.GroupId;
@@ -66,7 +67,7 @@ public sealed interface HostEvent {
     /** The body continues after waiting. It does not wait for its CPU, even if this exceeds the capacity. */
     record BodyResumed(HostedTask task) implements HostEvent {}
 
-    /** The body still runs long after it was interrupted. Its resources are returned although it may go on. */
+    /** The body still runs long after it was interrupted. Its resources, except its GPUs, are returned although it may go on. */
     record BodyOverdue(HostedTask task) implements HostEvent {}
 
     record OwnerDied(ProcessId owner) implements HostEvent {}
@@ -99,6 +100,14 @@ public sealed interface HostEvent {
 
     /** The actor has asked for its own end. Running calls finish, and no others start. */
     record ActorExits(HostedActor actor) implements HostEvent {}
+
+    /** The actor's object is closed, so it no longer uses its GPUs. */
+    record ActorDropped(HostedActor actor) implements HostEvent {}
+
+    /** The node has started a process for the bundle, which may use the bundle's GPUs until it has ended. */
+    record BundleProcessStarted(BundleReserved process) implements HostEvent {}
+
+    record BundleProcessEnded(BundleReserved process) implements HostEvent {}
 
     /** The directory wants this bundle reserved here. May be repeated. */
     record BundleAssigned(BundleId bundle, ProcessId job, int epoch, Demand demand) implements HostEvent {}

@@ -66,7 +66,8 @@ public final class HostTasks {
         this.answers = new HostAnswers(this, scheduler, out);
         this.reports = new HostReports(this, owners.values(), node, bundles, actors);
         this.out = out;
-        this.borrowed = settings.capacityMode() == CapacityMode.SHARED ? new BorrowedResources(node, out) : null;
+        CapacityMode mode = settings.capacityMode();
+        this.borrowed = mode == CapacityMode.OWN ? null : new BorrowedResources(node, mode, out);
     }
 
     public void handle(HostEvent event) {
@@ -131,6 +132,9 @@ public final class HostTasks {
             case HostEvent.MakingOverdue(HostedActor actor) -> actors.makingOverdue(actor);
             case HostEvent.ActorsEnd() -> actors.endAll();
             case HostEvent.ActorExits(HostedActor actor) -> actors.exits(actor);
+            case HostEvent.ActorDropped(HostedActor actor) -> actors.deviceUserEnded(actor);
+            case HostEvent.BundleProcessStarted(var process) -> bundles.processStarted(process);
+            case HostEvent.BundleProcessEnded(var process) -> scheduler.bundleProcessEnded(process);
             case HostEvent.BundleAssigned assigned -> {
                 bundles.assigned(assigned);
                 scheduler.startNext(node);
@@ -424,8 +428,8 @@ public final class HostTasks {
                 != loadTracker.all())
             throw new InvariantViolation("RES-1", "the total load is not the sum of the owners' loads");
         if (owners.isEmpty() && abandoned == 0) arguments.validateIdle();
-        if (node.slots.isOverdrawn())
-            throw new InvariantViolation("RES-1", "more of a resource is in use than this process has: " + node);
+        node.validate();
+        bundles.forEach(bundle -> bundle.pool.gpus.validate());
         int running = scheduler.running();
         if (counted > running || counted + abandoned < running)
             throw new InvariantViolation(

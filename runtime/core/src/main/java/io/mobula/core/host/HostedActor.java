@@ -3,12 +3,14 @@ package io.mobula.core.host;
 import io.mobula.api.spi.Transitions;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.Demand;
 import io.mobula.core.message.Failure;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One life of an actor on its host. Any thread may read the final fields; only {@link HostTasks} may use the others. */
@@ -68,6 +70,10 @@ public final class HostedActor implements LongTermHolder {
     /** True if the actor ends here in order to restart on another node. */
     boolean moves;
 
+    private Demand devices = Demand.NONE;
+    /** Number of things that may still use the devices: the object until it is closed, and bodies that outlive the actor. */
+    int deviceUsers;
+
     boolean holdsClaim;
     /** True while the actor lends its CPU, because all its bodies wait. */
     boolean lent;
@@ -90,6 +96,26 @@ public final class HostedActor implements LongTermHolder {
     @Override
     public ResourceAmounts.Claim claim() {
         return claim;
+    }
+
+    @Override
+    public long gpuUnits() {
+        return spec.demand().gpus();
+    }
+
+    @Override
+    public Demand devices() {
+        return devices;
+    }
+
+    @Override
+    public void setDevices(Demand share) {
+        devices = share;
+    }
+
+    /** The numbers of the actor's GPUs; empty if the node has none. Its factory and calls may ask. */
+    public Optional<List<Integer>> gpuNumbers() {
+        return pool.gpus.numbers(devices);
     }
 
     @Override

@@ -1,7 +1,11 @@
 package io.mobula.core.host;
 
+import io.mobula.core.directory.DirectoryRequest.BundleReserved;
 import io.mobula.core.id.BundleId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.Demand;
+import java.util.HashSet;
+import java.util.Set;
 
 /** A placement-group bundle on its node: reserved resources for the group's tasks and actors. */
 final class HostedBundle implements LongTermHolder {
@@ -20,17 +24,38 @@ final class HostedBundle implements LongTermHolder {
     /** Epoch of a new placement of a withdrawn bundle on this node; 0 if there is none. */
     int wantedAgain;
 
-    HostedBundle(HostEvent.BundleAssigned assigned, ResourceAmounts.Claim claim) {
+    /** The running processes that were started for a bundle with devices. The bundle stays until they have ended. */
+    final Set<BundleReserved> processes = new HashSet<>();
+
+    private Demand devices = Demand.NONE;
+
+    HostedBundle(HostEvent.BundleAssigned assigned, ResourcePool node) {
         this.id = assigned.bundle();
         this.job = assigned.job();
         this.epoch = assigned.epoch();
-        this.claim = claim;
-        this.pool = new ResourcePool(assigned.demand());
+        this.claim = node.slots.claim(assigned.demand());
+        this.pool = new ResourcePool(assigned.demand(), node.gpus.forBundle());
     }
 
     @Override
     public ResourceAmounts.Claim claim() {
         return claim;
+    }
+
+    @Override
+    public long gpuUnits() {
+        return pool.capacity.gpus();
+    }
+
+    @Override
+    public Demand devices() {
+        return devices;
+    }
+
+    @Override
+    public void setDevices(Demand share) {
+        devices = share;
+        pool.gpus.grow(share);
     }
 
     @Override

@@ -5,7 +5,9 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Message;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One push of a task or call on its host. Any thread may read the final fields; only {@link HostTasks} may use the others. */
@@ -58,6 +60,10 @@ public final class HostedTask {
     boolean evicted;
     /** True if the task's slot was given back although the task still runs. */
     boolean overdue;
+    /** True while the body still runs although the task has been treated as ended. It keeps its devices. */
+    boolean outlives;
+    /** The task's share of the devices, from its start on. A call uses those of its actor. */
+    Demand devices = Demand.NONE;
     /** True while {@link ArgumentRoom} counts the task's stored arguments. */
     boolean hasArgumentRoom;
     /** The result for the owner; set in the states ANSWERING and HELD. */
@@ -78,6 +84,12 @@ public final class HostedTask {
     public Demand demand() {
         if (actor != null) return actor.spec.demand();
         return shape instanceof TaskShape tasks ? tasks.declared.demand() : Demand.NONE;
+    }
+
+    /** The numbers of the GPUs of the task, or of the called actor; empty if the node has none. The body may ask. */
+    public Optional<List<Integer>> gpuNumbers() {
+        if (actor != null) return actor.gpuNumbers();
+        return shape instanceof TaskShape slots ? slots.pool.gpus.numbers(devices) : Optional.empty();
     }
 
     void spareChildren() {

@@ -1,10 +1,19 @@
 package io.mobula.core.host;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.Demand;
 
 /** An actor or a bundle, which holds resources of a pool for as long as it exists. */
 sealed interface LongTermHolder permits HostedActor, HostedBundle {
     ResourceAmounts.Claim claim();
+
+    /** The amount of GPUs in the claim. */
+    long gpuUnits();
+
+    /** The share of the pool's devices; none before it is admitted. */
+    Demand devices();
+
+    void setDevices(Demand share);
 
     /** The job whose quota pays for the resources. */
     ProcessId job();

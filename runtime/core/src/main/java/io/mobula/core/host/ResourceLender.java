@@ -3,17 +3,20 @@ package io.mobula.core.host;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.GpuDevices;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
  * Lends a node's resources to its executor processes, so that no resource is used twice (RES-2).
  *
- * <p>Requests are served in the order of arrival. The first one gets what is free; the other executors are asked to return the rest.
+ * <p>Requests are served in the order of arrival. The first one gets what is free; the other executors are asked to return the rest. A request that waits for GPUs holds up only
+ * other requests for GPUs. The lender chooses the devices (RES-4).
  *
  * <p>Confined: one thread at a time.
  */
@@ -26,6 +29,7 @@ public final class ResourceLender {
     }
 
     private final Demand all;
+    private final long gpuUnits;
     private final Map<ProcessId, Demand> lent = new TreeMap<>();
     private final Map<ProcessId, Demand> askedBack = new TreeMap<>();
     /** Resources that each executor lacks, the oldest request first. */
@@ -34,11 +38,13 @@ public final class ResourceLender {
     /** @param capacity of the node */
     public ResourceLender(Demand capacity) {
         this.all = BorrowedResources.shared(capacity);
+        this.gpuUnits = capacity.gpus();
     }
 
-    /** Records what the executor lacks and replaces its previous request. */
+    /** Records what the executor lacks and replaces its previous request. An empty request only withdraws that. */
     public List<Order> asked(ProcessId executor, Demand lacking) {
-        waiting.put(executor, lacking); // keeps its place in the order
+        if (lacking.amounts().isEmpty()) waiting.remove(executor);
+        else waiting.put(executor, lacking); // keeps its place in the order
         return serve();
     }
 
@@ -57,20 +63,50 @@ public final class ResourceLender {
         return serve();
     }
 
+    /** The parts of the GPUs that are lent. */
+    public Demand lentDevices() {
+        return GpuDevices.in(Amounts.sum(List.copyOf(lent.values())));
+    }
+
     private List<Order> serve() {
         var orders = new ArrayList<Order>();
-        while (!waiting.isEmpty()) {
-            Map.Entry<ProcessId, Demand> first = waiting.firstEntry();
-            Demand missing = beyond(first.getValue(), free());
+        boolean devicesAwaited = false;
+        for (ProcessId executor : List.copyOf(waiting.keySet())) {
+            Demand request = waiting.get(executor);
+            if (devicesAwaited && request.gpus() > 0) continue;
+            Optional<Demand> devices = GpuDevices.choose(freeDevices(), request.gpus());
+            if (devices.isEmpty()) {
+                askBackDevices(orders);
+                devicesAwaited = true;
+                continue;
+            }
+            Demand missing = beyond(GpuDevices.without(request), free());
             if (!missing.amounts().isEmpty()) {
-                askBack(first.getKey(), missing, orders);
+                askBack(executor, missing, orders);
                 return orders;
             }
-            waiting.remove(first.getKey());
-            lent.merge(first.getKey(), first.getValue(), Amounts::sum);
-            orders.add(new Order.Lend(first.getKey(), first.getValue()));
+            Demand loan = Amounts.sum(GpuDevices.without(request), devices.get());
+            waiting.remove(executor);
+            lent.merge(executor, loan, Amounts::sum);
+            orders.add(new Order.Lend(executor, loan));
         }
         return orders;
+    }
+
+    /** Asks for all devices, because nobody knows which one will be free first. */
+    private void askBackDevices(List<Order> orders) {
+        lent.forEach((executor, has) -> {
+            Demand devices = beyond(GpuDevices.in(has), askedBack.getOrDefault(executor, Demand.NONE));
+            if (devices.amounts().isEmpty()) return;
+            askedBack.merge(executor, devices, Amounts::sum);
+            orders.add(new Order.AskBack(executor, devices));
+        });
+    }
+
+    private long[] freeDevices() {
+        long[] room = GpuDevices.room(gpuUnits);
+        for (Demand has : lent.values()) GpuDevices.add(room, has, -1);
+        return room;
     }
 
     /** Asks other executors, one after the other, to return what is missing. Earlier requests that are still open are subtracted first. */
@@ -89,7 +125,7 @@ public final class ResourceLender {
 
     private Demand free() {
         Demand free = all;
-        for (Demand has : lent.values()) free = Amounts.minus(free, has);
+        for (Demand has : lent.values()) free = Amounts.minus(free, GpuDevices.without(has));
         return free;
     }
 

@@ -1,6 +1,7 @@
 package io.mobula.core.host;
 
 import io.mobula.core.InvariantViolation;
+import io.mobula.core.directory.DirectoryRequest.BundleReserved;
 import io.mobula.core.host.HostedTask.State;
 import io.mobula.core.message.Message;
 import io.mobula.core.message.Message.Refused.Reason;
@@ -71,6 +72,7 @@ final class StartScheduler {
 
     private void start(HostedTask task, TaskShape shape) {
         shape.take();
+        if (shape.gpuUnits > 0) task.devices = shape.pool.gpus.take(shape.gpuUnits);
         task.become(State.RUNNING);
         running++;
         out.shell().start(task);
@@ -122,8 +124,28 @@ final class StartScheduler {
         resumed(task);
         if (!(task.shape instanceof TaskShape shape)) return;
         shape.give();
+        if (shape.gpuUnits > 0 && !task.outlives) shape.pool.gpus.give(task.devices);
         running--;
         shape.ran(runNanos);
+    }
+
+    /** Keeps the devices of a body that is treated as ended although it still runs. */
+    void outlives(HostedTask task) {
+        task.outlives = true;
+        if (task.actor != null) task.actor.deviceUsers++;
+    }
+
+    /** Frees the devices of such a body when it has ended at last. */
+    void outlived(HostedTask task) {
+        task.outlives = false;
+        if (task.actor != null) actors().deviceUserEnded(task.actor);
+        if (!(task.shape instanceof TaskShape shape) || shape.gpuUnits == 0) return;
+        shape.pool.gpus.give(task.devices);
+        resourcesFreed(shape.pool, shape.bundle);
+    }
+
+    void bundleProcessEnded(BundleReserved process) {
+        if (bundles.processEnded(process)) startNext(node);
     }
 
     /** Starts the next task or call after a body has ended and was answered. */

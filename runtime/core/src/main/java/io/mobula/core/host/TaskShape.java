@@ -31,6 +31,8 @@ final class TaskShape extends HostShape {
     final @Nullable JobQuota quota;
 
     final ResourceAmounts.Claim claim;
+    /** The amount of GPUs in the claim. */
+    final long gpuUnits;
     /** How many of these tasks fit into the pool at once; at least 1, so that infeasible pushes are answered too. */
     final int slots;
     /** How many of them the job's quota allows at once. */
@@ -63,6 +65,7 @@ final class TaskShape extends HostShape {
         this.job = pool.taskQueue.of(share);
         this.quota = bundle == null ? pool.quotas.of(share) : null;
         this.claim = pool.slots.claim(declared.demand());
+        this.gpuUnits = declared.demand().gpus();
         this.slots = declared.demand().timesIn(pool.capacity);
         this.allowed = quota == null
                 ? slots
@@ -88,7 +91,9 @@ final class TaskShape extends HostShape {
 
     /** Whether the next task will have room as soon as other tasks have ended. */
     boolean fitsInTime() {
-        return pool.slots.fitsBesideHolders(claim) && (quota == null || quota.fitsBesideHolders(claim));
+        return pool.slots.fitsBesideHolders(claim)
+                && pool.gpus.fitsBesideHolders(gpuUnits)
+                && (quota == null || quota.fitsBesideHolders(claim));
     }
 
     /** Whether the next task has to wait for the job's quota, however much is free. */
@@ -120,7 +125,8 @@ final class TaskShape extends HostShape {
     /** Whether the CPU of a waiting body of this shape is enough to start a task of the other shape. */
     @SuppressWarnings("ReferenceEquality") // compares identity
     boolean coversCpu(TaskShape taker) {
-        if (pool != taker.pool || !pool.slots.coversCpu(claim, taker.claim)) return false;
+        if (pool != taker.pool || !pool.slots.coversCpu(claim, taker.claim) || !pool.gpus.fits(taker.gpuUnits))
+            return false;
         if (taker.quota == null) return true;
         return taker.quota == quota ? taker.quota.coversCpu(claim, taker.claim) : taker.quota.admits(taker);
     }

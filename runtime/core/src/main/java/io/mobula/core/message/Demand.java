@@ -45,9 +45,18 @@ public record Demand(List<Amount> amounts) {
      */
     public int timesIn(Demand capacity) {
         long count = 1_024;
-        for (Amount amount : amounts)
-            if (amount.units() > 0) count = Math.min(count, capacity.units(amount.resource()) / amount.units());
+        for (Amount amount : amounts) {
+            if (amount.units() == 0) continue;
+            long all = capacity.units(amount.resource());
+            boolean gpu = amount.resource().equals(GpuDevices.GPU);
+            count = Math.min(count, gpu ? GpuDevices.times(amount.units(), all) : all / amount.units());
+        }
         return (int) Math.max(1, count);
+    }
+
+    /** The units of GPUs. */
+    public long gpus() {
+        return units(GpuDevices.GPU);
     }
 
     /** Only the consumable resources, without labels and conditions on labels. */

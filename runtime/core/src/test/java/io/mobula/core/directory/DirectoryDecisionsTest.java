@@ -353,4 +353,30 @@ class DirectoryDecisionsTest {
         sample.decides();
         assertInstanceOf(ActorRecord.Placed.class, sample.state(2));
     }
+
+    private static Demand gpus(double count) {
+        return new Demand(List.of(new Demand.Amount("gpu", Math.round(count * Demand.UNIT))));
+    }
+
+    @Test
+    void anActorIsPlacedOnlyWhereOneDeviceHasRoomForItsFraction() {
+        sample.joins(ProcessId.node(1, 1), gpus(2));
+        for (int id = 1; id <= 3; id++) sample.creates(Spec.of(id).taking(gpus(0.6)));
+        sample.decides();
+        assertInstanceOf(ActorRecord.Placed.class, sample.state(2));
+        assertInstanceOf(ActorRecord.Waiting.class, sample.state(3));
+        ProcessId second = sample.joins(ProcessId.node(2, 1), gpus(1));
+        sample.decides();
+        assertEquals(new ActorRecord.Placed(second), sample.state(3));
+    }
+
+    @Test
+    void fractionsOfBundlesMustFitOnTheDevices() {
+        ProcessId first = sample.joins(ProcessId.node(1, 1), gpus(2));
+        GroupSpec three = Sample.groupOf(1, GroupSpec.Strategy.PACK, gpus(0.6), gpus(0.6), gpus(0.6));
+        String why = waiting(three);
+        assertTrue(why.startsWith("3 bundles need at least 0.6 gpu each, and the GPUs have room for 2"), why);
+        ProcessId second = sample.joins(ProcessId.node(2, 1), gpus(1));
+        assertEquals(List.of(first, first, second), placed(three));
+    }
 }

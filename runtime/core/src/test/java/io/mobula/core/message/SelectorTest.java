@@ -5,8 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.error.PlacementException;
+import io.mobula.api.resource.Resources;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -104,5 +109,28 @@ class SelectorTest {
     void aDemandWithAnInvalidTermIsRefused() {
         assertThrows(
                 IllegalArgumentException.class, () -> new Demand(List.of(new Demand.Amount("where:zone in (", 1))));
+    }
+
+    @Test
+    void resourcesAcceptExactlyTheSelectorsThatCanBeParsed() {
+        List<String> pieces = List.of("a", "in", "b-1", " ", " ", "=", "!", "(", ")", ",", " in (", "ü");
+        var random = new Random(1);
+        for (int round = 0; round < 20_000; round++) {
+            String text = random.ints(random.nextInt(7), 0, pieces.size())
+                    .mapToObj(pieces::get)
+                    .collect(Collectors.joining());
+            assertEquals(
+                    accepts(() -> Selector.parse(text)),
+                    accepts(() -> Resources.none().where(text)),
+                    text);
+        }
+    }
+
+    private static boolean accepts(Supplier<Object> reader) {
+        try {
+            return reader.get() != null;
+        } catch (SelectorSyntax | PlacementException refused) {
+            return false;
+        }
     }
 }

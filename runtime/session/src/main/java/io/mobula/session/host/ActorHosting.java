@@ -105,7 +105,11 @@ public final class ActorHosting implements ActorHost {
     @Override
     public void drop(HostedActor actor) {
         ActorInstance life = lives.get(actor);
-        if (life != null) life.drop(() -> lives.remove(actor));
+        if (life == null) return;
+        life.drop(() -> {
+            lives.remove(actor);
+            if (actor.gpuUnits() > 0) process.core().host().accept(new HostEvent.ActorDropped(actor));
+        });
     }
 
     @Override

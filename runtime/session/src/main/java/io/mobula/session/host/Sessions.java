@@ -12,6 +12,8 @@ import io.mobula.session.CellRef;
 import io.mobula.session.RefFlattener;
 import io.mobula.session.RunningTask;
 import io.mobula.session.ThreadOutputs;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the API's provider the session, context and output of the task that runs on the calling thread. */
@@ -42,6 +44,11 @@ public final class Sessions {
             throw new IllegalStateException(
                     "No task runs on this thread: TaskContext.current() works only within a task.");
         return running;
+    }
+
+    public static Optional<List<Integer>> gpuNumbers() {
+        RunningTask running = RunningTask.current();
+        return running == null ? Optional.empty() : running.gpuNumbers();
     }
 
     public static ActorContext actorContext() {
