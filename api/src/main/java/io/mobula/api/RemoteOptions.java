@@ -22,7 +22,7 @@ public interface RemoteOptions<B extends RemoteOptions<B>> {
     /** The number of CPU cores; fractions are allowed. Default 1 for tasks, 0 for actors. */
     B cpus(double count);
 
-    /** The number of GPUs; fractions are allowed. Default 0. */
+    /** A fraction of one GPU, or a whole number of them; {@link Gpus} tells the body which. Default 0. */
     B gpus(double count);
 
     /** The amount of memory that the node reserves. Default: none. */

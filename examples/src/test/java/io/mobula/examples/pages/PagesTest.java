@@ -98,6 +98,13 @@ class PagesTest {
                 Page.read("docs/" + page).blocks("java").getFirst());
     }
 
+    @Test
+    void theProgramAboutGpusCompiles(@TempDir Path folder) throws IOException {
+        compile(
+                folder.resolve("Page.java"),
+                Page.read("docs/gpus.md").blocks("java").getFirst());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "api, api",

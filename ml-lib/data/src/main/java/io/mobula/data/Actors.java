@@ -71,7 +71,7 @@ public final class Actors<M> implements Serializable {
         return resource(Resources.CPU, count);
     }
 
-    /** The GPUs of each actor; fractions are allowed. Default 0. */
+    /** The GPUs of each actor: a fraction of one, or a whole number. Default 0. */
     public Actors<M> gpus(double count) {
         return resource(Resources.GPU, count);
     }

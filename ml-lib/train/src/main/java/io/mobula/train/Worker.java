@@ -39,7 +39,7 @@ public interface Worker {
     /** The number of ranks. */
     int size();
 
-    /** The number of this rank among the ranks on the same node, from 0. Use it to choose a GPU, for example. */
+    /** The number of this rank among the ranks on the same node, from 0. Its GPUs are those of {@link io.mobula.api.Gpus}. */
     int localRank();
 
     /** The address at which the other ranks reach this one, for a library with its own connections. */

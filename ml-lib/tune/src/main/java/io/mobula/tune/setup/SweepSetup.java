@@ -2,6 +2,7 @@ package io.mobula.tune.setup;
 
 import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
+import io.mobula.api.resource.Resources;
 import io.mobula.tune.SweepException;
 import io.mobula.tune.Trainable;
 import io.mobula.tune.core.SweepRules;
