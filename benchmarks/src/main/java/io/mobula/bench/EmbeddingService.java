@@ -14,11 +14,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Measures the route {@code /embed} of the example {@code embeddings}, and the same model in Ray Serve. */
+/** Measures the route {@code /embed} of the example {@code embeddings}, and the same model in Python, on Mobula and in Ray Serve. */
 final class EmbeddingService {
     /** The beginning of all names. They run only if {@code --only} has it, because they download a model. */
     static final String PREFIX = "embeddings";
 
+    private static final String IN_PYTHON = PREFIX + " in Python";
     private static final String FROM_NOTHING = PREFIX + ": first answer, from nothing";
     private static final String NEW_CLUSTER = PREFIX + ": first answer, new cluster";
     private static final String USED_CLUSTER = PREFIX + ": first answer, used cluster";
@@ -57,17 +58,20 @@ final class EmbeddingService {
                 new Benchmark(NEW_CLUSTER, Unit.SECONDS, "the part of it after the node's start"),
                 new Benchmark(USED_CLUSTER, Unit.SECONDS, "the program once more on that node"),
                 new Benchmark(EMBEDDED, Unit.SECONDS, "the program without a cluster")));
-        for (int clients : CLIENTS) {
-            all.add(new Benchmark(name(clients, "requests"), Unit.PER_SECOND, "one sentence in, 384 numbers out"));
-            all.add(new Benchmark(name(clients, "median"), Unit.MILLISECONDS, "from a request to its answer"));
-            all.add(new Benchmark(name(clients, "p99"), Unit.MILLISECONDS, "the same, 99th percentile"));
-            all.add(new Benchmark(name(clients, "succeeded"), Unit.PERCENT, "answers with status 200"));
+        for (String service : List.of(PREFIX, IN_PYTHON)) {
+            for (int clients : CLIENTS) {
+                String name = name(service, clients);
+                all.add(new Benchmark(name + "requests", Unit.PER_SECOND, "one sentence in, 384 numbers out"));
+                all.add(new Benchmark(name + "median", Unit.MILLISECONDS, "from a request to its answer"));
+                all.add(new Benchmark(name + "p99", Unit.MILLISECONDS, "the same, 99th percentile"));
+                all.add(new Benchmark(name + "succeeded", Unit.PERCENT, "answers with status 200"));
+            }
         }
         return List.copyOf(all);
     }
 
-    private static String name(int clients, String figure) {
-        return PREFIX + " x " + clients + ": " + figure;
+    private static String name(String service, int clients) {
+        return service + " x " + clients + ": ";
     }
 
     /** @param root the folder of a clone */
@@ -116,13 +120,29 @@ final class EmbeddingService {
                 try {
                     double seconds = firstAnswer(program, start);
                     program.lineWith("passages");
-                    if (thenLoad) load();
+                    if (thenLoad) load(PREFIX);
                     Thread.sleep(UNTIL_AWAIT);
                     return seconds;
                 } finally {
                     program.process().destroy();
                 }
             }
+        }
+    }
+
+    /** Needs uv, and the model that the example has downloaded. */
+    void measurePython(Folders folders) throws IOException, InterruptedException {
+        if (CLIENTS.stream().noneMatch(clients -> chosen.test(name(IN_PYTHON, clients) + "requests"))) return;
+        Path project = folders.programs().resolve(PREFIX);
+        String text = Files.readString(project.resolve("serve.yaml"))
+                .replace("8000", Integer.toString(port))
+                .replace("./all-MiniLM-L6-v2", "\"" + folders.cache().resolve(MODEL) + "\"");
+        Path file = Files.writeString(
+                folders.work().resolve("embeddings.yaml"), text + "python: {project: \"" + project + "\"}\n");
+        try (LocalCluster cluster = MobulaSystem.cluster();
+                ChildProcess deploy = ChildProcess.command(cluster.environment(), "serve", "deploy", file.toString())) {
+            var _ = deploy.finish();
+            load(IN_PYTHON);
         }
     }
 
@@ -133,7 +153,7 @@ final class EmbeddingService {
             long start = System.nanoTime();
             try (ChildProcess program = ray.program(PREFIX, cache.resolve(MODEL).toString(), Integer.toString(port))) {
                 results.add(FROM_NOTHING, firstAnswer(program, start));
-                if (left == 1) load();
+                if (left == 1) load(PREFIX, IN_PYTHON);
             } catch (IOException e) {
                 throw ray.withLastLogLine(e);
             }
@@ -153,17 +173,24 @@ final class EmbeddingService {
         throw new IOException("The embedding service has ended, or has not answered within five minutes.");
     }
 
-    private void load() throws IOException {
+    /** @param services the rows that get the figures. Ray's one service stands beside both of Mobula's */
+    private void load(String... services) throws IOException {
         for (int clients : CLIENTS.reversed()) { // many clients warm the server up sooner
-            if (!chosen.test(name(clients, "requests"))) continue;
+            List<String> names = Stream.of(services)
+                    .map(service -> name(service, clients))
+                    .filter(name -> chosen.test(name + "requests"))
+                    .toList();
+            if (names.isEmpty()) continue;
             var load = new HttpLoad("/embed", BODY, clients);
             var _ = load.run(port, TIME_FACTOR * timing.warmUpSeconds());
             for (int repeat = 0; repeat < timing.repeats(); repeat++) {
                 HttpLoad.Answers answers = load.run(port, TIME_FACTOR * timing.seconds());
-                results.add(name(clients, "requests"), answers.perSecond());
-                results.add(name(clients, "median"), answers.latencyMillis(0.5));
-                results.add(name(clients, "p99"), answers.latencyMillis(0.99));
-                results.add(name(clients, "succeeded"), answers.succeededPercent());
+                for (String name : names) {
+                    results.add(name + "requests", answers.perSecond());
+                    results.add(name + "median", answers.latencyMillis(0.5));
+                    results.add(name + "p99", answers.latencyMillis(0.99));
+                    results.add(name + "succeeded", answers.succeededPercent());
+                }
             }
         }
     }

@@ -89,8 +89,10 @@ final class WarmRates {
         part(Benchmark.EMBEDDED_START, ours, () -> {
             for (int i = 0; i < options.timing().starts(); i++) mobula.startEmbedded(ours);
         });
-        if (hasAny(EmbeddingService.ALL))
+        if (hasAny(EmbeddingService.ALL)) {
             attempt(EmbeddingService.PREFIX, ours, () -> embeddings(ours).measureMobula(folders.root()));
+            attempt("embeddings in Python", ours, () -> embeddings(ours).measurePython(folders));
+        }
         if (hasAny(BatchedRequests.ALL))
             attempt("batching", ours, () -> mobula.batching(benchmarks, options.timing(), ours));
         if (hasAny(TrainingRuns.ALL))

@@ -130,14 +130,14 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
     /** Waits for the cause of the worker's end. A worker that lives on cannot be reached, so it is killed. */
     private RuntimeException lost(IOException broken) throws InterruptedException {
         if (!serving.join(END_LIMIT)) worker.kill();
-        checkAlive();
-        return new IllegalStateException("The Python worker takes no more requests", broken);
-    }
-
-    private void checkAlive() {
-        RuntimeException ended = failure;
-        if (ended instanceof WorkerLostException) throw ended;
-        worker.checkAlive();
+        try {
+            if (failure instanceof WorkerLostException lost) throw lost;
+            worker.checkAlive();
+            return new IllegalStateException("The Python worker takes no more requests", broken);
+        } catch (WorkerLostException lost) {
+            // A client may get this text. The replica's output has the place of the crash.
+            return new WorkerLostException(lost.why().replaceFirst("(?s) in File \".*", ""));
+        }
     }
 
     @Override

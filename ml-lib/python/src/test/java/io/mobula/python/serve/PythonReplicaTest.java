@@ -183,10 +183,14 @@ class PythonReplicaTest extends ServingFixture {
     }
 
     @Test
-    void theRequestOfADeadWorkerGoesToAnotherReplica() {
+    void theRequestOfADeadWorkerGoesToAnotherReplica() throws IOException {
         var _ = shop.postBatched("/crash", "crash_once").deploy(named("crash").replicas(2));
         assertEquals("200 7", post("/crash", "7").join());
-        assertTrue(Files.exists(marks.resolve("crashed")));
+        Files.delete(marks.resolve("crashed"));
+
+        var _ = shop.post("/once", "crash_once").deploy(named("once").retries(0));
+        String answer = post("/once", "7").join();
+        assertTrue(answer.startsWith("503") && answer.contains("signal 6") && !answer.contains("shop.py"), answer);
     }
 
     @Test

@@ -1,0 +1,8 @@
+listen: {port: 8000}
+deployments:
+  generator:
+    python: "generator:Generator"
+    with: {name: distilbert/distilgpt2}
+    get-stream: {/generate: generate}
+    max-ongoing: 4
+    deploy-timeout: 20m # the first start downloads PyTorch and the model
