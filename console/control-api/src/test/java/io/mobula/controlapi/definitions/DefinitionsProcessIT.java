@@ -10,9 +10,11 @@ import io.mobula.controlapi.operation.Role;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 class DefinitionsProcessIT {
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final String PATH = "/api/v1/definitions";
     private static final String ECHO = """
             name: echo
@@ -102,6 +105,57 @@ class DefinitionsProcessIT {
                 api.post(PATH + "?action=start&file=--help", good).problem());
         assertEquals("404 NOT_FOUND", api.get(PATH + "/job-none").problem());
         assertEquals(jobs, submitted());
+    }
+
+    @Test
+    void thePythonProgramOfThePagePrintsWhatThePageShows(@TempDir Path folder) throws Exception {
+        String page = Files.readString(ROOT.resolve("docs/python-client.md"));
+        String program = page.split("```python\n|```\n", -1)[3];
+
+        assertTrue(page.contains("$ python letters.py\n" + python(folder, "letters.py", program) + "```"));
+    }
+
+    @Test
+    void aFileRunsAPythonWorkflowThatGetsASignalAndReturnsAPickle(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("outer.yaml"), """
+                name: outer
+                steps:
+                  inner: {workflow: "flows:gate", input: {rate: 0.5}}
+                """);
+        String program = """
+                import mobula
+
+                @mobula.workflow
+                def gate(w, rate):
+                    return w.task("pair", tuple, [rate, w.signal("go")])
+
+                if __name__ == "__main__":
+                    run = mobula.connect().start_file("outer.yaml")
+                    run.signal("go", {"by": "me"})
+                    run.result()
+                    print(run.step_result("inner/pair"))
+                """;
+
+        assertEquals("(0.5, {'by': 'me'})\n", python(folder, "flows.py", program));
+    }
+
+    private static String python(Path folder, String file, String program) throws IOException, InterruptedException {
+        Files.writeString(folder.resolve(file), program);
+        var builder = new ProcessBuilder("python3", "-B", file).directory(folder.toFile());
+        builder.environment()
+                .put("PYTHONPATH", ROOT.resolve("ml-lib/python/src/main/python").toString());
+        builder.environment().put("MOBULA_ADDRESS", api.uri().toString());
+        builder.environment().put("MOBULA_TOKEN", api.token());
+        Process process = builder.start();
+        try {
+            assertEquals(
+                    0,
+                    process.waitFor(),
+                    () -> process.errorReader(UTF_8).lines().collect(Collectors.joining("\n")));
+            return new String(process.getInputStream().readAllBytes(), UTF_8);
+        } finally {
+            process.destroyForcibly();
+        }
     }
 
     private static long submitted() {

@@ -2,6 +2,8 @@ package io.mobula.python.flow;
 
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.worker.PythonWorker;
+import io.mobula.run.exec.JsonChecks;
+import io.mobula.workflow.Signal;
 import io.mobula.workflow.Steps;
 import io.mobula.workflow.Workflow;
 import java.util.List;
@@ -15,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param target {@code module:name}
  */
 public record PythonFlow(ProjectSource source, String target) implements Workflow.Durable<Object, @Nullable Object> {
+    /** The engine takes the signals of plain code from the constants of its class. */
+    public static final Signal<Object> SIGNALS = Signal.of(JsonChecks.ANY_SIGNAL, Object.class);
+
     /** @param mistake {@code file:line:column: message}, if the module cannot be imported */
     public record Description(List<Input> inputs, Optional<String> mistake) {}
 

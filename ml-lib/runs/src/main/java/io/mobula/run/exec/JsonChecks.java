@@ -15,6 +15,9 @@ public record JsonChecks(List<Named> all) {
     /** The name of the entry whose text is the name of the workflow's file. Only a workflow from a file has it. */
     public static final String FILE = "!file";
 
+    /** The name of a signal that stands for all names. Code has it if it names its signals only when it runs. */
+    public static final String ANY_SIGNAL = "mobula.any";
+
     public static final JsonChecks NONE = new JsonChecks(List.of());
 
     /** @param text a stored {@link JsonCheck} */

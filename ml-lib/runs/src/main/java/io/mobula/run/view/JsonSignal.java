@@ -45,7 +45,7 @@ public record JsonSignal(String name, String id, String json) {
         List<StepHistory> steps = client.store().stepsInOrder(run);
         List<String> names = RunNotes.awaited(steps, StepKind.SIGNAL);
         JsonChecks ofCode = new RunHints(client, run).checks();
-        if (ofCode.file().isPresent() && !ofCode.has(name))
+        if (ofCode.file().isPresent() && !ofCode.has(name) && !ofCode.has(JsonChecks.ANY_SIGNAL))
             throw new IllegalArgumentException("Run %s has no signal '%s'. Its file waits for %s"
                     .formatted(run, name, ofCode.signals().isEmpty() ? "none" : String.join(", ", ofCode.signals())));
         awaitedChecks(steps).orElse(ofCode).check(name, json);

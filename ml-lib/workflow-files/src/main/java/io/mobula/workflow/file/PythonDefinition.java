@@ -5,6 +5,7 @@ import io.mobula.python.PythonException;
 import io.mobula.python.flow.PythonFlow;
 import io.mobula.run.exec.JsonCheck;
 import io.mobula.run.exec.LoadedDefinition;
+import io.mobula.workflow.Signal;
 import io.mobula.workflow.Steps;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.file.body.InputCheck;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 record PythonDefinition(PythonFlow flow, InputCheck input)
         implements Workflow.Durable<Object, @Nullable Object>, LoadedDefinition {
+    static final Signal<Object> SIGNALS = PythonFlow.SIGNALS;
+
     private static final Pattern TARGET = Pattern.compile("(?U)[\\w.]+:\\w+");
 
     static boolean isTarget(String name) {
