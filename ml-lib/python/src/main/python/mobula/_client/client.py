@@ -154,7 +154,10 @@ class Client:
             outcome = self._api.get(path_of("definitions", outcome["id"]), waitMillis=5000)
         if outcome["state"] == "failed":
             mistakes = [Mistake(*(one[field] for field in Mistake._fields)) for one in outcome["mistakes"]]
-            raise DefinitionError(outcome["code"], "\n".join(outcome["output"]), mistakes)
+            lines = [
+                line.removeprefix("mobula: ") for line in outcome["output"] if not line.startswith("For help, run")
+            ]
+            raise DefinitionError(outcome["code"], "\n".join(lines), mistakes)
         for line in outcome["output"][: -1 if action == "start" else None]:
             print(f"mobula: {line}", file=sys.stderr)
         return outcome
@@ -188,7 +191,7 @@ class Deployment:
 
 
 def _entry(code: Code, options: Mapping[str, object]) -> dict[str, object]:
-    keys = {name.replace("_", "-"): value for name, value in options.items()}
+    keys = {name.removesuffix("_").replace("_", "-"): value for name, value in options.items()}
     return {"python": code if isinstance(code, str) else target_of(code), **keys}
 
 

@@ -18,7 +18,7 @@ T = TypeVar("T")
 
 Seconds = float | timedelta
 
-_OPTIONS = "retries retryDelayMillis timeoutMillis cpus gpus memoryBytes resources concurrency".split()  # noqa: SIM905
+_OPTIONS = "retries retryDelayMillis timeoutMillis cpus gpus memoryBytes resources where concurrency".split()  # noqa: SIM905
 
 
 class Steps:
@@ -43,6 +43,7 @@ class Steps:
         gpus: float | None = None,
         memory_bytes: int | None = None,
         resources: Mapping[str, float] | None = None,
+        where: str | None = None,
         concurrency: int | None = None,
     ) -> "Steps":
         """Returns steps with these options for each task: `w.options(gpus=1).task("fit", fit)`.
@@ -58,6 +59,7 @@ class Steps:
             gpus,
             memory_bytes,
             resources,
+            where,
             concurrency,
         )
         changes = {name: value for name, value in zip(_OPTIONS, given, strict=True) if value is not None}

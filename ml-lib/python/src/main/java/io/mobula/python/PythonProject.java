@@ -85,7 +85,8 @@ public record PythonProject(ProjectSource source) implements Serializable {
      */
     @SuppressWarnings("unchecked") // the function checks its input itself
     public Workflow<Map<String, Object>, @Nullable Object> workflow(String target) {
-        Workflow<?, ?> workflow = new PythonFlow(source, target).workflow();
+        var flow = new PythonFlow(source, target);
+        Workflow<?, ?> workflow = Workflow.<Object, @Nullable Object>durable(flow.name(), Object.class, flow);
         return (Workflow<Map<String, Object>, @Nullable Object>) workflow;
     }
 

@@ -35,11 +35,6 @@ public record PythonFlow(ProjectSource source, String target) implements Workflo
         return target.substring(target.indexOf(':') + 1);
     }
 
-    /** The workflow of this code, which takes a map or null. */
-    public Workflow<Object, @Nullable Object> workflow() {
-        return Workflow.<Object, @Nullable Object>durable(name(), Object.class, this);
-    }
-
     /** Imports the function in a new worker. */
     public Description describe() throws InterruptedException {
         try (var worker = PythonWorker.start(source, Map.of())) {

@@ -37,6 +37,7 @@ record StepRequest(String kind, String name, Options options, Optional<Long> mil
             Optional<Double> gpus,
             Optional<Long> memoryBytes,
             Optional<Map<String, Double>> resources,
+            Optional<String> where,
             Optional<Integer> concurrency) {
         CodeTask applyTo(CodeTask plain) {
             Retry rule = Retry.times(retries.orElse(RETRIES));
@@ -49,7 +50,7 @@ record StepRequest(String kind, String name, Options options, Optional<Long> mil
             task = memoryBytes.map(Bytes::of).map(task::memory).orElse(task);
             for (var amount : resources.orElse(Map.of()).entrySet())
                 task = task.resources(Resources.none().and(amount.getKey(), amount.getValue()));
-            return task;
+            return where.map(Resources.none()::where).map(task::resources).orElse(task);
         }
     }
 

@@ -2,10 +2,12 @@ package io.mobula.workflow.file;
 
 import io.mobula.python.flow.PythonFlow;
 import io.mobula.workflow.Workflow;
+import io.mobula.workflow.file.body.InputCheck;
 import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.Shape;
 import io.mobula.yaml.YamlNode;
 import io.mobula.yaml.YamlText;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads a step {@code workflow}, which names another file or a Python function. */
@@ -26,12 +28,10 @@ record InnerWorkflowReader(FileContext file, ValueReader values) {
     }
 
     /** The function checks its input when the step begins. */
-    @SuppressWarnings("unchecked") // the input may be null, as for a file
     private Step python(YamlNode step, StepOptions options) {
         YamlNode node = step.get("workflow");
         var flow = new PythonFlow(file.python(node).source(), file.pythonTarget(node));
-        Workflow<?, ?> function = node.checked(flow::workflow);
-        var inner = (Workflow<Object, Object>) function;
+        Workflow<Object, Object> inner = node.checked(new PythonDefinition(flow, new InputCheck(List.of()))::workflow);
         Checked input = step.find("input")
                 .map(given -> values.data(given, Shape.Kind.OBJECT))
                 .orElse(Checked.literal(null));

@@ -10,6 +10,7 @@ import io.mobula.workflow.Steps;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.file.body.InputCheck;
 import io.mobula.workflow.file.body.InputField;
+import io.mobula.workflow.file.body.PythonArguments;
 import io.mobula.workflow.file.body.ValueType;
 import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.loaded.LoadedFile;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * A Python function that the command {@code mobula workflow} takes in place of a file, as {@code FOLDER/flows.py:name}.
  * Runs and registrations store this record, so its name and components stay.
  *
- * @param input the function's parameters
+ * @param input the function's parameters; none if it is a step of a file
  */
 record PythonDefinition(PythonFlow flow, InputCheck input)
         implements Workflow.Durable<Object, @Nullable Object>, LoadedDefinition {
@@ -43,7 +44,6 @@ record PythonDefinition(PythonFlow flow, InputCheck input)
     }
 
     /** Imports the function. Throws {@link WorkflowFileException} if that fails. */
-    @SuppressWarnings("unchecked") // the input may be null, as for a file
     static LoadedFile read(Path path) {
         String target = String.valueOf(path.getFileName()).replace(".py:", ":");
         var flow = new PythonFlow(Python.project(path.resolveSibling("")).source(), target);
@@ -59,10 +59,20 @@ record PythonDefinition(PythonFlow flow, InputCheck input)
                         one.required(),
                         one.fallback().orElse(null)))
                 .toList());
-        Workflow<?, ?> workflow = Workflow.<Object, @Nullable Object>durable(
-                flow.name(), Object.class, new PythonDefinition(flow, input));
         return new LoadedFile(
-                path, (Workflow<Object, Object>) workflow, input, FileZone.NONE, List.of(), List.of(), Map.of());
+                path,
+                new PythonDefinition(flow, input).workflow(),
+                input,
+                FileZone.NONE,
+                List.of(),
+                List.of(),
+                Map.of());
+    }
+
+    @SuppressWarnings("unchecked") // the result may be null, as for a file
+    Workflow<Object, Object> workflow() {
+        Workflow<?, ?> workflow = Workflow.<Object, @Nullable Object>durable(flow.name(), Object.class, this);
+        return (Workflow<Object, Object>) workflow;
     }
 
     private static PythonFlow.Description describe(PythonFlow flow) {
@@ -78,7 +88,7 @@ record PythonDefinition(PythonFlow flow, InputCheck input)
 
     @Override
     public @Nullable Object run(Steps w, @Nullable Object given) throws Exception {
-        return flow.run(w, given);
+        return flow.run(w, PythonArguments.plain(given));
     }
 
     @Override
