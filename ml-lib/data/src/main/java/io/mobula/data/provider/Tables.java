@@ -1,20 +1,26 @@
 package io.mobula.data.provider;
 
+import io.mobula.api.ActorFactory;
 import io.mobula.api.Fn;
 import io.mobula.data.Actors;
+import io.mobula.data.Column;
 import io.mobula.data.Csv;
 import io.mobula.data.CsvReport;
 import io.mobula.data.DataTable;
 import io.mobula.data.JoinType;
+import io.mobula.data.Schema;
 import io.mobula.data.TableAssets;
 import io.mobula.data.TableException;
 import io.mobula.data.sql.Sql;
+import io.mobula.python.PythonBatches;
 import io.mobula.workflow.catalog.StepLocations;
 import io.mobula.workflow.spi.TableProvider;
 import io.mobula.workflow.spi.TableStep;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Inspects CSV files for a scan, and runs the steps {@code table}. */
@@ -33,6 +39,23 @@ public final class Tables implements TableProvider {
 
     @Override
     public long run(TableStep step) {
+        return run(step, table -> step.map().map(mapper -> map(table, mapper)).orElse(table));
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the module of the interface cannot name the class
+    public long run(TableStep step, TableStep.PythonPool pool, ActorFactory<?> model) {
+        var columns = new Schema(IntStream.range(0, pool.columns().size())
+                .mapToObj(i -> new Column(pool.columns().get(i), pool.types().get(i)))
+                .toList());
+        var actors = Actors.of((ActorFactory<PythonBatches>) model)
+                .count(pool.actors())
+                .batchSize(pool.batch())
+                .resources(pool.each());
+        return run(step, table -> table.mapBatches(columns, actors));
+    }
+
+    private static long run(TableStep step, UnaryOperator<DataTable> map) {
         var partition = new PartitionValues();
         DataTable table = TableAssets.read(step.read());
         for (TableStep.Join join : step.joins()) table = join(table, join);
@@ -44,7 +67,7 @@ public final class Tables implements TableProvider {
             throw new IllegalArgumentException(
                     "Each partition of asset '%s' would get all rows of '%s', which has no partitions. Choose its rows, as in \"where: day = $partition\", without quotes around $partition"
                             .formatted(step.output(), step.read()));
-        if (step.map().isPresent()) table = map(table, step.map().get());
+        table = map.apply(table);
         if (step.group().isPresent()) table = group(table, step.group().get(), partition);
         if (!step.select().isEmpty()) table = table.select(step.select().toArray(String[]::new));
         if (step.distinct()) table = table.distinct();

@@ -68,16 +68,24 @@ record PythonReader(FileContext file, ValueReader values) {
 
     private PythonRecipe recipe(YamlNode step, PythonProject project, PythonRecipe.Code code) {
         Problems problems = file.problems();
-        var arguments = new TreeMap<String, Expression>();
-        problems.eachField(
-                step,
-                "with",
-                field -> arguments.put(
-                        argument(field.key()), values.data(field.value()).expression()));
+        Map<String, Expression> arguments = arguments(step);
         var environment = new TreeMap<String, Expression>();
         problems.eachField(
                 step, "env", field -> environment.put(CommandReader.variable(field.key()), values.text(field.value())));
         return new PythonRecipe(project, code, arguments, environment, values.secrets(step, CommandReader::variable));
+    }
+
+    /** The keyword arguments under {@code with}. */
+    Map<String, Expression> arguments(YamlNode owner) {
+        var arguments = new TreeMap<String, Expression>();
+        file.problems()
+                .eachField(
+                        owner,
+                        "with",
+                        field -> arguments.put(
+                                argument(field.key()),
+                                values.data(field.value()).expression()));
+        return arguments;
     }
 
     private static String argument(YamlNode key) {

@@ -38,6 +38,7 @@ record StepReader(FileContext file, VisibleNames names) {
         JAVA(List.of("with"), AssetOptions.KEYS),
         PYTHON(PythonReader.KEYS, AssetOptions.KEYS),
         NOTEBOOK(PythonReader.NOTEBOOK_KEYS, AssetOptions.KEYS),
+        TRAIN(List.of(), AssetOptions.KEYS),
         TABLE(List.of("produces", "reads")),
         SIGNAL(List.of()),
         SLEEP(List.of()),
@@ -103,6 +104,7 @@ record StepReader(FileContext file, VisibleNames names) {
             case JAVA -> new JavaReader(values, file.reader().classes()).read(node, ofTask);
             case PYTHON -> new PythonReader(file, values).function(node, ofTask);
             case NOTEBOOK -> new PythonReader(file, values).notebook(node, ofTask);
+            case TRAIN -> new TrainReader(file, values).read(node, ofTask);
             case TABLE -> new TableReader(file, values).read(main, ofTask);
             case SIGNAL -> signal(main, options, values);
             case SLEEP -> {

@@ -5,6 +5,8 @@ import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.workflow.Asset;
+import io.mobula.workflow.file.body.PythonTableRecipe;
+import io.mobula.workflow.file.body.Recipe;
 import io.mobula.workflow.file.body.TableRecipe;
 import io.mobula.workflow.file.expression.Shape;
 import io.mobula.workflow.spi.TableStep;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Reads a step {@code table}. Its texts are fixed, so no value of a run can become SQL. */
 record TableReader(FileContext file, ValueReader values) {
@@ -35,6 +38,11 @@ record TableReader(FileContext file, ValueReader values) {
             "select",
             "distinct",
             "sort");
+    /** The further keys of a {@code map} in Python. */
+    private static final List<String> PYTHON_KEYS = Stream.concat(
+                    Stream.of("with", "columns"), WorkerResources.KEYS.stream())
+            .toList();
+
     private static final int DEFAULT_BATCH = 64;
 
     private enum JoinKind {
@@ -44,7 +52,13 @@ record TableReader(FileContext file, ValueReader values) {
 
     Step read(YamlNode node, StepOptions options) {
         Problems problems = values.problems();
-        problems.allow(node, KEYS);
+        problems.allow(node, Stream.concat(KEYS.stream(), PYTHON_KEYS.stream()).toList());
+        boolean isPython =
+                node.find("map").filter(name -> name.text().contains(":")).isPresent();
+        for (String key : PYTHON_KEYS)
+            if (!isPython && node.has(key))
+                problems.add(
+                        node.get(key).mistake("\"" + key + "\" needs a Python class, as in \"map: module:Class\""));
         if (!file.reader().hasCatalog())
             throw node.mistake(
                     "a table step needs a \"catalog\" that says where its assets are, such as \"catalog: {store: store}\"");
@@ -63,7 +77,7 @@ record TableReader(FileContext file, ValueReader values) {
                 joins,
                 node.find("add").map(this::textMap).orElse(Map.of()),
                 node.find("where").map(this::condition),
-                problems.read(node, "map", name -> mapper(name, node)),
+                isPython ? Optional.empty() : problems.read(node, "map", name -> mapper(name, node)),
                 node.find("compute").map(columns -> new TableStep.Group(texts(node, "group-by"), textMap(columns))),
                 texts(node, "select"),
                 node.find("distinct").map(YamlNode::flag).orElse(false),
@@ -77,7 +91,26 @@ record TableReader(FileContext file, ValueReader values) {
                 options.start(),
                 options.policies(),
                 options.assets().reading(List.copyOf(reads)));
-        return StepReader.task(all, node, new TableRecipe(step), Shape.NUMBER);
+        return StepReader.task(all, node, isPython ? python(step, node) : new TableRecipe(step), Shape.NUMBER);
+    }
+
+    private Recipe python(TableStep step, YamlNode node) {
+        Map<String, String> columns = node.find("columns").map(this::textMap).orElse(Map.of());
+        if (columns.isEmpty())
+            throw node.get("map")
+                    .mistake("name the columns that it returns, as in \"columns: {id: BIGINT, score: DOUBLE}\"");
+        var pool = new TableStep.PythonPool(
+                List.copyOf(columns.keySet()),
+                List.copyOf(columns.values()),
+                count(node, "actors").orElse(1),
+                count(node, "batch").orElse(DEFAULT_BATCH),
+                WorkerResources.read(node));
+        return new PythonTableRecipe(
+                step,
+                pool,
+                file.python(node),
+                file.pythonTarget(node.get("map")),
+                new PythonReader(file, values).arguments(node));
     }
 
     private String condition(YamlNode node) {

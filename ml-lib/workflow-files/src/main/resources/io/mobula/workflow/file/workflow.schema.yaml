@@ -212,6 +212,7 @@ definitions:
       - &java {required: [java]}
       - &python {required: [python]}
       - &notebook {required: [notebook]}
+      - required: [train]
       - required: [table, produces]
       - required: [signal]
       - required: [sleep]
@@ -274,12 +275,36 @@ definitions:
       python: {type: string, pattern: "^[^:/ ]+:[^:/ ]+$", description: "A function of the Python project, as module:name."}
       notebook: {type: string, description: A Jupyter notebook of the Python project. The run keeps the executed copy.}
       with: {type: object, description: "The components of the record, the arguments of the function, or the parameters of the notebook."}
+      train:
+        description: Trains with a group of Python ranks. The result has metrics, checkpoint, value, steps and restarts.
+        type: object
+        required: [workers]
+        oneOf: [{required: [python]}, {required: [script]}]
+        dependencies: {with: [python]}
+        additionalProperties: false
+        properties:
+          python: {type: string, description: "The function of each rank, as module:name."}
+          with: {type: object, description: Its keyword arguments.}
+          script: {$ref: "#/definitions/texts", description: "A script for torchrun in the Python project, and its arguments."}
+          workers:
+            oneOf:
+              - &ranks {type: [integer, string], minimum: 1}
+              - {type: object, required: [min, max], additionalProperties: false, properties: {min: *ranks, max: *ranks}}
+          cpus: *amount
+          gpus: *count
+          memory: *size
+          resources: *resources
+          strategy: {enum: [pack, spread, strict-pack, strict-spread]}
+          restarts: *count
+          timeout: {$ref: "#/definitions/time", description: How long ranks wait for each other at a report.}
+          start-timeout: *time
       table:
         description: Computes the asset that the step produces from other assets. The keys apply in this order.
         type: object
         required: [read]
         additionalProperties: false
-        dependencies: {actors: [map], batch: [map], group-by: [compute]}
+        dependencies: {actors: [map], batch: [map], with: [columns], cpus: [columns], gpus: [columns], memory: [columns],
+                       resources: [columns], columns: [map], group-by: [compute]}
         properties:
           read: *text
           join:
@@ -291,7 +316,13 @@ definitions:
               properties: {asset: *text, "on": {type: [string, array, object]}, kind: {enum: [inner, left]}, drop: *texts}
           add: *textMap
           where: *text
-          map: {type: string, description: A class that maps lists of records on a pool of actors.}
+          map: {type: string, description: "A Java class, or module:Class in Python, that maps batches on a pool of actors."}
+          with: {type: object, description: The keyword arguments of the Python class.}
+          columns: {$ref: "#/definitions/textMap", description: The SQL type of each column that the Python class returns.}
+          cpus: *amount
+          gpus: *amount
+          memory: *size
+          resources: *resources
           actors: *positive
           batch: *positive
           group-by: *texts

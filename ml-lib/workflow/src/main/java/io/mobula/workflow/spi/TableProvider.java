@@ -1,5 +1,6 @@
 package io.mobula.workflow.spi;
 
+import io.mobula.api.ActorFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,4 +33,7 @@ public interface TableProvider {
 
     /** Runs in the body of a step, and returns the number of rows that it has written. */
     long run(TableStep step);
+
+    /** The same with Python as the step's {@code map}. The factory makes a {@code PythonBatches} for each actor. */
+    long run(TableStep step, TableStep.PythonPool pool, ActorFactory<?> model);
 }

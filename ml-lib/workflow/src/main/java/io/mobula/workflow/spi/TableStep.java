@@ -1,5 +1,6 @@
 package io.mobula.workflow.spi;
 
+import io.mobula.api.resource.Resources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,14 @@ public record TableStep(
      * @param codeHash brings a change of its code into the asset's code version
      */
     public record Mapper(Class<?> type, Class<?> input, Class<?> output, long codeHash, int actors, int batch) {}
+
+    /**
+     * The pool of a Python class that maps batches, in place of a {@link Mapper}.
+     *
+     * @param columns the names of the result's columns, in order
+     * @param types the SQL type of each
+     */
+    public record PythonPool(List<String> columns, List<String> types, int actors, int batch, Resources each) {}
 
     /** @param compute a SQL aggregate for each new column */
     public record Group(List<String> by, Map<String, String> compute) {}

@@ -3,6 +3,8 @@ package io.mobula.workflow.file.body;
 import io.mobula.python.PythonValue;
 import io.mobula.workflow.Content;
 import io.mobula.workflow.file.expression.Data;
+import io.mobula.workflow.file.expression.Expression;
+import io.mobula.workflow.file.expression.Sources;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -29,6 +31,12 @@ public final class PythonArguments {
             case Map<?, ?> fields -> named(fields);
             default -> plain(Data.plain(value));
         };
+    }
+
+    static Map<String, @Nullable Object> evaluate(Map<String, Expression> arguments, Sources sources) {
+        var all = new LinkedHashMap<String, @Nullable Object>();
+        arguments.forEach((name, argument) -> all.put(name, plain(argument.evaluate(sources))));
+        return all;
     }
 
     public static Map<String, @Nullable Object> named(Map<?, ?> fields) {

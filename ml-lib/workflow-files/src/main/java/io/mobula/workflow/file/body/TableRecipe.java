@@ -16,9 +16,11 @@ public record TableRecipe(TableStep step) implements Recipe {
 
     @Override
     public Task<?> body(Sources sources) {
-        return () -> TableProvider.find()
-                .orElseThrow(() -> new MissingModuleException(TableProvider.MISSING))
-                .run(step);
+        return () -> provider().run(step);
+    }
+
+    static TableProvider provider() {
+        return TableProvider.find().orElseThrow(() -> new MissingModuleException(TableProvider.MISSING));
     }
 
     /** As a recipe, its operators count as the code of the asset. */
