@@ -7,6 +7,7 @@ head                                     a cluster for ray_programs.py, until SI
 sweep TRIALS REPORTS ROUNDS              sweeps whose trials only report
 serve PORT                               a deployment that only answers, until the end of its standard input
 embeddings FOLDER PORT                   the same with the embedding model in this folder
+python PATTERNS WARM_UP REPEATS SECONDS  the code in the folder python, as PythonWork.java runs it
 """
 
 import functools
@@ -142,6 +143,12 @@ def embeddings(folder, port):
     ray.init()
     ray_embeddings.deploy(folder, int(port))
     sys.stdin.read()
+
+
+def python(patterns, warm_up, repeats, seconds):
+    import ray_python
+
+    ray_python.measure(patterns.lower().split("\n"), float(warm_up), int(repeats), float(seconds), sample)
 
 
 if __name__ == "__main__":

@@ -136,6 +136,8 @@ public final class Bench {
         if (section.kind() == Section.Kind.PROGRAMS) return installPrograms(section);
         if (section.kind() == Section.Kind.TABLES)
             return new TableRuns(section.benchmarks(), options, folders, guard).install(section.peers());
+        if (section.kind() == Section.Kind.PYTHON)
+            return new PythonRuns(options, folders, guard).install(section.peers());
         var rates = new WarmRates(section.benchmarks(), options, folders, guard);
         List<Measurement> columns = new ArrayList<>(List.of(rates::measureMobula));
         for (Peer peer : section.peers()) columns.add(rates.install(peer));

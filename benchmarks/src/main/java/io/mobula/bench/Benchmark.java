@@ -110,7 +110,7 @@ record Benchmark(String name, Unit unit, String description) {
     }
 
     static Optional<Benchmark> named(String name) {
-        return Stream.of(WholeProgram.BENCHMARKS, TableCase.BENCHMARKS, ALL, EmbeddingService.ALL)
+        return Stream.of(WholeProgram.BENCHMARKS, TableCase.BENCHMARKS, PythonRuns.ALL, ALL, EmbeddingService.ALL)
                 .flatMap(List::stream)
                 .filter(each -> each.name.equals(name))
                 .findFirst();

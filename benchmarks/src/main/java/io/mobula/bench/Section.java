@@ -12,7 +12,8 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
         PROGRAMS("<!-- figures of mobula bench, whole programs -->"),
         RATES("<!-- figures of mobula bench -->"),
         DURABLE("<!-- figures of mobula bench, durable steps -->"),
-        TABLES("<!-- figures of mobula bench, tables -->");
+        TABLES("<!-- figures of mobula bench, tables -->"),
+        PYTHON("<!-- figures of mobula bench, python -->");
 
         private final String marker;
 
@@ -67,6 +68,11 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
                     Kind.TABLES,
                     TableCase.BENCHMARKS,
                     peers.stream().filter(Peer::hasTables).toList()));
+        if (selection.names(PythonRuns.PREFIX))
+            offered.add(new Section(
+                    Kind.PYTHON,
+                    PythonRuns.ALL,
+                    peers.stream().filter(Peer.RAY::equals).toList()));
         if (peers.isEmpty() || (peers.contains(Peer.RAY) && !tables)) {
             Stream<Benchmark> rates = Stream.concat(
                     (peers.isEmpty() ? Benchmark.ALL : Benchmark.BESIDE_RAY).stream(),
