@@ -56,11 +56,12 @@ class Link:
     def prepare(self, body: list[Any], blobs: list[list[memoryview]]) -> "Message":
         """Writes the large blobs to shared memory. The message no longer refers to their values."""
         message = Message(body)
+        result_type = values.pickled_type(body[1]) if body[0] == "result" else None
         for pieces in blobs:
             size = sum(piece.nbytes for piece in pieces)
             place = None
             if size >= _MIN_SHARED_BYTES:
-                self.send(Message(["room", size]))
+                self.send(Message(["room", size, result_type]))
                 place = self.read()
             if place:
                 memory.write(place[1], place[2], pieces)

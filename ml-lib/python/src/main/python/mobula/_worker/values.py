@@ -142,6 +142,12 @@ class Encoder:
         return len(self.blobs) - 1
 
 
+def pickled_type(encoded: Any) -> str | None:
+    """The name of the class, if the encoded value is one pickle."""
+    tag = encoded.get(TAG) if type(encoded) is dict else None
+    return tag[2] if tag and tag[0] == "pickle" else None
+
+
 def _has_text_keys(value: Mapping[Any, Any]) -> bool:
     return TAG not in value and all(type(key) is str for key in value)
 

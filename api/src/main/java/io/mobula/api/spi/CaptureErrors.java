@@ -11,7 +11,7 @@ import java.util.List;
 public final class CaptureErrors {
     private static final String ROOT = "io/mobula/";
     private static final List<String> LIBRARIES =
-            List.of(ROOT + "tune/", ROOT + "train/", ROOT + "serve/", ROOT + "run/");
+            List.of(ROOT + "tune/", ROOT + "train/", ROOT + "serve/", ROOT + "python/", ROOT + "run/");
 
     private CaptureErrors() {}
 
@@ -82,7 +82,7 @@ public final class CaptureErrors {
         return title(body) + " → captured " + name + inner;
     }
 
-    /** Whether the body is a lambda inside tune, train or serve, which the user did not write and cannot change. */
+    /** Whether the body is a lambda inside a library such as tune, which the user did not write and cannot change. */
     static boolean isOfALibrary(BodyCode code) {
         return LIBRARIES.stream().anyMatch(code.owner()::startsWith);
     }

@@ -30,4 +30,15 @@ public interface SharedMemory {
     default Optional<MemorySegment> reserve(long sizeBytes) {
         return Optional.empty();
     }
+
+    /**
+     * Like {@link #reserve}, but the place lies in the stored result of the task on this thread, which saves a copy. The
+     * segment is no pin and ends with the task, so the body must return it and keep it nowhere.
+     *
+     * @param body the place is given only if this class is the task's body, and not merely called by it
+     * @param emptyResult what the body will return, with an empty segment. That segment must be the value's last part
+     */
+    default Optional<MemorySegment> reserveResult(Class<?> body, Object emptyResult, long sizeBytes) {
+        return Optional.empty();
+    }
 }

@@ -70,6 +70,16 @@ class PagesTest {
     }
 
     @Test
+    void theFirstProgramOfPythonPrintsWhatThePageShows(@TempDir Path folder) throws Exception {
+        Page page = Page.read("docs/python.md");
+        try (var terminal = Terminal.withTestClasses(folder)) {
+            terminal.save("ml/stats.py", page.blocks("python").getFirst());
+            terminal.save("Stats.java", page.blocks("java").getFirst());
+            terminal.run(page.commands().getFirst());
+        }
+    }
+
+    @Test
     void theFirstProgramOfServeAnswersItsRequest(@TempDir Path folder) throws Exception {
         Page page = Page.read("docs/serve.md");
         try (var terminal = Terminal.withTestClasses(folder)) {

@@ -76,9 +76,7 @@ public record PythonFunction(ProjectSource source, String target, Map<String, @N
             int first = values.size() - names.size();
             for (String name : names) named.put(name, values.remove(first));
             values.add(new Keywords(named));
-            try (PythonWorker worker = PythonWorker.shared(source)) {
-                return worker.call(result, target, values.toArray());
-            }
+            return PythonWorker.callFor(Call.class, source, result, target, values.toArray());
         }
     }
 }

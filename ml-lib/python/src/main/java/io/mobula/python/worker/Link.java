@@ -1,6 +1,5 @@
 package io.mobula.python.worker;
 
-import io.mobula.api.spi.SharedMemory;
 import io.mobula.python.PythonException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -36,11 +35,11 @@ final class Link {
                 : Arena.ofAuto().allocate(sizeBytes, 64);
     }
 
-    void send(ValueWriter.Written message, SharedMemory store) throws IOException, InterruptedException {
+    void send(ValueWriter.Written message, Places places) throws IOException, InterruptedException {
         var described = new ArrayList<Object>(0);
         var copied = new ArrayList<MemorySegment>(0);
         for (MemorySegment blob : message.blobs()) {
-            Optional<List<Object>> loan = lend(blob, store);
+            Optional<List<Object>> loan = lend(blob, places);
             described.add(loan.isPresent() ? loan.get() : blob.byteSize());
             if (loan.isEmpty()) copied.add(blob);
         }
@@ -57,24 +56,25 @@ final class Link {
         sockets.flush();
     }
 
-    private Optional<List<Object>> lend(MemorySegment bytes, SharedMemory store) {
+    private Optional<List<Object>> lend(MemorySegment bytes, Places places) {
         if (bytes.byteSize() == 0) return Optional.empty();
-        return store.placeOf(bytes).map(place -> {
+        return places.store().placeOf(bytes).map(place -> {
             loans.put(++nextLoan, bytes);
             return List.of(nextLoan, place.file(), place.offset(), bytes.byteSize());
         });
     }
 
     /** The body of the next message. Answers the requests for room that come before it. */
-    List<?> read(SharedMemory store) throws IOException, InterruptedException {
+    List<?> read(Places places) throws IOException, InterruptedException {
         while (true) {
             ByteBuffer sizes = ByteBuffer.wrap(bytes(8));
             byte[] head = bytes(sizes.getInt());
             byte[] json = bytes(sizes.getInt());
             List<?> body = new ValueReader(head.length == 0 ? List.of() : blobs(HEADS.read(head))).read(json);
             if (!body.getFirst().equals("room")) return body;
-            Optional<List<Object>> room = store.reserve((Long) body.get(1)).flatMap(place -> lend(place, store));
-            send(ValueWriter.write(room.orElse(null), "a place"), store);
+            Optional<List<Object>> room =
+                    places.reserve((Long) body.get(1), (String) body.get(2)).flatMap(place -> lend(place, places));
+            send(ValueWriter.write(room.orElse(null), "a place"), places);
         }
     }
 

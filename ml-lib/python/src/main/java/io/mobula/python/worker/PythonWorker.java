@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ public final class PythonWorker implements AutoCloseable {
             Pattern.compile("PYTHON.*|(LD|OMP|MKL|OPENBLAS|KMP|NPY|SCIPY|SKLEARN|ARROW|TORCH|PYTORCH)_.*");
 
     private final WorkerProcess process;
-    private final SharedMemory store = SharedMemory.current();
+    private Places places = new Places(SharedMemory.current(), Optional.empty());
 
     /** The pool that gets the process back; null if it is not shared. */
     private final @Nullable WorkerPool lender;
@@ -84,6 +85,17 @@ public final class PythonWorker implements AutoCloseable {
         return new PythonWorker(pool.borrow(), pool);
     }
 
+    /** One call on a shared worker, whose result the body returns unchanged. A large one is then written only once. */
+    public static <T> T callFor(
+            Class<?> body, ProjectSource source, Class<T> result, String target, @Nullable Object... arguments)
+            throws InterruptedException {
+        try (PythonWorker worker = shared(source)) {
+            if (result.isAssignableFrom(PythonValue.class))
+                worker.places = new Places(worker.places.store(), Optional.of(body));
+            return worker.call(result, target, arguments);
+        }
+    }
+
     /** @param result {@code Void} drops the result. {@code Object} and {@link Received} keep it exact */
     @CanIgnoreReturnValue
     public <T> T call(Class<T> result, String target, @Nullable Object... arguments) throws InterruptedException {
@@ -108,7 +120,7 @@ public final class PythonWorker implements AutoCloseable {
             named = keywords.values();
         }
         var call = ValueWriter.write(List.of(target, form(result), positional, named), "the arguments of " + target);
-        Object value = process.call(call, asks, store);
+        Object value = process.call(call, asks, places);
         return result == void.class ? null : (T) ValueBinder.bind(value, result, "The result of " + target);
     }
 

@@ -1,7 +1,6 @@
 package io.mobula.python.worker;
 
 import io.mobula.api.spi.RetryRule;
-import io.mobula.api.spi.SharedMemory;
 import io.mobula.python.PythonException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,14 +64,14 @@ final class WorkerProcess {
 
     /** Sends the call and answers its asks. Returns the plain value of its result. */
     @Nullable
-    Object call(ValueWriter.Written call, Asks asks, SharedMemory store) throws Exception {
+    Object call(ValueWriter.Written call, Asks asks, Places places) throws Exception {
         if (calling.isHeldByCurrentThread()) throw new IllegalStateException("An answer must not call its own worker");
         var thrown = new ArrayList<Exception>(0);
         List<?> last;
         calling.lockInterruptibly();
         try {
             if (!isAlive()) throw lost();
-            last = converse(call, asks, store, thrown);
+            last = converse(call, asks, places, thrown);
         } finally {
             calling.unlock();
             if (!isAlive()) sockets.close();
@@ -99,14 +98,14 @@ final class WorkerProcess {
     }
 
     /** Returns the message that ends the call. Any failure before that ends the process, whose state is then unknown. */
-    private List<?> converse(ValueWriter.Written call, Asks asks, SharedMemory store, List<Exception> thrown)
+    private List<?> converse(ValueWriter.Written call, Asks asks, Places places, List<Exception> thrown)
             throws InterruptedException {
         try {
             sockets.printed().forget();
-            link.send(call, store);
+            link.send(call, places);
             while (true) {
-                List<?> message = link.read(store);
-                if (message.getFirst().equals("ask")) link.send(answer(message, asks, thrown), store);
+                List<?> message = link.read(places);
+                if (message.getFirst().equals("ask")) link.send(answer(message, asks, thrown), places);
                 else if (message.getFirst().equals("imported"))
                     parent.libraries().add((List<?>) message.get(1));
                 else return message;

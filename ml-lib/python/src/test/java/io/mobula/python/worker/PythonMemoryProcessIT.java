@@ -72,6 +72,16 @@ class PythonMemoryProcessIT {
     }
 
     @Test
+    void aTasksOwnResultIsWrittenIntoItsObject() {
+        var array = mobula.submit(task(Object.class, "fill", 26, 5));
+        assertEquals(
+                List.of(5.0, false, true),
+                mobula.submit(task(List.class, "look", array)).get());
+        assertEquals("numpy.ndarray", ((PythonValue) array.get()).type());
+        array.release();
+    }
+
+    @Test
     void aKeptViewPinsItsPlaceUntilItIsDropped() {
         ActorHandle<PythonActor> keeper = mobula.actor().cpus(0).start(CODE.actor("work:Counter", 0));
         // Each round fills the store again, and seven pins that never end would leave no room.

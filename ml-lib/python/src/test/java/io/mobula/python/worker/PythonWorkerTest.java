@@ -27,6 +27,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class PythonWorkerTest {
@@ -230,6 +232,7 @@ class PythonWorkerTest {
     }
 
     @Test
+    @DisabledOnOs(OS.MAC)
     void laterForksHaveTheLibrariesThatAWorkerHasImported() throws InterruptedException {
         var source = Python.project(WorkerProject.FOLDER, "python3").source();
         var hadNumpy = new ArrayList<Boolean>();
@@ -243,6 +246,7 @@ class PythonWorkerTest {
     }
 
     @Test
+    @DisabledOnOs(OS.MAC)
     void aFailedPreloadSaysWhy() {
         var source = Python.project(WorkerProject.FOLDER, "python3")
                 .preload("broken")

@@ -4,7 +4,6 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.error.ObjectStoreFullException;
-import io.mobula.api.spi.SharedMemory;
 import io.mobula.code.Blob;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
@@ -132,9 +131,8 @@ public final class StoredValues implements Arguments {
         }
     }
 
-    /** @param keys gives keys that no object has */
-    public SharedMemory sharedMemory(Supplier<CopyKey> keys) {
-        return store.isShareable() ? new LentMemory(store, keys) : SharedMemory.NONE;
+    public ObjectStore objects() {
+        return store;
     }
 
     /** Sets the receiver of events about stored values. */

@@ -69,6 +69,7 @@ public final class EncodedPayloads implements Payloads {
     private final ExceptionCodec exceptions;
     private final ActorFactories factories;
     private final StoredValues store;
+    private final LentMemory lent;
     private final long inlineLimitBytes;
     private final ConcurrentHashMap<Object, Integer> heavy = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<HostedTask, List<Object>> answering = new ConcurrentHashMap<>();
@@ -81,6 +82,7 @@ public final class EncodedPayloads implements Payloads {
         this.exceptions = new ExceptionCodec(code.codec);
         this.factories = new ActorFactories(this, code, store, inlineLimitBytes);
         this.store = store;
+        this.lent = new LentMemory(this, store.objects());
         this.inlineLimitBytes = inlineLimitBytes;
     }
 
@@ -242,7 +244,17 @@ public final class EncodedPayloads implements Payloads {
 
     @Override
     public SharedMemory sharedMemory() {
-        return store.sharedMemory(runtime()::unusedKey);
+        return lent;
+    }
+
+    /** For a value without refs. */
+    Layout layOut(Object value) {
+        return code.codec.layOut(value, new RefPorts.Encoding(runtime()));
+    }
+
+    static CopyKey resultKey(HostedTask task) {
+        var ref = new RefKey(task.push.id().object(ObjectKind.RESULT, 0), task.owner, task.push.task());
+        return new CopyKey(ref, task.push.push());
     }
 
     private Outcome store(Layout layout, RefKey ref, int push, String maker) {
@@ -342,6 +354,8 @@ public final class EncodedPayloads implements Payloads {
         var port = new RefPorts.Encoding(runtime());
         Layout layout = code.codec.layOut(value, port);
         if (!port.kept.isEmpty()) answering.put(task, port.kept); // kept until the owner holds the refs itself
+        if (lent.sealResult(task, layout))
+            return new Outcome.Stored(resultKey(task), runtime().self(), layout.sizeBytes(), layout.refs());
         return sealed(layout, task, ObjectKind.RESULT, 0);
     }
 
@@ -377,5 +391,6 @@ public final class EncodedPayloads implements Payloads {
     @Override
     public void ended(HostedTask task) {
         if (!answering.isEmpty()) answering.remove(task);
+        lent.ended(task);
     }
 }

@@ -1,0 +1,84 @@
+package io.mobula.session.value;
+
+import io.mobula.api.error.ObjectStoreFullException;
+import io.mobula.api.spi.SharedMemory;
+import io.mobula.core.host.HostedTask;
+import io.mobula.core.id.CopyKey;
+import io.mobula.session.RunningTask;
+import io.mobula.store.CopyKind;
+import io.mobula.store.NewObject;
+import io.mobula.store.ObjectStore;
+import io.mobula.store.Pin;
+import io.mobula.store.Reservation;
+import io.mobula.wire.value.Layout;
+import java.lang.foreign.MemorySegment;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Lends places of this process's store to child processes, if its memory is a file. */
+final class LentMemory implements SharedMemory {
+    /** A value needs room twice, until it has been copied from its place into its object. */
+    private static final int MAX_SHARE_DIVISOR = 4;
+
+    private final EncodedPayloads payloads;
+    private final ObjectStore store;
+
+    /** The results that child processes are writing. */
+    private final ConcurrentHashMap<HostedTask, Reservation> results = new ConcurrentHashMap<>();
+
+    LentMemory(EncodedPayloads payloads, ObjectStore store) {
+        this.payloads = payloads;
+        this.store = store;
+    }
+
+    @Override
+    public Optional<Place> placeOf(MemorySegment bytes) {
+        return store.placeOf(bytes);
+    }
+
+    @Override
+    public Optional<MemorySegment> reserve(long sizeBytes) {
+        if (!store.isShareable() || sizeBytes > store.capacityBytes() / MAX_SHARE_DIVISOR) return Optional.empty();
+        CopyKey key = payloads.runtime().unusedKey();
+        try (Reservation room = store.reserve(new NewObject(key, CopyKind.PRIMARY, sizeBytes, "a child process"));
+                Pin pin = room.seal()) {
+            store.free(key); // from now on, only pins keep the place
+            return Optional.of(pin.lasting());
+        } catch (ObjectStoreFullException full) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Optional<MemorySegment> reserveResult(Class<?> body, Object emptyResult, long sizeBytes) {
+        RunningTask running = RunningTask.current();
+        HostedTask task = running == null || running.actor() != null ? null : running.task();
+        if (task == null
+                || !store.isShareable()
+                || !payloads.code(task).ownerName().equals(body.getName())) return Optional.empty();
+        long headBytes = payloads.layOut(emptyResult).sizeBytes();
+        Reservation room = store.reserve(new NewObject(
+                EncodedPayloads.resultKey(task), CopyKind.PRIMARY, headBytes + sizeBytes, payloads.name(task)));
+        results.put(task, room);
+        return Optional.of(room.memory().asSlice(headBytes));
+    }
+
+    /** Completes the result that a child process has written. Returns false if the task has none. */
+    boolean sealResult(HostedTask task, Layout result) {
+        try (Reservation room = results.isEmpty() ? null : results.remove(task)) {
+            if (room == null) return false;
+            result.writeTo(room.memory(), (written, place) -> {
+                if (written.address() != place.address() || written.byteSize() != place.byteSize())
+                    throw new IllegalStateException("The result differs from the one that was announced");
+            });
+            room.seal().close();
+            return true;
+        }
+    }
+
+    /** Frees the place of a task that has failed. */
+    void ended(HostedTask task) {
+        Reservation room = results.isEmpty() ? null : results.remove(task);
+        if (room != null) room.close();
+    }
+}
