@@ -178,3 +178,10 @@ class Counter:
 
     crash_once = staticmethod(crash_once)
     spin = staticmethod(spin)
+
+
+class Announced:
+    def __init__(self, note):
+        Path(note).touch()
+
+    pid = staticmethod(pid)

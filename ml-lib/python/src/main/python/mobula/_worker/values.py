@@ -204,7 +204,10 @@ def decode(tag: list[Any], blobs: list[Loan | bytearray]) -> Any:
     """The value that Java has sent as `{TAG: tag}`."""
     kind, content, *more = tag
     if kind == "dict":
-        return {tuple(key) if type(key) is list else key: value for key, value in content}
+        entries = {tuple(key) if type(key) is list else key: value for key, value in content}
+        if len(entries) < len(content):
+            raise UnfitValue("Two keys of a Java map are equal in Python, as 1 and 1.0 are. Use keys of one type")
+        return entries
     if kind == "decimal":
         return decimal.Decimal(content)
     blob = blobs[content]

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +87,14 @@ public interface MobulaProvider {
     /** Implements {@link SharedMemory#current}. */
     default SharedMemory sharedMemory() {
         return SharedMemory.NONE;
+    }
+
+    /**
+     * Lets any thread end the life of the actor on this thread, as a {@link LostProcess} does during a call. It takes the
+     * reason, and does nothing if no actor runs on this thread.
+     */
+    default Consumer<String> actorLoss() {
+        return _ -> {};
     }
 
     /** The CPUs that the task or actor on this thread has reserved; 0 if none runs on it. */

@@ -3,6 +3,8 @@ package io.mobula.python;
 import io.mobula.api.Ref;
 import io.mobula.api.Task;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +13,12 @@ import org.jspecify.annotations.Nullable;
  * list it would be a plain value, and the task would start too early.
  */
 record Arguments(@Nullable Object first, @Nullable Arguments rest) implements Task<List<@Nullable Object>> {
+    /** Java passes a single null or {@code double[][]} as the array of all arguments; here it is one argument. */
+    static List<@Nullable Object> listed(@Nullable Object @Nullable [] varargs) {
+        boolean isOne = varargs == null || varargs.getClass() != Object[].class;
+        return isOne ? Collections.singletonList(varargs) : Arrays.asList(varargs);
+    }
+
     /** Null if there are none. */
     static @Nullable Arguments of(List<?> values) {
         Arguments chain = null;

@@ -2,6 +2,7 @@ package io.mobula.python;
 
 import io.mobula.api.ActorFactory;
 import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.spi.Providers;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.worker.PythonWorker;
 import org.jspecify.annotations.Nullable;
@@ -25,13 +26,14 @@ public final class PythonActor implements AutoCloseable {
 
     private PythonActor(PythonWorker worker) {
         this.worker = worker;
+        worker.whenLostWhileIdle(Providers.get().actorLoss());
     }
 
     /** Calls a method. The arguments and the result travel like those of a {@link PythonFunction}. */
     @CanIgnoreReturnValue
     public <T> T call(Class<T> result, String method, @Nullable Object... arguments) throws InterruptedException {
         try {
-            return worker.call(result, "." + method, arguments);
+            return worker.call(result, "." + method, Arguments.listed(arguments).toArray());
         } catch (InterruptedException cancelled) {
             worker.checkAlive(); // the interrupt has killed the process, unless the call was still waiting
             throw cancelled;

@@ -8,7 +8,6 @@ import io.mobula.python.worker.Keywords;
 import io.mobula.python.worker.PythonWorker;
 import java.io.Serializable;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +45,7 @@ public record PythonFunction(ProjectSource source, String target, Map<String, @N
 
     /** The body of a task or a step that calls the function. An argument that is a ref is replaced by its value. */
     public <T> Task<T> task(Class<T> result, @Nullable Object... arguments) {
-        var all = new ArrayList<@Nullable Object>(Arrays.asList(arguments));
+        var all = new ArrayList<@Nullable Object>(Arguments.listed(arguments));
         all.addAll(keywords.values());
         return new Call<>(source, target, result, List.copyOf(keywords.keySet()), Arguments.of(all));
     }

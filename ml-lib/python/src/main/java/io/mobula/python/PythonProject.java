@@ -8,7 +8,6 @@ import io.mobula.python.tune.FunctionTrainable;
 import io.mobula.train.TrainLoop;
 import io.mobula.workflow.Workflow;
 import java.io.Serializable;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,7 @@ public record PythonProject(ProjectSource source) implements Serializable {
 
     /** Creates an actor from the class that {@code module:Name} names, with these arguments for its constructor. */
     public ActorFactory<PythonActor> actor(String target, @Nullable Object... arguments) {
-        return new PythonActor.Factory(source, target, Arguments.of(Arrays.asList(arguments)));
+        return new PythonActor.Factory(source, target, Arguments.of(Arguments.listed(arguments)));
     }
 
     /** A loop for a {@code Trainer}: each rank calls the function with a {@code mobula.Worker}, as under torchrun. */

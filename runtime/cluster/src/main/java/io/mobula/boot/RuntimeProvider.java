@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +69,12 @@ public final class RuntimeProvider implements MobulaProvider {
         return running == null
                 ? SharedMemory.NONE
                 : running.runtime().payloads().sharedMemory();
+    }
+
+    @Override
+    public Consumer<String> actorLoss() {
+        RunningTask running = RunningTask.current();
+        return running == null ? _ -> {} : running.actorLoss();
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The task, actor call or actor factory that runs on this thread; the runtime's {@link TaskContext}. */
@@ -143,6 +144,14 @@ public final class RunningTask implements TaskContext {
     /** The hosted task or call; null while an actor is created. */
     public @Nullable HostedTask task() {
         return task;
+    }
+
+    /** Takes the reason why this life of the actor has lost its child process. */
+    public Consumer<String> actorLoss() {
+        if (actor == null) return _ -> {};
+        HostedActor life = actor.hosted();
+        var host = runtime.process().core().host();
+        return why -> host.accept(new HostEvent.ActorLost(life, why));
     }
 
     /** The CPUs of the task or its actor. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -157,6 +158,11 @@ public final class PythonWorker implements AutoCloseable {
     /** Throws {@link WorkerLostException} if the process has ended. */
     public void checkAlive() {
         if (!process.isAlive()) throw process.lost();
+    }
+
+    /** Tells why the process has ended, unless a call reports that. The listener must not block. */
+    public void whenLostWhileIdle(Consumer<String> listener) {
+        process.whenLostWhileIdle(listener);
     }
 
     /** Kills the process with its children, and returns when it has ended. */

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One worker's process, which runs one call at a time. Thread safe. */
@@ -138,6 +139,12 @@ final class WorkerProcess {
             return ValueWriter.write(
                     List.of("threw", thrown.size() - 1, RetryRule.typesOf(failure), message), "an exception");
         }
+    }
+
+    void whenLostWhileIdle(Consumer<String> listener) {
+        var _ = child.end().thenRun(() -> {
+            if (stopped == null && !calling.isLocked()) listener.accept(lost().why());
+        });
     }
 
     WorkerLostException lost() {

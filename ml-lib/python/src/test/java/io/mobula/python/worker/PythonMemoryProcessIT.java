@@ -5,6 +5,7 @@ import static io.mobula.python.worker.WorkerProject.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
@@ -35,7 +36,7 @@ class PythonMemoryProcessIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = TestCluster.start(1, "mobula.store.memory=48 MiB");
+        cluster = TestCluster.start(1, "mobula.store.memory=48 MiB", "node.resources.gpu=1");
         mobula = cluster.connect();
     }
 
@@ -99,6 +100,15 @@ class PythonMemoryProcessIT {
                     keeper.call(actor -> actor.call(List.class, "kept")).get());
         }
         keeper.kill();
+    }
+
+    @Test
+    void aWorkerWithAGpuEndsBeforeItsTask() {
+        Task<String> devices = task(String.class, "variable", "CUDA_VISIBLE_DEVICES");
+        assertEquals("", mobula.submit(devices).get());
+        assertNotEquals("", mobula.task().gpus(1).submit(devices).get());
+        long pid = mobula.task().gpus(1).submit(task(Long.class, "pid")).get();
+        assertTrue(ProcessHandle.of(pid).isEmpty());
     }
 
     @Test

@@ -2,8 +2,10 @@ package io.mobula.python.worker;
 
 import static io.mobula.python.worker.WorkerProject.CODE;
 import static io.mobula.python.worker.WorkerProject.task;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -73,6 +75,27 @@ class PythonTasksTest {
         var failure = assertThrows(TaskFailedException.class, mobula.submit(task(Void.class, "same", failed))::get);
         assertTrue(failure.getMessage().matches("(?s)[^\n]*work:fail[^\n]*KeyError: 'age'\n.*"), failure::getMessage);
         assertFalse(failure.getMessage().contains("work:same"), failure::getMessage);
+    }
+
+    @Test
+    void aMatrixIsOneArgument() {
+        Object[] matrix = new int[][] {{1}, {2}};
+        assertArrayEquals(
+                matrix, mobula.submit(task(int[][].class, "same", matrix)).get());
+    }
+
+    @Test
+    void anActorWhoseIdleWorkerDiesRestartsByItself() throws InterruptedException {
+        Path note = folder.resolve("lives");
+        ActorHandle<PythonActor> counter =
+                mobula.actor().maxRestarts(1).start(CODE.actor("work:Announced", note.toString()));
+        long first = counter.call(actor -> actor.call(Long.class, "pid")).get();
+        assertTrue(note.toFile().delete());
+        ProcessHandle.of(first).orElseThrow().destroyForcibly();
+        while (!Files.exists(note)) Thread.sleep(10);
+        assertNotEquals(
+                first, counter.call(actor -> actor.call(Long.class, "pid")).get());
+        counter.kill();
     }
 
     @Test

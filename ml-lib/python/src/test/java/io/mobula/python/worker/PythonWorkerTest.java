@@ -147,6 +147,9 @@ class PythonWorkerTest {
         assertHas(
                 failure(PythonException.Code.PYTHON_VALUE_UNFIT, Void.class, "work:same", new Object()),
                 "the arguments of work:same");
+        assertHas(
+                failure(PythonException.Code.PYTHON_VALUE_UNFIT, Void.class, "work:same", Map.of(1, 1, 1.0, 2)),
+                "Two keys");
     }
 
     @Test

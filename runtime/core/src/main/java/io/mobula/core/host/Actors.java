@@ -85,7 +85,7 @@ final class Actors {
         makingEnded(actor);
     }
 
-    /** Called during a call. The directory restarts the actor as if its process had died, unless it was stopping. */
+    /** The directory restarts the actor as if its process had died, unless it was stopping. */
     void lost(HostedActor actor, String why) {
         if (actor.state == State.ALIVE || (actor.state == State.EXITING && actor.moves))
             end(actor, ActorEnd.NODE_DIED, why, Opaque.EMPTY);
