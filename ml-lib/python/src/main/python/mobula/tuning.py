@@ -38,7 +38,7 @@ class Trial:
         return ask("checkpoint")
 
     def report(self, metrics: Mapping[str, object] | None = None, /, *, checkpoint: Any = None, **more: object) -> None:
-        """Reports one iteration, and saves the checkpoint if there is one. Raises `TrialStopped` if the trial must end."""
+        """Reports one iteration, with its checkpoint if there is one. Raises `TrialStopped` if the trial must end."""
         if metrics is not None and not isinstance(metrics, Mapping):
             raise TypeError("Metrics need names, as in trial.report(accuracy=0.9)")
         state = [] if checkpoint is None else [_saved(checkpoint)]

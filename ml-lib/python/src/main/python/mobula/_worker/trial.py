@@ -15,10 +15,10 @@ from mobula.tuning import Trial, TrialStopped
 
 
 def check(target: str, keywords: list[str]) -> float:
-    """Fails unless trials can call the target. Returns the seconds of its import."""
-    start = time.monotonic()
+    """Fails unless trials can call the target. Returns the CPU seconds of its import."""
+    start = time.process_time()
     _takes_trial(target, resolve(target), keywords)
-    return time.monotonic() - start
+    return time.process_time() - start
 
 
 def run(target: str, config: dict[str, Any], facts: dict[str, Any], /, **keywords: Any) -> None:
@@ -44,7 +44,9 @@ def run(target: str, config: dict[str, Any], facts: dict[str, Any], /, **keyword
 
 def _takes_trial(target: str, function: Any, keywords: Collection[str]) -> bool:
     if inspect.isclass(function) or inspect.iscoroutinefunction(function) or inspect.isgeneratorfunction(function):
-        raise TargetError(f"{target} is a class, is async or yields. A sweep needs a plain function train(config, trial)")
+        raise TargetError(
+            f"{target} is a class, is async or yields. A sweep needs a plain function train(config, trial)"
+        )
     signature = inspect.signature(function)
     second = list(signature.parameters.values())[1:2]
     takes = any(

@@ -37,10 +37,9 @@ record DeployedModel(String reference, Path temporary) implements AutoCloseable 
         return isInMlflow(reference) ? Registry.modelOf(reference) : reference.replaceFirst("@[^@]*$", "");
     }
 
-    /** Throws {@code IllegalArgumentException} if the options of a deployment are wrong. */
-    static void check(Optional<String> reference, Optional<Mlflow> mlflow) {
-        Optional<String> remote = reference.filter(DeployedModel::isInMlflow).map(Registry::modelOf);
-        if (mlflow.isPresent() && remote.isEmpty())
+    /** Throws {@code IllegalArgumentException} if a deployment names a server that it does not use. */
+    static void checkServer(Optional<String> reference, Optional<Mlflow> mlflow) {
+        if (mlflow.isPresent() && reference.filter(DeployedModel::isInMlflow).isEmpty())
             throw new IllegalArgumentException("The option mlflow needs a model such as models:/delays@champion");
     }
 
@@ -86,7 +85,8 @@ record DeployedModel(String reference, Path temporary) implements AutoCloseable 
         try (var server = new ModelServer(folder())) {
             return server.signature().version(reference.replaceFirst(".*[@/]", ""));
         } catch (IOException | RuntimeException failure) {
-            throw refusal(reference, String.valueOf(failure.getMessage()), failure);
+            String other = Files.exists(folder().resolve("MLmodel")) ? ". Or add \"python: mlflow\" to its entry" : "";
+            throw refusal(reference, failure.getMessage() + other, failure);
         }
     }
 

@@ -156,6 +156,7 @@ public final class Deployment<A> {
      * @param reference such as {@code delays@champion} or {@code delays@7}; or {@code models:/delays@champion} or {@code models:/delays/7} for a version in {@linkplain #mlflow MLflow}
      */
     public Deployment<A> model(String reference) {
+        var _ = DeployedModel.nameIn(reference); // refuses a wrong form
         return with(o -> o.model = Optional.of(reference));
     }
 
@@ -373,6 +374,7 @@ public final class Deployment<A> {
      */
     public Handle<A> deploy(ActorFactory<? extends A> factory) {
         Serving serving = Objects.requireNonNull(consistent().cluster);
+        DeployedModel.checkServer(options.model, options.mlflow);
         if (options.model.isEmpty())
             return serving.pins().around(name, Optional.empty(), () -> start(serving, factory));
         try (var model = DeployedModel.fetch(serving.pins().mobula(), options.model.get(), options.mlflow)) {
@@ -434,7 +436,6 @@ public final class Deployment<A> {
         if (type == ModelServer.class && options.model.isEmpty())
             throw new IllegalArgumentException(
                     "Deployment " + name + " has no model. Name one, such as delays@champion");
-        DeployedModel.check(options.model, options.mlflow);
         if (options.maxQueued < options.batchMax && routes.stream().anyMatch(RouteDraft::batched)) {
             throw new IllegalArgumentException("Deployment " + name + ": maxQueued is " + options.maxQueued
                     + ", which is less than the batch size of " + options.batchMax

@@ -118,7 +118,7 @@ public final class Mlflow {
         try (MlflowClient client = connect()) {
             var registry = new Registry(client);
             Registry.Version version = registry.resolve(reference);
-            registry.download(version, folder);
+            registry.download(version, folder, _ -> true);
             return version.reference();
         }
     }

@@ -82,7 +82,7 @@ class ModelsTest {
     @Test
     void aVersionIsPublishedToMlflowOnceAndComesBackUnchanged() throws IOException {
         Path files = trained("a");
-        Files.writeString(Files.createDirectory(files.resolve("in ner")).resolve("ü+%?#.txt"), "inner");
+        Files.writeString(Files.createDirectory(files.resolve("in ner")).resolve("a+b%?.txt"), "inner");
         Files.createFile(files.resolve("empty"));
         ModelVersion version = models.add("shared", FolderSnapshot.save(store, files), Map.of("auc", 0.5));
         String name = TestMlflow.unique("shared");

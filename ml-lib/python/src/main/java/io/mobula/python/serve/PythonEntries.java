@@ -82,6 +82,15 @@ public final class PythonEntries implements EntryReader<PythonModel> {
             deployment = node.checked(() -> model.isPresent() ? before.file(model.get()) : before.model(node.text()));
         }
         YamlNode target = entry.get("python");
+        if (target.text().equals(MlflowEntry.WORD)) {
+            if (routes.isEmpty()) {
+                routes.add(MlflowEntry.USUAL_ROUTE);
+                deployment = MlflowEntry.USUAL_ROUTE.addTo(deployment);
+            }
+            var interpreter =
+                    ProjectKey.read(file.find("python")).interpreter().map(name -> ProjectKey.locate(name, folder));
+            return new Entry<>(deployment, new MlflowEntry(entry, model, interpreter, routes)::deploy);
+        }
         ProjectSource code = source(target, file, folder);
         ReplicaPlan plan = ReplicaPlan.of(code, Targets.checked(target, code::files), arguments, model, routes);
         return new Entry<>(deployment, plan::deploy);

@@ -63,14 +63,20 @@ public record FunctionTrainable(PythonFunction function, Map<String, String> sec
     private Checked check(String sweep, String step, PreparedTrainable.Start start)
             throws IOException, InterruptedException {
         Map<String, String> variables = variables();
+        double seconds = importSeconds(variables);
+        // After the first import the node preloads the usual libraries, so only the second tells what a trial takes.
+        if (seconds >= SLOW_IMPORT_SECONDS) seconds = importSeconds(variables);
+        if (tracking.isEmpty()) return new Checked(seconds, tracking);
+        return new Checked(seconds, Optional.of(tracking.get().withParent(sweep, step, start, variables)));
+    }
+
+    private double importSeconds(Map<String, String> variables) throws InterruptedException {
         try (PythonWorker worker = PythonWorker.start(function.source(), variables)) {
-            double seconds = worker.call(
+            return worker.call(
                     Double.class,
                     "mobula._worker.trial:check",
                     function.target(),
                     List.copyOf(function.keywords().keySet()));
-            if (tracking.isEmpty()) return new Checked(seconds, tracking);
-            return new Checked(seconds, Optional.of(tracking.get().withParent(sweep, step, start, variables)));
         }
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -45,17 +46,17 @@ public record Registry(MlflowClient client) {
         return new Version(model, Integer.parseInt(client.text(found, "/model_version/version")));
     }
 
-    /** Writes the files of a version into a folder, which it creates. */
-    public void download(Version version, Path folder) throws IOException {
+    /** Writes the files of a version into a folder, which it creates. Only the chosen entries of its top level are copied. */
+    public void download(Version version, Path folder, Predicate<String> chosen) throws IOException {
         JsonNode found = client.get(
                 "model-versions/get-download-uri",
                 Map.of("name", version.model, "version", Integer.toString(version.number)));
-        if (download(served(client.text(found, "/artifact_uri")), folder, 0) == 0)
+        if (download(served(client.text(found, "/artifact_uri")), folder, chosen, 0) == 0)
             throw client.failure("has no files for " + version.reference() + ". Register a folder that has some");
     }
 
-    /** Returns the number of files. */
-    private int download(String source, Path folder, int depth) throws IOException {
+    /** Returns the number of files, and of entries that were left out. */
+    private int download(String source, Path folder, Predicate<String> chosen, int depth) throws IOException {
         if (depth > MAX_DEPTH) throw client.failure("lists more than " + MAX_DEPTH + " folders within each other");
         Files.createDirectories(folder);
         int count = 0;
@@ -63,8 +64,10 @@ public record Registry(MlflowClient client) {
             String name = client.text(entry, "/path");
             if (name.matches("(?s)\\.{0,2}|.*[/\\\\\\x00].*"))
                 throw client.failure("lists '" + name + "', which cannot be the name of a file");
-            if (entry.path("is_dir").asBoolean(false)) {
-                count += download(source + "/" + name, folder.resolve(name), depth + 1);
+            if (!chosen.test(name)) {
+                count++;
+            } else if (entry.path("is_dir").asBoolean(false)) {
+                count += download(source + "/" + name, folder.resolve(name), _ -> true, depth + 1);
             } else {
                 client.download(source + "/" + name, entry.path("file_size").asLong(0), folder.resolve(name));
                 count++;

@@ -21,7 +21,7 @@ public record SweepSetup<C, M>(Mobula mobula, String name, Trainable<C, M> train
 
     private static Resources labelsOf(Resources resources) {
         Resources labels = Resources.none();
-        for (String name : resources.amounts().keySet()) if (name.contains(":")) labels = labels.and(name, 1);
+        for (String selector : resources.selectors()) labels = labels.where(selector);
         return labels;
     }
 

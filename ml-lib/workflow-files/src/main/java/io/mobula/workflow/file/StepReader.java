@@ -38,6 +38,7 @@ record StepReader(FileContext file, VisibleNames names) {
         JAVA(List.of("with"), AssetOptions.KEYS),
         PYTHON(PythonReader.KEYS, AssetOptions.KEYS),
         NOTEBOOK(PythonReader.NOTEBOOK_KEYS, AssetOptions.KEYS),
+        SWEEP(List.of(), AssetOptions.KEYS),
         TRAIN(List.of(), AssetOptions.KEYS),
         TABLE(List.of("produces", "reads")),
         SIGNAL(List.of()),
@@ -79,8 +80,8 @@ record StepReader(FileContext file, VisibleNames names) {
             .distinct()
             .toList();
 
-    /** An expression gives the same value in every attempt. */
-    private static final Map<String, PolicyReader.Change> NO_RETRY =
+    /** For steps that give the same value in every attempt, or repeat their work themselves. */
+    static final Map<String, PolicyReader.Change> NO_RETRY =
             Map.of("retry", PolicyReader.set(Retry.none(), Policies::retry));
 
     /** @param producers the steps that produce its inputs, for which it waits without naming them */
@@ -104,6 +105,7 @@ record StepReader(FileContext file, VisibleNames names) {
             case JAVA -> new JavaReader(values, file.reader().classes()).read(node, ofTask);
             case PYTHON -> new PythonReader(file, values).function(node, ofTask);
             case NOTEBOOK -> new PythonReader(file, values).notebook(node, ofTask);
+            case SWEEP -> new SweepReader(file, values).read(node, ofTask);
             case TRAIN -> new TrainReader(file, values).read(node, ofTask);
             case TABLE -> new TableReader(file, values).read(main, ofTask);
             case SIGNAL -> signal(main, options, values);

@@ -5,7 +5,6 @@ import static io.mobula.yaml.Mistake.quote;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
-import io.mobula.workflow.Policies;
 import io.mobula.workflow.file.body.TrainRecipe;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Shape;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Reads a step {@code train}, which leads a training run of Python ranks. */
@@ -42,20 +40,9 @@ record TrainReader(FileContext file, ValueReader values) {
         Problems problems = values.problems();
         if (!node.isMapping()) throw node.mistake("expected keys, such as \"train: {python: model:fit, workers: 2}\"");
         problems.allow(node, KEYS);
-        for (String key : WorkerResources.KEYS)
-            if (step.has(key))
-                problems.add(step.get(key).mistake(quote(key) + " belongs to each rank. Indent it below \"train\""));
+        StepOptions leading = WorkerResources.leading(options, step, problems, "each rank. Indent it below \"train\"");
         var recipe = new TrainRecipe(options.name(), file.python(node), loop(node), group(node), limits(node));
-        return StepReader.task(leading(options), node, recipe, RESULT);
-    }
-
-    /** The step only waits for its ranks, so it must not hold the resources that they need. */
-    private StepOptions leading(StepOptions options) {
-        var policies = new TreeMap<>(options.policies());
-        WorkerResources.KEYS.forEach(policies::remove);
-        policies.put("cpus", PolicyReader.set(Resources.cpus(0), Policies::resources));
-        policies.putIfAbsent("retry", PolicyReader.set(Retry.none(), Policies::retry));
-        return new StepOptions(options.name(), options.start(), policies, options.assets());
+        return StepReader.task(leading.orElse(StepReader.NO_RETRY), node, recipe, RESULT);
     }
 
     private TrainRecipe.Loop loop(YamlNode node) {

@@ -212,6 +212,7 @@ definitions:
       - &java {required: [java]}
       - &python {required: [python]}
       - &notebook {required: [notebook]}
+      - required: [sweep]
       - required: [train]
       - required: [table, produces]
       - required: [signal]
@@ -275,6 +276,59 @@ definitions:
       python: {type: string, pattern: "^[^:/ ]+:[^:/ ]+$", description: "A function of the Python project, as module:name."}
       notebook: {type: string, description: A Jupyter notebook of the Python project. The run keeps the executed copy.}
       with: {type: object, description: "The components of the record, the arguments of the function, or the parameters of the notebook."}
+      sweep:
+        description: Searches for the best configuration. The result has trial, config, metrics, checkpoint, trials and failed.
+        type: object
+        required: [python, space]
+        oneOf: [{required: [maximize]}, {required: [minimize]}]
+        not: {required: [repeats, scheduler]}
+        dependencies: {experiment: [mlflow]}
+        additionalProperties: false
+        properties:
+          python: {type: string, description: "The function train(config, trial), as module:name."}
+          with: {type: object, description: Its further arguments.}
+          secrets: *secrets
+          space:
+            description: A domain or a fixed value for each parameter.
+            type: object
+            minProperties: 1
+            additionalProperties:
+              type: [object, string, number, boolean, "null"]
+              additionalProperties: false
+              properties:
+                uniform: &ends {type: array, items: {type: number}, minItems: 2, maxItems: 2}
+                log-uniform: *ends
+                range: *ends
+                log-range: *ends
+                choice: {description: A list of values.}
+                step: *positive
+                points: {type: integer, minimum: 2, description: The number of values in a grid.}
+          maximize: *text
+          minimize: *text
+          search: {enum: [random, grid, quasi-random, tpe, cma-es, gaussian-process, bohb]}
+          scheduler:
+            type: object
+            oneOf: [{required: [asha]}, {required: [hyper-band]}, {required: [median-stopping]},
+                    {required: [population-based, interval, change]}]
+            additionalProperties: false
+            properties: {asha: *positive, hyper-band: *positive, median-stopping: *positive, population-based: *positive,
+                         grace: *positive, reduction: *positive, pace: {enum: [lockstep, eager, asynchronous]},
+                         min-trials: *positive, interval: *positive, change: *texts}
+          trials: &computed {type: [integer, string], minimum: 1}
+          concurrency: *computed
+          repeats: *computed
+          patience: *computed
+          seed: {type: [integer, string]}
+          goal: {type: [number, string]}
+          retry: {type: [integer, string], minimum: 0, description: How often a trial runs again after an exception.}
+          budget: *time
+          trial-timeout: *time
+          cpus: *amount
+          gpus: *amount
+          memory: *size
+          resources: *resources
+          mlflow: {type: string, description: "The URL of an MLflow server, on which each trial gets a run."}
+          experiment: *text
       train:
         description: Trains with a group of Python ranks. The result has metrics, checkpoint, value, steps and restarts.
         type: object

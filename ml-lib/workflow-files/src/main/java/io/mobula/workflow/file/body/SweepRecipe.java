@@ -1,0 +1,87 @@
+package io.mobula.workflow.file.body;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.Task;
+import io.mobula.python.PythonProject;
+import io.mobula.python.PythonTrainable;
+import io.mobula.python.tune.FunctionTrainable;
+import io.mobula.tune.Result;
+import io.mobula.tune.Results;
+import io.mobula.tune.SweepException;
+import io.mobula.workflow.file.expression.Expression;
+import io.mobula.workflow.file.expression.Sources;
+import java.net.URI;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The step {@code sweep}: a saved sweep, which each attempt of the step continues.
+ *
+ * @param computed the options that may be expressions, by their keys
+ */
+public record SweepRecipe(String step, Code code, SweepSettings settings, Map<String, Expression> computed)
+        implements Recipe {
+    private static final int MAX_NAME_CHARS = 90;
+
+    /** @param secrets the name of a secret for each variable */
+    public record Code(
+            PythonProject project, String target, Map<String, Expression> arguments, Map<String, String> secrets) {}
+
+    @Override
+    public List<Expression> expressions() {
+        return Stream.concat(code.arguments.values().stream(), computed.values().stream())
+                .toList();
+    }
+
+    @Override
+    public boolean isConstant() {
+        return false;
+    }
+
+    @Override
+    public Task<?> body(Sources sources) {
+        return () -> {
+            var tuner = settings.tuner();
+            for (var option : computed.entrySet())
+                if (SweepSettings.NUMBERS.contains(option.getKey()))
+                    tuner = SweepSettings.with(
+                            tuner, option.getKey(), option.getValue().evaluate(sources));
+            // The name is valid only within the step, so it need not be unique.
+            String name = step.substring(0, Math.min(step.length(), MAX_NAME_CHARS));
+            try {
+                return result(tuner.fit(Mobula.current(), name, trainable(sources)));
+            } catch (SweepException failure) {
+                boolean canContinue = failure.code() == SweepException.Code.SWEEP_LOST
+                        || failure.code() == SweepException.Code.SWEEP_BUSY;
+                throw canContinue ? new IllegalStateException(failure.getMessage(), failure) : failure;
+            }
+        };
+    }
+
+    private PythonTrainable trainable(Sources sources) {
+        PythonTrainable trainable = code.project.trainable(code.target).withSecrets(code.secrets);
+        for (var argument : code.arguments.entrySet())
+            trainable = trainable.keyword(
+                    argument.getKey(), PythonArguments.plain(argument.getValue().evaluate(sources)));
+        Expression server = computed.get("mlflow");
+        if (server == null) return trainable;
+        URI address = URI.create(server.text(sources));
+        Expression experiment = computed.get("experiment");
+        return experiment == null ? trainable.mlflow(address) : trainable.mlflow(address, experiment.text(sources));
+    }
+
+    private static Map<String, @Nullable Object> result(Results<Map<String, Object>, Map<String, Object>> results) {
+        Result<Map<String, Object>, Map<String, Object>> best = results.best();
+        var result = new LinkedHashMap<String, @Nullable Object>();
+        result.put("trial", best.id());
+        result.put("config", FunctionTrainable.withNulls(best.config()));
+        result.put("metrics", best.last());
+        result.put("trials", results.all().size());
+        result.put("failed", results.failures().size());
+        result.put("checkpoint", best.held().orElse(null));
+        return result;
+    }
+}
