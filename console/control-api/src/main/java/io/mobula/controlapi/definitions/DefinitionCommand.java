@@ -35,8 +35,8 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
     private static final String FLAGS = "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
             + " -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
-    /** The node's variables that tell uv where packages, certificates and caches are. Other jobs do not get them. */
-    private static final Pattern INHERITED = Pattern.compile("UV_\\w+|SSL_CERT_(FILE|DIR)|XDG_\\w+_HOME");
+    /** The node's variables that tell where packages, models, certificates and caches are. Other jobs do not get them. */
+    private static final Pattern INHERITED = Pattern.compile("(UV|MLFLOW)_\\w+|SSL_CERT_(FILE|DIR)|XDG_\\w+_HOME");
 
     private static final List<String> START_OPTIONS = List.of("key", "retry", "from");
 
