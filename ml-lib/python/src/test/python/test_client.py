@@ -10,6 +10,7 @@ from urllib.parse import urlsplit
 import pytest
 
 import mobula
+from mobula._client import cluster
 from mobula._client.archive import pack
 
 
@@ -92,3 +93,17 @@ def test_the_archive_has_the_files_that_git_keeps(tmp_path):
 
     with pack(tmp_path, {}) as archive:
         assert zipfile.ZipFile(archive).namelist() == sorted(kept)
+
+
+@pytest.mark.parametrize("refusal", ["No cluster runs from here", "nobody listens there. [CONNECTION_REFUSED]"])
+def test_connect_starts_a_cluster_that_has_stopped_or_crashed(server, tmp_path, monkeypatch, capsys, refusal):
+    url, up = f"http://127.0.0.1:{server.server_port}", tmp_path / "up"
+    script = f'if [ "$1" = cluster ]; then echo "$@" >{up}; '
+    script += f'elif [ -e {up} ]; then echo {url}; else echo "$0" >&2; exit 1; fi'
+    monkeypatch.setattr(cluster, "launcher", lambda: ["sh", "-c", script, refusal])
+    monkeypatch.delenv("MOBULA_ADDRESS")
+    (tmp_path / "supervisor.json").touch()
+
+    assert mobula.connect().url == mobula.connect().url == url
+    assert up.read_text() == "cluster up --nodes 1\n"
+    assert capsys.readouterr().err.count("until you call `mobula cluster down`") == 1

@@ -4,6 +4,8 @@ import os
 import shutil
 import subprocess
 import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from mobula._client.api import Api
@@ -44,24 +46,43 @@ def _url(address: str | None, token: str | None, folder: Path) -> str:
     """Asks the command, which knows the nodes' protocol and all places where an address can be."""
     arguments = ["ui", "--url", *([f"--address={address}"] if address else [])]
     answer = _command(arguments, token)
-    if not address and "No cluster runs from" in answer.stderr:
-        started = _start(folder)
+    if not address and _has_stopped(answer, folder):
+        with _turn(folder):
+            if _has_stopped(_command(arguments, token), folder):
+                _start(folder)
         answer = _command(arguments, token)
-        if answer.returncode:  # else this or another program has started it
-            raise _error(started if started.returncode else answer)
     if answer.returncode:
         raise _error(answer)
     return answer.stdout.strip()
 
 
-def _start(folder: Path) -> subprocess.CompletedProcess[str]:
+def _has_stopped(answer: subprocess.CompletedProcess[str], folder: Path) -> bool:
+    """A cluster that has ended with its machine leaves its address behind."""
+    has_crashed = "[CONNECTION_REFUSED" in answer.stderr and (folder / "supervisor.json").exists()
+    return has_crashed or "No cluster runs from" in answer.stderr
+
+
+@contextmanager
+def _turn(folder: Path) -> Iterator[None]:
+    """Lets one program at a time start the folder's cluster."""
+    import fcntl
+
+    folder.mkdir(0o700, parents=True, exist_ok=True)
+    with open(folder / "connect.lock", "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        yield
+
+
+def _start(folder: Path) -> None:
     print(
         f"mobula: No cluster is running, so one starts in {folder}. It keeps running after this program,"
         " with its runs and deployments, until you call `mobula cluster down`.",
         file=sys.stderr,
         flush=True,
     )
-    return _command(["cluster", "up", *([] if (folder / "nodes").exists() else ["--nodes", "1"])], None)
+    answer = _command(["cluster", "up", *([] if (folder / "nodes").exists() else ["--nodes", "1"])], None)
+    if answer.returncode:
+        raise _error(answer)
 
 
 def _command(arguments: list[str], token: str | None) -> subprocess.CompletedProcess[str]:
