@@ -9,13 +9,14 @@ import os
 import re
 import shutil
 import sys
+import traceback
 from pathlib import Path
 from typing import Any
 
 ADDED_CELLS = {"injected-parameters", "papermill-error-cell-tag"}
 COLORS = re.compile(r"\x1b\[[0-9;]*m")
 MAX_SOCKET_PATH = 90
-MAX_MESSAGE_CHARS = 10_000
+MAX_MESSAGE_CHARS = 1_000
 
 
 def install_kernel(notebook: Any, scratch: Path) -> str | None:
@@ -34,23 +35,22 @@ def install_kernel(notebook: Any, scratch: Path) -> str | None:
 
 
 def failed_cell(executed: Path) -> int | None:
-    """The number of the cell that has failed, counted from 1 among all cells that the author sees."""
+    """The number of the last cell that has started, counted from 1 among all cells that the author sees."""
     cells = json.loads(executed.read_bytes())["cells"] if executed.exists() else []
     own = [cell["metadata"] for cell in cells if not ADDED_CELLS & set(cell["metadata"].get("tags", []))]
-    for number, metadata in enumerate(own, 1):
-        state = metadata.get("papermill", {})
-        if state.get("exception") or state.get("status") in ("failed", "running"):
-            return number
-    return None
+    started = [number for number, metadata in enumerate(own, 1) if metadata.get("papermill", {}).get("start_time")]
+    return max(started, default=None)
 
 
-def describe(path: str, error: Exception, executed: Path) -> str:
+def report(path: str, error: Exception, executed: Path) -> str:
+    """Prints the traceback to the step's log, and returns one line for its failure."""
     cell = failed_cell(executed)
     name, text = getattr(error, "ename", type(error).__name__), getattr(error, "evalue", str(error))
-    trace = COLORS.sub("", "\n".join(getattr(error, "traceback", [])))
+    trace = getattr(error, "traceback", None) or traceback.format_exception_only(error)
+    print(COLORS.sub("", "\n".join(trace)), file=sys.stderr)
     place = path if cell is None else f"cell {cell} of {path}"
-    first, _, rest = text.partition("\n")
-    return f"{name}: {first[:MAX_MESSAGE_CHARS]} (in {place})\n{(trace or rest)[-MAX_MESSAGE_CHARS:]}".strip()
+    first_line = text.partition("\n")[0]
+    return f"{name}: {first_line[:MAX_MESSAGE_CHARS]} (in {place})"
 
 
 def run(path: str, scratch: Path) -> str | None:
@@ -80,7 +80,7 @@ def run(path: str, scratch: Path) -> str | None:
             config=config,
         )
     except Exception as error:
-        return describe(path, error, executed)
+        return report(path, error, executed)
     return None
 
 

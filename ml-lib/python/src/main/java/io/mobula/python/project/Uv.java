@@ -83,7 +83,8 @@ record Uv(Map<String, String> variables, String aim, Consumer<String> progress) 
     }
 
     private void show(String line) {
-        if (!line.matches("\\s*|Using .*|Creating virtual .*|Activate with.*|.*--pylock.*| \\+ .*"))
+        if (!line.matches(
+                "\\s*|Using .*|Creating virtual .*|Activate with.*|.*(--pylock|No `requires-python`).*| \\+ .*"))
             progress.accept("uv: " + line.strip());
     }
 

@@ -45,7 +45,7 @@ class PythonStepsTest extends FileTests {
               {"cell_type": "code", "metadata": {"tags": ["parameters"]}, "execution_count": null, "outputs": [],
                "source": ["people = 1\\n", "cake = 6"]},
               {"cell_type": "code", "metadata": {}, "execution_count": null, "outputs": [],
-               "source": "import os\\nopen('share', 'w').write(str(cake // people))\\nprint(os.environ['WHO'])"}]}
+               "source": "import os\\nif people < 0: os._exit(1)\\nopen('share', 'w').write(str(cake // people))\\nprint(os.environ['WHO'])"}]}
             """;
 
     private Mobula mobula;
@@ -114,7 +114,8 @@ class PythonStepsTest extends FileTests {
                   fail: {python: "ml:fail"}
                 """);
         assertContains("A Python object of the type set can only be passed to a step \"python\"", printed.err());
-        assertContains("KeyError: 'age'", printed.err());
+        assertContains("fail failed: KeyError: 'age'\n", printed.err());
+        assertFalse(printed.err().contains("\\nTraceback"), printed.err());
     }
 
     @Test
@@ -265,6 +266,8 @@ class PythonStepsTest extends FileTests {
                 "ZeroDivisionError: integer division or modulo by zero (in cell 3 of n.ipynb)",
                 run(file, "{\"people\": 0}").err());
         assertContains("\"ename\": \"ZeroDivisionError\"", executed("cake-2"));
+
+        assertContains("Kernel died (in cell 3 of n.ipynb)", run(file, "{\"people\": -1}").err());
     }
 
     private String executed(String run) throws IOException {

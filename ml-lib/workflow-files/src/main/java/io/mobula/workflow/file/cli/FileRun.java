@@ -252,8 +252,9 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
         else hints(id).afterFailure(path()).forEach(line -> console.warn("  " + line));
     }
 
+    /** Leaves a Python traceback to the log, because a note has only one line. */
     private static String cause(Run<?> run) {
-        return run.status().note().replaceFirst("\\.$", "") + ".";
+        return run.status().note().replaceFirst("\\\\nTraceback \\(most recent.*", "").replaceFirst("\\.$", "") + ".";
     }
 
     private String place() {
