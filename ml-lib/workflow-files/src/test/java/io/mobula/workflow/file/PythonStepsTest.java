@@ -114,7 +114,7 @@ class PythonStepsTest extends FileTests {
                   fail: {python: "ml:fail"}
                 """);
         assertContains("A Python object of the type set can only be passed to a step \"python\"", printed.err());
-        assertContains("fail failed: KeyError: 'age'\n", printed.err());
+        assertContains("fail failed: KeyError: 'age'", printed.err());
         assertFalse(printed.err().contains("\\nTraceback"), printed.err());
     }
 
@@ -267,7 +267,9 @@ class PythonStepsTest extends FileTests {
                 run(file, "{\"people\": 0}").err());
         assertContains("\"ename\": \"ZeroDivisionError\"", executed("cake-2"));
 
-        assertContains("Kernel died (in cell 3 of n.ipynb)", run(file, "{\"people\": -1}").err());
+        assertContains(
+                "Kernel died (in cell 3 of n.ipynb)",
+                run(file, "{\"people\": -1}").err());
     }
 
     private String executed(String run) throws IOException {

@@ -197,7 +197,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
                         time,
                         hasChanged ? ", with another version of the file" : ""));
         if (ended.state() != RunSummary.State.SUCCEEDED) {
-            if (ended.state() == RunSummary.State.FAILED) console.warn("Its earlier failure: " + cause(run));
+            if (ended.state() == RunSummary.State.FAILED) warnWithTraceback("Its earlier failure: " + cause(run));
             tellRemedy(run.id(), ended.state() == RunSummary.State.CANCELLED);
             return 1;
         }
@@ -218,7 +218,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
             result = result(run, progress);
         } catch (WorkflowException noResult) {
             boolean isCancelled = noResult.code() == WorkflowException.Code.RUN_CANCELLED;
-            console.warn("Run " + run.id() + (isCancelled ? " was cancelled." : " has failed: " + cause(run)));
+            warnWithTraceback("Run " + run.id() + (isCancelled ? " was cancelled." : " has failed: " + cause(run)));
             tellRemedy(run.id(), isCancelled);
             return 1;
         }
@@ -252,9 +252,15 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
         else hints(id).afterFailure(path()).forEach(line -> console.warn("  " + line));
     }
 
-    /** Leaves a Python traceback to the log, because a note has only one line. */
     private static String cause(Run<?> run) {
-        return run.status().note().replaceFirst("\\\\nTraceback \\(most recent.*", "").replaceFirst("\\.$", "") + ".";
+        return run.status().note().replaceFirst("\\.$", "") + ".";
+    }
+
+    /** Other line breaks are escaped, because they may come from data. */
+    private void warnWithTraceback(String text) {
+        String[] parts = text.split("\n(?=Traceback \\(most recent)", 2);
+        console.warn(parts[0]);
+        if (parts.length > 1) parts[1].lines().forEach(line -> console.warn("  | " + line));
     }
 
     private String place() {
