@@ -4,5 +4,6 @@ deployments:
     python: "generator:Generator"
     with: {name: distilbert/distilgpt2}
     get-stream: {/generate: generate}
+    environment: {HF_HUB_DISABLE_TELEMETRY: 1}
     max-ongoing: 4
     deploy-timeout: 20m # the first start downloads PyTorch and the model

@@ -90,6 +90,9 @@ class Replica:
         """Returns the kind of body of each POST route, by its style and method."""
         return self._bodies
 
+    def has_health_check(self) -> bool:
+        return callable(getattr(self._model, "check_health", None))
+
     def serve(self) -> None:
         """Accepts connections until the user's object is closed."""
         threading.Thread(target=self._loop.run_forever, name="mobula-async", daemon=True).start()

@@ -6,6 +6,8 @@ import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.resource.Resources;
+import io.mobula.serve.replica.ReplicaVariables;
+import io.mobula.serve.spi.ProcessOwner;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +86,13 @@ record Blueprints(
         return Stream.concat(Stream.of(factory), routes.stream().map(RouteSpec::body))
                 .flatMap(Blueprint::refs)
                 .toList();
+    }
+
+    /** See {@link ReplicaVariables#ofProcesses}. */
+    Map<String, String> variablesOfProcesses(Mobula mobula) {
+        boolean passesThem = factory.captured().stream().anyMatch(ProcessOwner.Factory.class::isInstance);
+        if (passesThem && FunctionCheck.isEmbedded(mobula)) return Map.of();
+        return ReplicaVariables.ofProcesses(mobula, deployment, environment);
     }
 
     ObjectRef<Blueprints> put(Mobula mobula) {

@@ -11,7 +11,6 @@ import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.ShutdownTask;
 import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.serve.http.HttpLimits;
-import io.mobula.serve.replica.ReplicaVariables;
 import io.mobula.serve.routing.ListenHosts;
 import io.mobula.serve.util.Arguments;
 import io.mobula.serve.util.Waits;
@@ -243,10 +242,8 @@ final class Serving implements Serve {
         if (!refs.isEmpty()) mobula.await(refs, refs.size(), FOREVER);
         for (ObjectRef<?> ref : refs) if (ref.state() != Future.State.SUCCESS) ref.get();
         Mobula session = mobula;
-        var room = new Starter.Room(
-                blueprints.each(),
-                blueprints.maxOngoing(),
-                ReplicaVariables.ofProcesses(mobula, deployment, blueprints.environment()));
+        var room =
+                new Starter.Room(blueprints.each(), blueprints.maxOngoing(), blueprints.variablesOfProcesses(mobula));
         ObjectRef<Blueprints> made = blueprints.put(mobula);
         boolean readsSavedCopies = !FunctionCheck.isEmbedded(mobula);
         try {

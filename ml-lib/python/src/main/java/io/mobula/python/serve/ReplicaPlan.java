@@ -7,6 +7,7 @@ import io.mobula.serve.Handle;
 import io.mobula.serve.ReplicaContext;
 import io.mobula.serve.replica.Json;
 import io.mobula.serve.replica.RunningFactory;
+import io.mobula.serve.spi.ProcessOwner;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param model the name of the deployment's file that is the model; empty for a registered model, or for none
  */
 public record ReplicaPlan(
-        ProjectSource source, String target, String arguments, Optional<String> model, List<PythonRoute> routes) {
+        ProjectSource source, String target, String arguments, Optional<String> model, List<PythonRoute> routes)
+        implements ProcessOwner.Factory {
     /** The name under which a deployment sends a registered model. */
     private static final String REGISTERED = "model";
 

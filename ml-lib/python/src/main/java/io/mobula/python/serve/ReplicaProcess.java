@@ -13,6 +13,7 @@ import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.replica.Json;
 import io.mobula.serve.replica.RunningFactory;
 import io.mobula.serve.spi.ProcessOwner;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +37,7 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
     private final PythonWorker worker;
     private final Path socket;
     private final Map<?, ?> bodies;
+    private final boolean hasHealthCheck;
     private final Deque<RequestConnection> idle = new ConcurrentLinkedDeque<>();
 
     /** Runs the worker's one long call. It inherits the replica's output, to which it passes the printed lines. */
@@ -50,6 +52,7 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
         try {
             worker.keep("mobula._worker.replica:Replica", plan.target(), plan.settings(replica), socket.toString());
             bodies = worker.call(Map.class, ".bodies");
+            hasHealthCheck = worker.call(Boolean.class, ".has_health_check");
         } catch (InterruptedException | RuntimeException | Error e) {
             kill();
             throw e;
@@ -154,7 +157,9 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
     @Override
     public void check() throws InterruptedException {
         try {
-            if (!closing) {
+            if (!worker.isAlive()) throw lost(new EOFException());
+            // Not without need: a method that holds Python's global lock would delay the answer.
+            if (hasHealthCheck && !closing) {
                 var _ = results(List.of(head("CHECK", "check_health", List.of())), _ -> {});
             }
         } catch (RuntimeException e) {

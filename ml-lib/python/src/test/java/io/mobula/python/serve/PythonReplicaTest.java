@@ -12,6 +12,7 @@ import io.mobula.python.PythonService;
 import io.mobula.serve.Deployment;
 import io.mobula.serve.Handle;
 import io.mobula.serve.ServeException;
+import io.mobula.serve.ServeStatus;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -204,6 +205,23 @@ class PythonReplicaTest extends ServingFixture {
         serve.remove("ending");
         assertTrue(Files.exists(marks.resolve("closed-" + drained)));
         assertTrue(ProcessHandle.of(Long.parseLong(drained)).isEmpty());
+    }
+
+    @Test
+    void aWorkerThatDiesWithoutARequestIsReplaced() throws Exception {
+        var _ = shop.get("/idle", "about").deploy(named("idle"));
+        List<String> before = replicasOf("idle");
+        ProcessHandle.of(Long.parseLong(pid(get("/idle")))).orElseThrow().destroyForcibly();
+        until(() -> !replicasOf("idle").equals(before));
+        until(() -> get("/idle").startsWith("200"));
+    }
+
+    private List<String> replicasOf(String name) {
+        return serve.status().deployments().stream()
+                .filter(deployment -> deployment.name().equals(name))
+                .flatMap(deployment -> deployment.replicas().stream())
+                .map(ServeStatus.ReplicaStatus::id)
+                .toList();
     }
 
     private static String pid(String facts) {
