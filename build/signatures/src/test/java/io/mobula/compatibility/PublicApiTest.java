@@ -46,6 +46,7 @@ class PublicApiTest {
             "io.mobula.djl",
             "io.mobula.kryo",
             "io.mobula.notification",
+            "io.mobula.python",
             "io.mobula.s3",
             "io.mobula.serve",
             "io.mobula.serve.http.HttpLimits",
