@@ -10,6 +10,7 @@ import io.mobula.api.Isolation;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.TaskContext;
+import io.mobula.api.error.GetTimeoutException;
 import io.mobula.api.error.PlacementException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
@@ -24,6 +25,7 @@ import io.mobula.workflow.Workflows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -125,6 +127,23 @@ class GpusProcessIT {
             assertTrue(!process.isAlive(), "the device was given away while its process ran");
         } finally {
             plain.stop().get();
+        }
+    }
+
+    @Test
+    void theDevicesOfAKilledExecutorWaitForItsChildren() throws Exception {
+        try (Mobula crashing = cluster.connect()) {
+            ActorHandle<Holder> actor = crashing.actor().gpus(2).start(Holder::new);
+            long child = actor.call(
+                            _ -> new ProcessBuilder("sleep", "30").start().pid())
+                    .get();
+            ProcessHandle left = ProcessHandle.of(child).orElseThrow();
+            ProcessHandle executor = left.parent().orElseThrow();
+            executor.destroyForcibly();
+            ObjectRef<String> next = mobula.task().gpus(1).submit(() -> "ran");
+            assertThrows(GetTimeoutException.class, () -> next.get(Duration.ofSeconds(3)));
+            left.destroyForcibly();
+            assertEquals("ran", next.get());
         }
     }
 

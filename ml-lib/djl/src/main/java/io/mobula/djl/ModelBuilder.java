@@ -4,6 +4,7 @@ import ai.djl.Device;
 import ai.djl.MalformedModelException;
 import ai.djl.Model;
 import ai.djl.engine.EngineException;
+import ai.djl.engine.StandardCapabilities;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
@@ -12,6 +13,7 @@ import ai.djl.training.initializer.Initializer;
 import ai.djl.training.loss.Loss;
 import ai.djl.training.optimizer.Optimizer;
 import ai.djl.training.optimizer.Sgd;
+import io.mobula.api.Gpus;
 import io.mobula.api.resource.Resources;
 import io.mobula.djl.DjlException.Code;
 import io.mobula.djl.Parameters.Named;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The options of a {@link ParallelModel}. Get a builder from {@link ParallelModel#on}, and build one model with it. */
 public final class ModelBuilder {
@@ -106,7 +109,7 @@ public final class ModelBuilder {
         Loss chosenLoss = Objects.requireNonNull(loss, "The model has no loss function: call loss(…) before build");
         var fields = new OptimizerFields(optimizer);
         var seeds = new Seeds(seed, worker.rank());
-        Model model = Djl.engine().newModel("model", Device.cpu());
+        Model model = Djl.engine().newModel("model", device());
         try {
             torch.enter(threads);
             try (var _ = seeds.turn(0)) {
@@ -121,6 +124,18 @@ public final class ModelBuilder {
             torch.leave();
             throw e;
         }
+    }
+
+    private static Device device() {
+        Gpus gpus = Gpus.current();
+        if (gpus.isEmpty()) return Device.cpu();
+        if (Djl.engine().hasCapability(StandardCapabilities.CUDA))
+            return Device.gpu(gpus.numbers().getFirst());
+        LoggerFactory.getLogger(ModelBuilder.class)
+                .warn(
+                        "Training on the CPU, because this build of PyTorch cannot use {}. Use a native library with CUDA, and check the driver",
+                        gpus);
+        return Device.cpu();
     }
 
     private void initialise(Model model, Setup setup, Shape[] inputs, OptimizerFields fields) {

@@ -105,7 +105,7 @@ final class OptimizerFields {
         saved.tables().forEach((name, tensors) -> {
             for (Tensor tensor : tensors) {
                 NDArray array = manager.create(new Shape(tensor.shape()));
-                Tensor.memoryOf(array).put(tensor.values());
+                HostMemory.overwrite(array, tensor.values());
                 Objects.requireNonNull(tables.get(name))
                         .put(ids.get(tensor.name()), new ConcurrentHashMap<>(Map.of(array.getDevice(), array)));
             }

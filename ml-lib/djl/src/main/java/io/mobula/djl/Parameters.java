@@ -8,7 +8,6 @@ import ai.djl.nn.Block;
 import ai.djl.nn.Parameter;
 import io.mobula.djl.DjlException.Code;
 import java.lang.foreign.MemorySegment;
-import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,10 +24,6 @@ final class Parameters {
             return parameter.getArray();
         }
 
-        FloatBuffer memory() {
-            return Tensor.memoryOf(array());
-        }
-
         /** Whether the forward pass changes it, as it does the running mean of a batch norm. */
         boolean isStatistic() {
             return parameter.getType() == Parameter.Type.RUNNING_MEAN
@@ -42,7 +37,7 @@ final class Parameters {
         all = listOf(block);
         for (Named each : all) {
             requireSupported(each);
-            makeContiguous(each.array());
+            if (!each.array().getDevice().isGpu()) makeContiguous(each.array());
         }
     }
 
@@ -61,12 +56,12 @@ final class Parameters {
                     Code.MODEL_UNSUPPORTED,
                     "Parameter " + each.name() + " has no values. Initialise the block with the shapes of its inputs.");
         NDArray array = each.array();
-        if (array.getDataType() != DataType.FLOAT32 || array.getDevice().isGpu() || array.isSparse())
+        if (array.getDataType() != DataType.FLOAT32 || array.isSparse())
             throw new DjlException(
                     Code.MODEL_UNSUPPORTED,
                     "Parameter " + each.name() + " is a " + array.getSparseFormat() + " array of "
                             + array.getDataType() + " on " + array.getDevice()
-                            + ". Convert it to a dense array of float32 on the CPU.");
+                            + ". Convert it to a dense array of float32.");
     }
 
     /** Makes writes to the array's memory take effect. PyTorch then keeps its gradient contiguous, too. */
@@ -120,6 +115,6 @@ final class Parameters {
     /** @param saved tensors with this layout */
     void overwrite(List<Tensor> saved) {
         for (int i = 0; i < all.size(); i++)
-            all.get(i).memory().put(saved.get(i).values());
+            HostMemory.overwrite(all.get(i).array(), saved.get(i).values());
     }
 }

@@ -23,7 +23,7 @@ record Tensor(String name, long[] shape, float[] values) {
     }
 
     /**
-     * The native memory of an array, valid until the array is closed. If the array is not contiguous, DJL returns the
+     * The native memory of an array, valid until the array is closed. If the array is not contiguous, or on a GPU, DJL returns the
      * memory of a new copy instead.
      */
     static FloatBuffer memoryOf(NDArray array) {

@@ -7,7 +7,6 @@ import io.mobula.djl.DjlException.Code;
 import io.mobula.djl.Parameters.Named;
 import io.mobula.train.Worker;
 import io.mobula.train.collective.Op;
-import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,9 +41,9 @@ final class Updates {
         Layout layout = parameters.layout().withOptimizer(optimizer.type());
         layout.requireSameOnAllRanks(worker.collective());
         if (checkpoint.isEmpty()) {
-            buckets.broadcast(
-                    worker.collective(),
-                    parameters.all().stream().map(Named::memory).toList());
+            HostMemory.edit(
+                    parameters.all().stream().map(Named::array).toList(),
+                    values -> buckets.broadcast(worker.collective(), values));
             return;
         }
         ModelState saved = checkpoint.get();
@@ -112,10 +111,9 @@ final class Updates {
     private void update(List<Named> trainable, float weight) {
         List<NDArray> gradients = trainable.stream().map(Updates::gradient).toList();
         if (worker.size() > 1) {
-            List<FloatBuffer> shared = new ArrayList<>();
-            gradients.forEach(gradient -> shared.add(Tensor.memoryOf(gradient)));
-            parameters.statistics().forEach(statistic -> shared.add(statistic.memory()));
-            buckets.average(worker.collective(), shared, weight);
+            List<NDArray> shared = new ArrayList<>(gradients);
+            parameters.statistics().forEach(statistic -> shared.add(statistic.array()));
+            HostMemory.edit(shared, values -> buckets.average(worker.collective(), values, weight));
         }
         for (int i = 0; i < trainable.size(); i++) {
             optimizer.update(trainable.get(i), gradients.get(i));

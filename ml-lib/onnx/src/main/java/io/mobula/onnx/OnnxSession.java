@@ -8,9 +8,11 @@ import ai.onnxruntime.OnnxTensor;
 import ai.onnxruntime.OnnxValue;
 import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
+import ai.onnxruntime.OrtProvider;
 import ai.onnxruntime.OrtSession;
 import ai.onnxruntime.SequenceInfo;
 import ai.onnxruntime.TensorInfo;
+import io.mobula.api.Gpus;
 import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.infer.Datatype;
 import io.mobula.serve.infer.Tensor;
@@ -27,6 +29,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /** A model in ONNX Runtime, which takes and gives the tensors of serving. Thread safety: any thread. */
 final class OnnxSession implements AutoCloseable {
@@ -65,6 +68,7 @@ final class OnnxSession implements AutoCloseable {
             environment.setTelemetry(false);
             // Waiting threads would otherwise take the CPUs of other replicas.
             options.addConfigEntry("session.intra_op.allow_spinning", "0");
+            useGpu(options, file);
             session = environment.createSession(file.toString(), options);
         } catch (OrtException failure) {
             throw new IOException(
@@ -78,6 +82,27 @@ final class OnnxSession implements AutoCloseable {
         } catch (OrtException | IOException failure) {
             close();
             throw new IOException(failure.getMessage(), failure);
+        }
+    }
+
+    private static void useGpu(OrtSession.SessionOptions options, Path file) throws IOException {
+        Gpus gpus = Gpus.current();
+        if (gpus.isEmpty()) return;
+        if (!OrtEnvironment.getAvailableProviders().contains(OrtProvider.CUDA)) {
+            LoggerFactory.getLogger(OnnxSession.class)
+                    .warn(
+                            "{} runs on the CPU, because this build of ONNX Runtime cannot use {}. Use onnxruntime_gpu",
+                            file.getFileName(),
+                            gpus);
+            return;
+        }
+        try {
+            options.addCUDA(gpus.numbers().getFirst());
+        } catch (OrtException failure) {
+            throw new IOException(
+                    "ONNX Runtime cannot use " + gpus + ": " + failure.getMessage()
+                            + ". Check the driver, CUDA and cuDNN on this node",
+                    failure);
         }
     }
 

@@ -54,7 +54,7 @@ final class Parameters {
         return parameters;
     }
 
-    /** XGBoost would use only one of two names for the same parameter, and the CPU in place of a GPU. */
+    /** XGBoost would use only one of two names for the same parameter. */
     static void refuseIneffective(Map<String, List<String>> parameters) {
         parameters.forEach((name, values) -> {
             String alias = ALIASES.get(name);
@@ -62,10 +62,6 @@ final class Parameters {
                 throw new BoostingException(
                         Code.XGBOOST_BAD_PARAMETER,
                         name + " and " + alias + " are the same parameter, but have different values. Leave one out.");
-            if (name.equals("device") && !values.equals(List.of("cpu")))
-                throw new BoostingException(
-                        Code.XGBOOST_BAD_PARAMETER,
-                        "The device is " + values.getFirst() + ", but only cpu is supported. Leave it out.");
         });
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.xgboost;
 
+import io.mobula.api.Gpus;
 import io.mobula.train.MemoryBudget;
 import io.mobula.train.collective.Collective;
 import io.mobula.xgboost.BoostingException.Code;
@@ -21,7 +22,9 @@ final class Training {
     /** Only the machine limits a training. Exceeding a smaller reservation works, and causes a warning. */
     private final MemoryBudget budget;
 
-    private final Map<String, List<String>> parameters;
+    /** Has the device from {@link #check} on. */
+    private Map<String, List<String>> parameters;
+
     private final Optional<String> encoderHash;
     private final DMatrix training;
     private final DMatrix validation;
@@ -73,11 +76,23 @@ final class Training {
      * one that has failed.
      */
     ModelKind check(Schedule schedule, Optional<byte[]> checkpoint) throws XGBoostError, InterruptedException {
+        List<Integer> gpus = Gpus.current().numbers();
+        parameters = thread.call(() -> DeviceChoice.apply(parameters, gpus, this::isUsable));
         return thread.call(() -> {
             ModelKind kind = checkParameters();
             if (checkpoint.isPresent()) checkModel(checkpoint.get(), kind, schedule.rounds());
             return kind;
         });
+    }
+
+    /** Without CUDA or a driver, XGBoost either fails or changes the device to the CPU. */
+    private boolean isUsable(String device) {
+        try (var probe = NativeBooster.create(training)) {
+            probe.set(Map.of("device", List.of(device)));
+            return probe.configuration().text("device").equals(device);
+        } catch (XGBoostError withoutCuda) {
+            return false;
+        }
     }
 
     private ModelKind checkParameters() {

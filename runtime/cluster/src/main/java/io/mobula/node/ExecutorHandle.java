@@ -69,11 +69,11 @@ final class ExecutorHandle implements Attached {
 
     /** Records the exit. Calls {@code report} as soon as the control log has given the executor an id. */
     void exited(Consumer<ProcessId> report) {
-        if (bundle != null) loans.processEnded(bundle);
-        var _ = identity.thenAccept(self -> {
-            loans.ended(self);
-            report.accept(self);
+        process.afterChildren(() -> {
+            if (bundle != null) loans.processEnded(bundle);
+            var _ = identity.thenAccept(loans::ended);
         });
+        var _ = identity.thenAccept(report);
     }
 
     /** Stops an executor that is no longer needed. */

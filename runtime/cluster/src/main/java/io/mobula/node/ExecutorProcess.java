@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.ProcessTrees;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.core.directory.OwnProcess;
@@ -37,11 +38,15 @@ final class ExecutorProcess {
     private final Process process;
     private final ExecutorFolder folder;
     private final long heapBytes;
+    /** Empty on a node without GPUs. */
+    private final Optional<LeftProcesses> left;
+
     private final ArrayDeque<String> lastLines = new ArrayDeque<>();
     private volatile Optional<Killed> killed = Optional.empty();
 
-    private ExecutorProcess(Process process, ExecutorFolder folder, long heapBytes) {
+    private ExecutorProcess(Process process, ExecutorFolder folder, long heapBytes, Optional<LeftProcesses> left) {
         this.process = process;
+        this.left = left;
         this.folder = folder;
         this.heapBytes = heapBytes;
     }
@@ -90,7 +95,10 @@ final class ExecutorProcess {
         builder.environment().remove(ExitCode.BEFORE); // it describes the node's own previous process
         NodeCredentials.removeFrom(builder.environment());
         builder.environment().putAll(launch.environment());
-        var started = new ExecutorProcess(builder.start(), launch.folder(), launch.heapBytes());
+        boolean hasGpus = command.config().node().resources().getOrDefault(Resources.GPU, 0.0) > 0;
+        Optional<LeftProcesses> left = hasGpus ? Optional.of(LeftProcesses.withNewVariable()) : Optional.empty();
+        left.ifPresent(processes -> builder.environment().put(processes.variable(), "1"));
+        var started = new ExecutorProcess(builder.start(), launch.folder(), launch.heapBytes(), left);
         try {
             JobProcesses.save(launch.folder().path(), started.process.toHandle());
         } catch (IOException full) {
@@ -105,6 +113,16 @@ final class ExecutorProcess {
             started.clean();
         });
         return started;
+    }
+
+    /** Runs the action once nothing that this ended process has started can use its GPUs. Does not block. */
+    void afterChildren(Runnable action) {
+        left.ifPresentOrElse(
+                processes -> Threads.virtual("executor-children-" + pid()).start(() -> {
+                    processes.awaitEnd();
+                    action.run();
+                }),
+                action);
     }
 
     /** The heap limit. */

@@ -4,8 +4,8 @@ import io.mobula.core.directory.DirectoryRequest.BundleReserved;
 import io.mobula.core.id.BundleId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A placement-group bundle on its node: reserved resources for the group's tasks and actors. */
 final class HostedBundle implements LongTermHolder {
@@ -25,7 +25,7 @@ final class HostedBundle implements LongTermHolder {
     int wantedAgain;
 
     /** The running processes that were started for a bundle with devices. The bundle stays until they have ended. */
-    final Set<BundleReserved> processes = new HashSet<>();
+    final List<BundleReserved> processes = new ArrayList<>();
 
     private Demand devices = Demand.NONE;
 
