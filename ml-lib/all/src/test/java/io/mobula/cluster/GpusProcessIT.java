@@ -135,14 +135,17 @@ class GpusProcessIT {
         try (Mobula crashing = cluster.connect()) {
             ActorHandle<Holder> actor = crashing.actor().gpus(2).start(Holder::new);
             long child = actor.call(
-                            _ -> new ProcessBuilder("sleep", "30").start().pid())
+                            _ -> new ProcessBuilder("sleep", "120").start().pid())
                     .get();
             ProcessHandle left = ProcessHandle.of(child).orElseThrow();
             ProcessHandle executor = left.parent().orElseThrow();
             executor.destroyForcibly();
             ObjectRef<String> next = mobula.task().gpus(1).submit(() -> "ran");
-            assertThrows(GetTimeoutException.class, () -> next.get(Duration.ofSeconds(3)));
-            left.destroyForcibly();
+            try {
+                assertThrows(GetTimeoutException.class, () -> next.get(Duration.ofSeconds(3)));
+            } finally {
+                left.destroyForcibly();
+            }
             assertEquals("ran", next.get());
         }
     }
