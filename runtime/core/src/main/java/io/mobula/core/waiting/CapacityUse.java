@@ -7,6 +7,7 @@ import io.mobula.core.id.BundleId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.GpuDevices;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -46,6 +47,16 @@ public record CapacityUse(
         Demand left() {
             return Amounts.left(
                     capacity, Amounts.sum(holders.stream().map(Holder::demand).toList()));
+        }
+
+        /** Whether the demand fits beside the holders, with a fraction of a GPU on one device. */
+        boolean hasRoom(Demand demand) {
+            if (!demand.fitsIn(left())) return false;
+            if (demand.gpus() == 0) return true;
+            long[] room = GpuDevices.room(capacity.gpus());
+            GpuDevices.takeAll(
+                    room, holders.stream().map(holder -> holder.demand().gpus()).toList());
+            return GpuDevices.fits(room, demand.gpus());
         }
     }
 

@@ -123,7 +123,7 @@ public final class WaitExplainer {
         List<Site> nodes = use.openNodes();
         Demand all = Amounts.sum(spec.bundles());
         for (Demand bundle : spec.bundles()) {
-            boolean room = nodes.stream().anyMatch(node -> bundle.fitsIn(node.left()));
+            boolean room = nodes.stream().anyMatch(node -> node.hasRoom(bundle));
             if (!room) return reason(spec.job(), bundle, nodes);
         }
         Demand capacity = Amounts.sum(
@@ -141,7 +141,7 @@ public final class WaitExplainer {
                 .filter(running -> running.job().equals(tasks.job()))
                 .mapToInt(RunningTasks::count)
                 .sum();
-        boolean room = sites.stream().anyMatch(site -> tasks.demand().fitsIn(site.left()));
+        boolean room = sites.stream().anyMatch(site -> site.hasRoom(tasks.demand()));
         if (own > 0 && (room || tasks.accepted() > 0)) return Optional.empty();
         int count = tasks.queued() + tasks.accepted();
         String start = (count == 1
@@ -164,7 +164,7 @@ public final class WaitExplainer {
         List<Site> able =
                 sites.stream().filter(site -> demand.fitsIn(site.capacity())).toList();
         if (able.isEmpty()) return Optional.of(never(demand, sites));
-        boolean room = able.stream().anyMatch(site -> demand.fitsIn(site.left()));
+        boolean room = able.stream().anyMatch(site -> site.hasRoom(demand));
         if (!room) return held(job, demand, able);
         JobNote note = use.jobs().get(job);
         if (note != null && note.jobShare().isCapped())
@@ -216,8 +216,7 @@ public final class WaitExplainer {
                 .filter(amount -> amount.units() > 0)
                 .toList();
         List<String> scarce = wanted.stream()
-                .filter(amount ->
-                        sites.stream().noneMatch(site -> site.left().units(amount.resource()) >= amount.units()))
+                .filter(amount -> sites.stream().noneMatch(site -> site.hasRoom(new Demand(List.of(amount)))))
                 .map(Demand.Amount::resource)
                 .toList();
         return scarce.isEmpty() ? wanted.stream().map(Demand.Amount::resource).toList() : scarce;

@@ -120,6 +120,18 @@ class WaitExplainerTest {
     }
 
     @Test
+    void aFractionThatFitsOnNoDeviceIsTold() {
+        var part = new Demand(List.of(new Demand.Amount("gpu", Demand.UNIT * 6 / 10)));
+        node(LEFT, new Demand(List.of(new Demand.Amount("gpu", 2 * Demand.UNIT))));
+        actor(Spec.of(1).taking(part), new ActorRecord.Alive(LEFT));
+        actor(Spec.of(2).taking(part), new ActorRecord.Alive(LEFT));
+        assertEquals(
+                List.of("Task fit waits for 0.6 gpu: 2 Counter actors of the same program hold 1.2 of 2 gpu. Stop"
+                        + " actors that are no longer needed, or start them with less gpu, or add a node"),
+                explain(new Waiters(List.of(), List.of(), List.of(tasks(1, 0, part)))));
+    }
+
+    @Test
     void tasksBehindTasksOfTheirOwnProgramAreNotReported() {
         node(LEFT, Sample.cpus(3));
         actor(Spec.of(1).taking(Sample.cpus(1)), new ActorRecord.Alive(LEFT));
