@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.error.CodedException;
+import io.mobula.api.resource.Resources;
 import io.mobula.python.Python;
 import io.mobula.python.PythonBatches;
 import io.mobula.python.PythonProject;
@@ -103,6 +104,16 @@ class PythonBatchesTest extends TableFixture {
                 query("SELECT id, pair::VARCHAR " + written(ids().mapBatches(columns, actors))));
         assertTrue(Files.exists(folder.resolve("killed")));
         assertTrue(Files.exists(folder.resolve("killed.closed")));
+    }
+
+    @Test
+    void onlyNodesWithTheLabelHaveRoomForThePool() {
+        var actors = one("same").resources(Resources.cpus(1).where("gpu-type=A100"));
+        assertFails(
+                TableException.Code.TABLE_POOL_TOO_LARGE,
+                () -> ids().mapBatches(ID, actors).count(mobula),
+                "gpu-type=A100",
+                "room for 0");
     }
 
     @Test

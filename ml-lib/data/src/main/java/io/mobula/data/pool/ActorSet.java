@@ -1,6 +1,7 @@
 package io.mobula.data.pool;
 
 import io.mobula.api.ActorFactory;
+import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import io.mobula.data.plan.Pool;
@@ -10,7 +11,13 @@ import java.util.Map;
 public record ActorSet(ActorFactory<?> factory, PoolSize size, Map<String, Double> resources) implements Pool {
     /** Failure: {@code TABLE_POOL_TOO_LARGE}. */
     int count(Mobula mobula) {
-        return size.on(mobula.cluster().nodes(), new Resources(resources));
+        var each = new Resources(resources);
+        Cluster cluster = mobula.cluster();
+        return size.on(
+                cluster.nodes().stream()
+                        .filter(node -> cluster.matches(node, each))
+                        .toList(),
+                each);
     }
 
     @Override

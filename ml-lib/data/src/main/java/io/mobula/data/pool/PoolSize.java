@@ -29,7 +29,7 @@ public sealed interface PoolSize extends Serializable {
     }
 
     private static TableException tooLarge(int actors, long fit, List<Cluster.Node> nodes, Resources each) {
-        String capacity = each.amounts().keySet().stream()
+        String capacity = each.withoutSelectors().amounts().keySet().stream()
                 .map(name -> name + "="
                         + nodes.stream()
                                 .mapToDouble(node -> node.capacity().amount(name))
