@@ -30,6 +30,9 @@ final class FailureClassifier {
                     Kind.PRIMARY, OptionalInt.of(rank), name + " was lost: " + error.detail(), systemRemedy(error));
         }
         Throwable cause = causeOf(error);
+        if (cause instanceof RankLost)
+            return new Failure(
+                    Kind.PRIMARY, OptionalInt.of(rank), name + " was lost: " + cause.getMessage(), Remedy.REGROUP);
         String what =
                 cause instanceof OutOfMemoryError ? " ran out of memory: " + cause.getMessage() : " failed: " + cause;
         return new Failure(Kind.PRIMARY, OptionalInt.of(rank), name + what, userRemedy(cause, retry));

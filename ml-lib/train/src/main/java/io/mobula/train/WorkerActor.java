@@ -1,6 +1,7 @@
 package io.mobula.train;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
@@ -59,6 +60,9 @@ class WorkerActor implements AutoCloseable {
             // the cause.
             Optional<CollectiveException> cause = abortCause();
             failure = Optional.of(SecretMask.ofProcess().apply("failed: " + PrintableError.of(e)));
+            Optional<RankLost> lost = LostProcess.in(e).map(RankLost::new);
+            if (lost.isPresent())
+                throw cause.isEmpty() ? lost.get() : cause.get().during(lost.get());
             if (cause.isEmpty() || e instanceof CollectiveException) throw e;
             throw cause.get().during(e);
         } finally {

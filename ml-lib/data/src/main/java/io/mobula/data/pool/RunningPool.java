@@ -101,7 +101,8 @@ final class RunningPool implements Pool.Workers {
             call.get();
             return false;
         } catch (MobulaException e) {
-            if (e.code() != ErrorCode.ACTOR_DIED) return false;
+            // These actors never restart, but a call may fail before the death of its actor is known.
+            if (e.code() != ErrorCode.ACTOR_DIED && e.code() != ErrorCode.ACTOR_UNAVAILABLE) return false;
             if (members.removeIf(member -> member.lastCall.equals(call) || member.failedCalls.contains(call))) {
                 if (++deaths > maxDeaths) throw diesAgain(e);
                 start();

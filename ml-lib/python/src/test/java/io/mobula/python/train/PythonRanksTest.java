@@ -112,7 +112,7 @@ class PythonRanksTest {
                 result.reports().stream()
                         .map(report -> report.first(Metrics.class).number("total"))
                         .toList());
-        assertTrue(causes.getFirst().matches("(?s)rank 1 .*signal 9.*"), causes.toString());
+        assertTrue(causes.getFirst().matches("(?s)rank 1 .* was lost: .*signal 9.*"), causes.toString());
         PythonValue best = result.best().orElseThrow().load(PythonValue.class);
         assertEquals("1.0 (0,)", project.function("loops:describe").call(String.class, best));
     }
