@@ -36,7 +36,8 @@ def describe(error: BaseException) -> list[Any]:
     cause = error.__cause__.number if isinstance(error.__cause__, JavaError) else None
     report = traceback.TracebackException.from_exception(error)
     _trim(report)
-    return ["error", "PYTHON_FAILED", types, summary(error), "".join(report.format()).rstrip(), cause]
+    lines = list(report.format())  # only the summary again, if the call itself had wrong arguments
+    return ["error", "PYTHON_FAILED", types, summary(error), "".join(lines).rstrip() if len(lines) > 1 else "", cause]
 
 
 def summary(error: BaseException) -> str:

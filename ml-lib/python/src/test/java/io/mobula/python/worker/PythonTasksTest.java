@@ -220,6 +220,6 @@ class PythonTasksTest {
         var failure = assertThrows(
                 WorkflowException.class,
                 () -> Workflows.on(mobula).start(dies, "").result());
-        assertTrue(failure.getMessage().contains("in crash"), failure::getMessage);
+        assertTrue(failure.getMessage().matches("(?s).* 10 processes .* in crash.*"), failure::getMessage);
     }
 }

@@ -269,7 +269,7 @@ public final class TaskStep {
 
     private RunEvent lost(StepHistory step, Failure loss) {
         // An at-most-once attempt cannot run before its node is recorded.
-        boolean mayHaveRun = !step.node().isEmpty();
+        boolean mayHaveRun = !step.node().isEmpty() || loss.isOfLostChild();
         if (scope.options.atMostOnce() && mayHaveRun) {
             String why =
                     "its process has ended while it ran, and it may run at most once. Find out whether it had its effect";
@@ -278,8 +278,8 @@ public final class TaskStep {
         int losses = step.losses().all() + 1;
         if (losses < MOST_LOSSES && step.losses().running() + (mayHaveRun ? 1 : 0) < MOST_RUNNING_LOSSES)
             return failure(loss, Optional.of(Duration.ZERO));
-        String why = losses + " processes have ended while they had the step. `mobula events` says why they ended"
-                + ". The last time: " + loss.message();
+        String why = losses + " processes have ended while they had the step. "
+                + (loss.isOfLostChild() ? "The last one: " + loss.message() : "`mobula events` says why they ended");
         return failure(new Failure(scope.path(), Failure.Reason.LOST, why), Optional.empty());
     }
 

@@ -97,7 +97,7 @@ final class HostedStep {
         } catch (Exception | Error thrown) {
             artifacts = tracker.usesAfterFailure();
             ended.accept(new Ending.Failed(LostProcess.in(thrown)
-                    .map(why -> new Failure(id.path(), Failure.Reason.LOST, why))
+                    .map(why -> Failure.ofLostChild(id.path(), why))
                     .orElseGet(() -> values.failure(id.path(), thrown))));
             if (thrown instanceof OutOfMemoryError) throw thrown;
             Failure why = stopped;

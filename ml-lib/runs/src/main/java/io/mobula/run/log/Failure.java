@@ -24,6 +24,9 @@ public record Failure(String step, Reason reason, String message, Thrown thrown)
     /** Marks among the thrown types an exception that advises against a retry. */
     private static final String LASTING = "retry_cannot_help";
 
+    /** Marks among the thrown types a loss that the step's host has survived. */
+    private static final String CHILD = "child_process_died";
+
     public enum Reason {
         THREW,
         TIMED_OUT,
@@ -64,6 +67,15 @@ public record Failure(String step, Reason reason, String message, Thrown thrown)
     /** A step that a blocking check of an asset has stopped. */
     public static Failure ofCheck(String step, String message) {
         return new Failure(step, Reason.THREW, message, new Thrown(List.of(CHECK), "", Value.NOTHING));
+    }
+
+    /** A step whose body has lost the child process that did its work. */
+    public static Failure ofLostChild(String step, String why) {
+        return new Failure(step, Reason.LOST, why, new Thrown(List.of(CHILD), "", Value.NOTHING));
+    }
+
+    public boolean isOfLostChild() {
+        return thrown.types().contains(CHILD);
     }
 
     public boolean isOfCheck() {

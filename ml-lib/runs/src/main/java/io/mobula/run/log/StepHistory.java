@@ -34,7 +34,8 @@ public record StepHistory(RunEvent.Began began, RunEvent last, long firstMillis,
             case RunEvent.Succeeded _ -> new StepHistory(began, event, firstMillis, losses, node);
             case RunEvent.Failed failed -> {
                 boolean lost = failed.failure().reason() == Failure.Reason.LOST;
-                Losses next = lost ? new Losses(losses.all() + 1, losses.running() + (node.isEmpty() ? 0 : 1)) : losses;
+                boolean ran = !node.isEmpty() || failed.failure().isOfLostChild();
+                Losses next = lost ? new Losses(losses.all() + 1, losses.running() + (ran ? 1 : 0)) : losses;
                 yield new StepHistory(began, event, firstMillis, next, node);
             }
             case RunEvent.Printed _,
