@@ -61,6 +61,10 @@ public final class ActorCalls {
                 CalledActor actor = actor(lane(task).actor());
                 actor.bounced(lane(actor, task), out);
             }
+            case CallEvent.LifeEnded(OwnedTask task) -> {
+                CalledActor actor = actor(lane(task).actor());
+                actor.lifeEnded(lane(actor, task).lastEpoch());
+            }
             case CallEvent.ProcessDied(ProcessId process) -> dead.add(process);
             case CallEvent.EarlierDeaths(var processes) -> dead.startWith(processes);
             case CallEvent.RecheckDue(ActorId id) -> {

@@ -27,6 +27,9 @@ public sealed interface CallEvent {
     /** The actor is not where the directory said. Comes before the returned call is queued again. */
     record Bounced(OwnedTask task) implements CallEvent {}
 
+    /** The life that ran the call has ended, but its host lives. Comes before the call is queued again. */
+    record LifeEnded(OwnedTask task) implements CallEvent {}
+
     record ProcessDied(ProcessId process) implements CallEvent {}
 
     /** Replaces the processes that are known to be dead. */

@@ -45,6 +45,9 @@ final class CallLane {
     /** The life to which the calls in {@link #sent} were sent; null before the first. */
     private @Nullable Binding bound;
 
+    /** The life of the last binding, also after {@link #unbind}. */
+    private int lastEpoch;
+
     CallLane(Shape shape, String name, CalledActor actor) {
         this.shape = shape;
         this.name = name;
@@ -65,6 +68,10 @@ final class CallLane {
         sent.remove(task.turn);
     }
 
+    int lastEpoch() {
+        return lastEpoch;
+    }
+
     boolean isBoundTo(Binding target) {
         return target.equals(bound);
     }
@@ -79,6 +86,7 @@ final class CallLane {
         if (!target.equals(bound)) {
             if (!sent.isEmpty() || isIdle()) return;
             bound = target;
+            lastEpoch = target.epoch();
             out.send(target.host(), actor.bind(shape.number(), target.epoch(), name));
         }
         while (sent.size() < WINDOW) {

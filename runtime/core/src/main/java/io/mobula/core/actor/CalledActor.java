@@ -28,6 +28,9 @@ final class CalledActor {
     /** True after the actor was not where the directory said. Nothing is sent until the directory sends a new state or a pause is over. */
     private boolean doubted;
 
+    /** The last life whose host has reported its end, which the directory may not know yet; -1 if there is none. */
+    private int endedEpoch = -1;
+
     private int bounces;
     private boolean asked;
 
@@ -67,6 +70,10 @@ final class CalledActor {
         doubted = true;
         bounces++;
         out.recheckLater(id, bounces);
+    }
+
+    void lifeEnded(int epoch) {
+        endedEpoch = Math.max(endedEpoch, epoch);
     }
 
     void recheck() {
@@ -118,7 +125,7 @@ final class CalledActor {
 
     private void send(Predicate<ProcessId> isDead, CallEffects out) {
         Binding present = target;
-        if (doubted || present == null || isDead.test(present.host()))
+        if (doubted || present == null || present.epoch() <= endedEpoch || isDead.test(present.host()))
             return; // wait for the next state from the directory
         giveUpSpent(out);
         for (CallLane lane : lanes) lane.send(present, out);

@@ -124,7 +124,7 @@ final class TaskRouter extends Router implements TaskEffects {
 
     @Override
     public void lifeEnded(OwnedTask call) {
-        bounced(call);
+        core.calls.accept(new CallEvent.LifeEnded(call));
     }
 
     private void bounced(OwnedTask task) {

@@ -11,6 +11,7 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Task;
+import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.TaskLostException;
 import io.mobula.cluster.TestCluster;
 import io.mobula.python.Python;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @EnabledOnOs(OS.LINUX)
-class PythonMemoryProcessIT {
+class PythonWorkersProcessIT {
     private static TestCluster cluster;
     private static Mobula mobula;
 
@@ -109,6 +110,24 @@ class PythonMemoryProcessIT {
         assertNotEquals("", mobula.task().gpus(1).submit(devices).get());
         long pid = mobula.task().gpus(1).submit(task(Long.class, "pid")).get();
         assertTrue(ProcessHandle.of(pid).isEmpty());
+    }
+
+    @Test
+    void theCallerOfACrashedActorHearsWhyItDied(@TempDir Path folder) {
+        ActorHandle<PythonActor> counter =
+                mobula.actor().cpus(0).maxRestarts(1).maxTaskRetries(1).start(CODE.actor("work:Counter", 0));
+        String first = folder.resolve("first").toString();
+        assertEquals(
+                "survived",
+                counter.call(actor -> actor.call(String.class, "crash_once", first))
+                        .get());
+
+        ActorHandle<PythonActor> mortal = mobula.actor().cpus(0).start(CODE.actor("work:Counter", 0));
+        String second = folder.resolve("second").toString();
+        var died = assertThrows(
+                ActorDiedException.class, mortal.call(actor -> actor.call(String.class, "crash_once", second))::get);
+        assertTrue(died.getMessage().contains("in crash"), died::getMessage);
+        counter.kill();
     }
 
     @Test
