@@ -92,7 +92,8 @@ public record TrainRecipe(String name, PythonProject project, Loop loop, Group g
                 "metrics",
                 result.reports().isEmpty()
                         ? Map.of()
-                        : result.reports().getLast().first(Metrics.class).values());
+                        : new LinkedHashMap<>(
+                                result.reports().getLast().first(Metrics.class).values()));
         fields.put("checkpoint", result.value().checkpoint().orElse(null));
         fields.put("value", result.value().value());
         fields.put("steps", result.reports().size());
