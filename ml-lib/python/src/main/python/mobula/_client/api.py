@@ -80,10 +80,10 @@ class Api:
             remedy = "Set MOBULA_CA to the file tls/ca.crt of the cluster's folder"
             raise MobulaError("TLS_REFUSED", f"{self.url}: {error.verify_message}. {remedy}") from None
         except (OSError, http.client.HTTPException) as error:
-            remedy = "Check the address and `mobula status`" + (
+            remedy = "Check the address, its http or https, and `mobula status`" + (
                 "" if method == "GET" else "; the change may have been made"
             )
-            raise MobulaError("CONNECTION_REFUSED", f"{self.url} does not answer: {error}. {remedy}") from None
+            raise MobulaError("CONNECTION_REFUSED", f"{self.url} does not answer: {error!r:.200}. {remedy}") from None
         finally:
             connection.close()
         if answer.status >= 300:
