@@ -14,7 +14,7 @@ import java.util.regex.PatternSyntaxException;
 final class IgnoreRules {
     static final String OWN_FILE = ".mobulaignore";
 
-    private static final List<String> ALWAYS = List.of(
+    static final List<String> ALWAYS = List.of(
             (".git .hg .svn .venv .env .mobula __pycache__ *.pyc .mypy_cache .pytest_cache .ruff_cache .tox .nox"
                             + " .ipynb_checkpoints node_modules .idea .vscode .DS_Store")
                     .split(" "));

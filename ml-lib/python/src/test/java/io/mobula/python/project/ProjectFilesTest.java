@@ -25,8 +25,24 @@ class ProjectFilesTest extends ProjectFolders {
         return Python.project(project, "python3").source().files().keySet();
     }
 
+    /** The Python client has the same rules, because ignored files must not leave its machine. */
+    private static Set<String> namesInAnUpload(Path project) throws IOException, InterruptedException {
+        String program = """
+                import pathlib, sys, zipfile
+                from mobula._client.archive import pack
+                with pack(pathlib.Path(sys.argv[1]), {}) as upload:
+                    print(*zipfile.ZipFile(upload).namelist(), sep="\\n")
+                """;
+        var builder = new ProcessBuilder("python3", "-B", "-c", program, project.toString()).redirectErrorStream(true);
+        builder.environment().put("PYTHONPATH", "src/main/python");
+        Process client = builder.start();
+        List<String> lines = client.inputReader().lines().toList();
+        assertEquals(0, client.waitFor(), lines::toString);
+        return Set.copyOf(lines);
+    }
+
     @Test
-    void leavesOutWhatGitIgnoresAndAllEnvironments() throws IOException {
+    void leavesOutWhatGitIgnoresAndAllEnvironments() throws IOException, InterruptedException {
         write(".git/HEAD", "");
         write(".gitignore", "*.log\n!keep.log\n/ml/top.txt\nuv.lock\n*.pkl\n");
         write("ml/.gitignore", "# data\ndata/\n/build\nout/**/*.csv\nv[0-9].txt  \n\\#*\n");
@@ -34,19 +50,22 @@ class ProjectFilesTest extends ProjectFolders {
         List<String> kept = List.of(
                 "a.py", "keep.log", "lib/top.txt", "lib/build/b.py", "lib/data", "out/x.txt", "small.pkl", "uv.lock");
         String leftOut = "a.log top.txt build/x data/x out/x.csv out/a/b/x.csv v1.txt #a big.pkl .venv/x .env"
-                + " env/pyvenv.cfg env/x lib/__pycache__/x.pyc";
+                + " env/pyvenv.cfg env/x lib/__pycache__/x.pyc base/conda-meta/x cache/CACHEDIR.TAG";
         for (String name : kept) write("ml/" + name, "");
         for (String name : leftOut.split(" ", -1)) write("ml/" + name, "");
+        for (String rule : IgnoreRules.ALWAYS) write("ml/more/" + rule.replace('*', 'x'), "");
 
         assertEquals(Set.copyOf(kept), names(folder.resolve("ml")));
+        assertEquals(Set.copyOf(kept), namesInAnUpload(folder.resolve("ml")));
     }
 
     @Test
-    void aProjectInAnIgnoredFolderHasItsFiles() throws IOException {
+    void aProjectInAnIgnoredFolderHasItsFiles() throws IOException, InterruptedException {
         write(".git/HEAD", "");
         write(".gitignore", "*\n");
         write("work/a.py", "");
         assertEquals(Set.of("a.py"), names(folder.resolve("work")));
+        assertEquals(Set.of("a.py"), namesInAnUpload(folder.resolve("work")));
     }
 
     @Test

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -216,6 +217,19 @@ class PythonWorkerTest {
             other.call(Void.class, ".note_exit", folder.resolve("exit").toString());
         }
         assertTrue(Files.exists(folder.resolve("exit")));
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "tests.python.models", matches = ".+")
+    void forksDrawDifferentTensors() throws InterruptedException {
+        var source = Python.project(WorkerProject.FOLDER, System.getProperty("tests.python.models"))
+                .preload("torch")
+                .source();
+        String draw = "sys.modules['torch'].rand(4).tolist()";
+        try (var one = PythonWorker.start(source, Map.of());
+                var other = PythonWorker.start(source, Map.of())) {
+            assertNotEquals(one.call(List.class, "work:evaluate", draw), other.call(List.class, "work:evaluate", draw));
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.mobula.api.resource.Resources;
 import io.mobula.workflow.Policies;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,6 +32,7 @@ final class WorkerResources {
     /** One CPU, unless the mapping says otherwise. */
     static Resources read(YamlNode node) {
         Resources all = Resources.cpus(1);
+        var named = new HashSet<String>();
         for (String key : KEYS) {
             if (!node.has(key)) continue;
             YamlNode value = node.get(key);
@@ -40,8 +42,11 @@ final class WorkerResources {
                 case "memory" -> Resources.none().memory(value.size());
                 default -> value.resources();
             });
-            for (Map.Entry<String, Double> amount : given.amounts().entrySet())
+            for (Map.Entry<String, Double> amount : given.amounts().entrySet()) {
+                if (!named.add(amount.getKey()))
+                    throw value.mistake(Mistake.quote(amount.getKey()) + " has two amounts. Remove one of them");
                 all = all.and(amount.getKey(), amount.getValue());
+            }
         }
         return all;
     }

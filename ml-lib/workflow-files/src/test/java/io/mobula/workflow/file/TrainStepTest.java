@@ -86,6 +86,7 @@ class TrainStepTest extends FileTests {
             train: {python: "model:train", workers: 0}                  | at least 1 worker
             train: {python: "model:train", workers: {min: 3, max: 2}}   | less than "min"
             train: {python: "model:train", workers: 2, gpus: 0.5}       | cannot share a GPU
+            train: {python: "model:train", workers: 2, cpus: 2, resources: {cpu: 1}} | "cpu" has two amounts
             train: {python: "model:train", workers: 2}, gpus: 1         | Indent it below "train"
             train: {script: "model.py --fast", workers: 2}              | Write arguments as a list
             train: {script: model.py, with: {a: 1}, workers: 2}         | in a list after its name
