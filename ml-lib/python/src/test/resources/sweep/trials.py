@@ -56,8 +56,13 @@ def shows_variables(config):
 
 def logs(config, trial):
     import mlflow
+    from sklearn.linear_model import LinearRegression
 
     mlflow.log_params(config)
+    mlflow.log_text("remark", "remark.txt")
+    if config["rate"] < 2e-4:
+        mlflow.sklearn.autolog(log_models=False)
+        LinearRegression().fit([[0], [1]], [0, 1])
     with mlflow.active_run():
         for step in range(3):
             mlflow.log_metric("loss", 1 / (step + 1), step=step, synchronous=False)

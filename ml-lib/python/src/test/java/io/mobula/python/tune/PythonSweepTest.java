@@ -180,6 +180,7 @@ class PythonSweepTest {
                     List.of("FINISHED", "FINISHED", "FINISHED"),
                     runs.stream().map(TestMlflow.Logged::status).toList());
             assertEquals("0.0001", runs.get(1).parameters().get("rate"));
+            assertEquals("True", runs.get(1).parameters().get("fit_intercept"));
             assertEquals("1.0", runs.get(1).metrics().get("loss"));
             assertEquals("0.5", runs.get(2).metrics().get("loss"));
         }
