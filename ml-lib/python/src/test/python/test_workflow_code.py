@@ -54,6 +54,20 @@ def test_a_digest_is_the_same_in_each_process():
     assert len(digests) == 1
 
 
+@pytest.mark.parametrize("argument", ["parts.fit", "[parts.Model()]", "functools.partial(parts.fit, 1)"])
+def test_a_digest_covers_the_code_of_an_argument(tmp_path, argument):
+    program = (
+        "import functools, pathlib, parts; from mobula._flow.digest import digest;"
+        f" print(digest({argument}, (pathlib.Path.cwd(),)))"
+    )
+    variables = {"PYTHONPATH": str(Path(mobula.__file__).parents[1])}
+    digests = []
+    for body in ("return 1", "return 1  # the same", "return 2"):
+        (tmp_path / "parts.py").write_text(f"def fit(x): {body}\nclass Model:\n def use(self): return fit(0)")
+        digests.append(subprocess.check_output([sys.executable, "-Bc", program], env=variables, cwd=tmp_path))
+    assert digests[0] == digests[1] != digests[2]
+
+
 def test_a_digest_counts_values_and_not_identities():
     row, circle = [1], []
     circle.append(circle)

@@ -31,6 +31,13 @@ def returns(config):
     return {"height": height, "valid": {"loss": np.array([0.5])}, "checkpoint": [config["rate"]]}
 
 
+def appends(config):
+    assert os.path.exists("trials.py")
+    with open("best", "a") as best:
+        best.write("x" * config["rate"])
+    return {"height": os.path.getsize("best")}
+
+
 def saves_late(config, trial):
     try:
         while True:

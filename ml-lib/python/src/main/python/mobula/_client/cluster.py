@@ -25,7 +25,7 @@ def find(address: str | None, token: str | None) -> Api:
 def launcher() -> list[str]:
     """The `mobula` script: that of the wheel, of the clone that holds this package, or else the one on PATH."""
     package = Path(__file__).resolve().parents[1]
-    for root in (package / "_dist", *package.parents[4:5]):
+    for root in (package / "_dist", *package.parents[5:6]):
         if (root / "bin" / "common.sh").is_file():
             return ["bash", str(root / "mobula")]
     on_path = shutil.which("mobula")

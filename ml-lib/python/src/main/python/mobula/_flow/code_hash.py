@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
+from types import FunctionType
 
 _DEFINITIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef)
 _ALL = "*"
@@ -30,8 +31,16 @@ def code_hash(target: str, roots: tuple[Path, ...]) -> str:
     return hashlib.sha256("\0".join(sorted(texts)).encode()).hexdigest()[:32]
 
 
+def own_code_hash(value: object, roots: tuple[Path, ...]) -> str | None:
+    """The hash of a function or a class of the project. None for any other value."""
+    if isinstance(value, type | FunctionType) and _read(str(value.__module__), roots):
+        return code_hash(f"{value.__module__}:{value.__qualname__}", roots)
+    return None
+
+
+@cache
 def project_roots() -> tuple[Path, ...]:
-    """The folders of a worker's module path that belong to its project, which is its working folder."""
+    """The folders of a worker's module path that belong to its project. Call it before that can change the folder."""
     project = Path.cwd()
     return tuple(root for root in (project, project / "src") if any(Path(p).resolve() == root for p in sys.path))
 

@@ -3,15 +3,21 @@
 import hashlib
 import pickle
 import sys
+from pathlib import Path
 from typing import Any
 
+from mobula._flow.code_hash import own_code_hash
 
-def digest(value: object) -> str:
-    """Does not depend on the order of sets, on which parts are the same object, or on where an array lies."""
+
+def digest(value: object, roots: tuple[Path, ...] = ()) -> str:
+    """Does not depend on the order of sets, on which parts are the same object, or on where an array lies.
+
+    A pickle only names functions and classes, so the code of those within the roots is added.
+    """
     try:
-        return _Digester(follows_cycles=False).of(value)
+        return _Digester(roots, follows_cycles=False).of(value)
     except (RecursionError, ValueError):
-        return _Digester(follows_cycles=True).of(value)
+        return _Digester(roots, follows_cycles=True).of(value)
 
 
 class _Hash:
@@ -23,7 +29,8 @@ class _Hash:
 
 
 class _Digester(pickle.Pickler):
-    def __init__(self, follows_cycles: bool) -> None:
+    def __init__(self, roots: tuple[Path, ...], follows_cycles: bool) -> None:
+        self._roots = roots
         self._hash = _Hash()
         super().__init__(self._hash, 5)
         self.fast = not follows_cycles
@@ -35,9 +42,11 @@ class _Digester(pickle.Pickler):
     def persistent_id(self, value: Any) -> str | None:
         kind = type(value)
         if kind in (set, frozenset) and self.fast:
-            return "set " + " ".join(sorted(_Digester(follows_cycles=False).of(item) for item in value))
+            return "set " + " ".join(sorted(_Digester(self._roots, follows_cycles=False).of(item) for item in value))
         if kind is pickle.PickleBuffer:
             return "buffer " + hashlib.sha256(value.raw()).hexdigest()
+        if callable(value) and (code := own_code_hash(value, self._roots)):
+            return "code " + code
         torch = sys.modules.get("torch")
         if torch is not None and isinstance(value, torch.Tensor) and value.layout == torch.strided:
             # PyTorch writes the address of the memory into its pickles.

@@ -118,12 +118,12 @@ class Steps:
     def _run(self, kind: str, name: str, function: object, arguments: tuple[object, object], items: list[Any]) -> Any:
         if isinstance(function, Workflow):
             raise TypeError(f"The step {name} gets a workflow. Call it with `w` as its first argument instead")
-        target = target_of(function)
+        target, roots = target_of(function), project_roots()
         call = {
             "target": target,
-            "codeHash": code_hash(target, project_roots()),
-            "digest": digest(arguments),
-            "itemDigests": [digest(item) for item in items],
+            "codeHash": code_hash(target, roots),
+            "digest": digest(arguments, roots),
+            "itemDigests": [digest(item, roots) for item in items],
         }
         return self._step(kind, name, {"call": call}, pickled(arguments), *map(pickled, items))
 

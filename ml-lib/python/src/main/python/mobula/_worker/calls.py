@@ -72,6 +72,8 @@ class Calls:
         target, form, arguments, keywords = self._link.read()
         _open_link = self._link
         try:
+            if self._kept is None:
+                targets.restore_folder()
             result = self._function(target)(*arguments, **keywords)
             if isinstance(result, types.CoroutineType):
                 result = self._await(result)

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from mobula._errors import StepFailed
+from mobula._flow.code_hash import project_roots
 from mobula._flow.plain import check_json
 from mobula._flow.steps import Steps
 from mobula._flow.workflow import Workflow
@@ -29,6 +30,7 @@ def describe(target: str) -> dict[str, object]:
 
 
 def run(target: str, run_id: str, inputs: Mapping[str, object] | None) -> object:
+    project_roots()  # before the user's code can change the working folder
     try:
         return _exact(_load(target)(Steps(run_id), **(inputs or {})))
     except StepFailed as failure:

@@ -1,5 +1,6 @@
 """Finds the function or class that `module:name` names."""
 
+import contextlib
 import importlib
 import os
 from typing import Any
@@ -9,9 +10,18 @@ from mobula._worker.errors import TargetError
 
 _MAX_LISTED = 30
 
+_folder_after_imports: str | None = None
+
+
+def restore_folder() -> None:
+    """Undoes the `os.chdir` of an earlier task. That of an import stays, because the import runs only once."""
+    if _folder_after_imports is not None:
+        os.chdir(_folder_after_imports)
+
 
 def resolve(target: str) -> Any:
     """Imports the module and returns its function or class. Errors of the import itself pass unchanged."""
+    global _folder_after_imports
     module_name, _, path = target.partition(":")
     if "<" in path or module_name == "__main__":
         raise TargetError(
@@ -29,6 +39,8 @@ def resolve(target: str) -> Any:
         raise TargetError(
             f"There is no module {module_name} in the project or its environment. The project has: {_modules()}"
         ) from None
+    with contextlib.suppress(FileNotFoundError):  # the user may have emptied the cache
+        _folder_after_imports = os.getcwd()
     return member(found, path, f"The module {module_name} ({getattr(found, '__file__', None) or 'no file'})")
 
 

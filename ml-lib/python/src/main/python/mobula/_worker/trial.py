@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import inspect
+import os
 import sys
 import time
 from collections.abc import Collection, Mapping
@@ -21,7 +22,8 @@ def check(target: str, keywords: list[str]) -> float:
     return time.process_time() - start
 
 
-def run(target: str, config: dict[str, Any], facts: dict[str, Any], /, **keywords: Any) -> None:
+def run(target: str, folder: str, config: dict[str, Any], facts: dict[str, Any], /, **keywords: Any) -> None:
+    os.chdir(folder)
     function = resolve(target)
     trial = Trial(**facts)
     arguments = [config, trial] if _takes_trial(target, function, keywords) else [config]

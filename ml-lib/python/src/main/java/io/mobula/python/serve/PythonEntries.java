@@ -2,6 +2,7 @@ package io.mobula.python.serve;
 
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonModel;
+import io.mobula.python.project.MappingKeys;
 import io.mobula.python.project.ProjectKey;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.project.Targets;
@@ -72,8 +73,10 @@ public final class PythonEntries implements EntryReader<PythonModel> {
             }
         }
         var arguments = new LinkedHashMap<String, @Nullable Object>();
-        for (YamlNode.Field field : fields(entry, "with"))
+        for (YamlNode.Field field : fields(entry, "with")) {
+            MappingKeys.check(field.value());
             arguments.put(field.key().text(), field.value().data());
+        }
         Optional<Path> model =
                 modelPath(entry).map(path -> folder.resolve(path.text()).normalize());
         if (entry.has("model")) {

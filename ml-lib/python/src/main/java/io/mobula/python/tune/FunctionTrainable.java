@@ -8,12 +8,14 @@ import io.mobula.python.PythonFunction;
 import io.mobula.python.PythonTrainable;
 import io.mobula.python.worker.Keywords;
 import io.mobula.python.worker.PythonWorker;
+import io.mobula.run.host.ProcessGroup;
 import io.mobula.tune.Trainable;
 import io.mobula.tune.Trial;
 import io.mobula.tune.setup.PreparedTrainable;
 import io.mobula.workflow.StepContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,15 +101,21 @@ public record FunctionTrainable(PythonFunction function, Map<String, String> sec
     }
 
     private void call(Map<String, Object> config, TrialAsks asks, Map<String, String> variables) throws Exception {
-        try (PythonWorker worker = PythonWorker.start(function.source(), variables)) {
-            worker.call(
-                    asks,
-                    Void.class,
-                    "mobula._worker.trial:run",
-                    function.target(),
-                    withNulls(config),
-                    asks.facts(),
-                    new Keywords(function.keywords()));
+        try (var scratch = ProcessGroup.open()) { // its folder is deleted even if this JVM is killed
+            // In a shared folder, trials that save a file of one name would load each other's.
+            Path folder = scratch.folder().resolve("work");
+            function.source().copyTo(folder);
+            try (PythonWorker worker = PythonWorker.start(function.source(), variables)) {
+                worker.call(
+                        asks,
+                        Void.class,
+                        "mobula._worker.trial:run",
+                        function.target(),
+                        folder.toString(),
+                        withNulls(config),
+                        asks.facts(),
+                        new Keywords(function.keywords()));
+            }
         }
         asks.throwIfStopped();
     }

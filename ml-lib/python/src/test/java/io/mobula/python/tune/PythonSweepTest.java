@@ -83,6 +83,14 @@ class PythonSweepTest {
     }
 
     @Test
+    void trialsDoNotSeeTheFilesOfOthers() {
+        var results = over(1, 2).concurrency(1).fit(mobula, "files", CODE.trainable("trials:appends"));
+        assertEquals(
+                List.of(1.0, 2.0),
+                results.all().stream().map(trial -> trial.value().orElseThrow()).toList());
+    }
+
+    @Test
     void aTrialWhoseProcessDiesContinues() {
         var code =
                 CODE.trainable("trials:climb").keyword("steps", mobula.put(5)).keyword("crash", true);
@@ -131,7 +139,7 @@ class PythonSweepTest {
     @Test
     void aWrongFunctionOrInterpreterFailsBeforeAnyTrial() {
         Map<PythonTrainable, String> wrong = Map.of(
-                CODE.trainable("trials:clim"), "It has: climb,",
+                CODE.trainable("trials:clim"), "It has: appends, climb,",
                 CODE.trainable("trials:climb").keyword("stpes", 1), "unexpected keyword argument 'stpes'",
                 Python.project(FOLDER, home.resolve("no-python").toString()).trainable("trials:climb"), "no-python");
         wrong.forEach((code, expected) -> {

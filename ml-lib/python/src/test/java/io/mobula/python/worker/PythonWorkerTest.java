@@ -69,6 +69,13 @@ class PythonWorkerTest {
     }
 
     @Test
+    void aChangeOfTheWorkingFolderEndsWithItsCall() throws InterruptedException {
+        String before = worker.call(String.class, "os:getcwd");
+        worker.call(Void.class, "os:chdir", "..");
+        assertEquals(before, worker.call(String.class, "os:getcwd"));
+    }
+
+    @Test
     void plainValuesReturnUnchanged() throws InterruptedException {
         List<Object> values = Arrays.asList(
                 null, true, Long.MIN_VALUE, BigInteger.TEN.pow(40), 0.1, -0.0, 2.0, Double.NaN, 1 / 0.0, "é😀\ud800\0");

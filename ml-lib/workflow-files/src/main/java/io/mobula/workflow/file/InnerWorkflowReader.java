@@ -4,6 +4,7 @@ import io.mobula.python.flow.PythonFlow;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.file.body.InputCheck;
 import io.mobula.workflow.file.expression.Checked;
+import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Shape;
 import io.mobula.yaml.YamlNode;
 import io.mobula.yaml.YamlText;
@@ -32,11 +33,9 @@ record InnerWorkflowReader(FileContext file, ValueReader values) {
         YamlNode node = step.get("workflow");
         var flow = new PythonFlow(file.python(node).source(), file.pythonTarget(node));
         Workflow<Object, Object> inner = node.checked(new PythonDefinition(flow, new InputCheck(List.of()))::workflow);
-        Checked input = step.find("input")
-                .map(given -> values.data(given, Shape.Kind.OBJECT))
-                .orElse(Checked.literal(null));
-        return new Step(
-                Shape.ANY,
-                outs -> options.task(outs).workflow(inner, GroupReader.untyped(outs.value(input.expression()))));
+        Expression input = step.find("input")
+                .map(given -> ValueReader.forPython(values.data(given, Shape.Kind.OBJECT), given))
+                .orElse(Checked.literal(null).expression());
+        return new Step(Shape.ANY, outs -> options.task(outs).workflow(inner, GroupReader.untyped(outs.value(input))));
     }
 }

@@ -10,6 +10,7 @@ import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Shape;
 import io.mobula.yaml.Spelling;
 import io.mobula.yaml.YamlNode;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -75,16 +76,12 @@ record PythonReader(FileContext file, ValueReader values) {
         return new PythonRecipe(project, code, arguments, environment, values.secrets(step, CommandReader::variable));
     }
 
-    /** The keyword arguments under {@code with}. */
+    /** The keyword arguments under {@code with}. As in Python, they and their mappings keep their order. */
     Map<String, Expression> arguments(YamlNode owner) {
-        var arguments = new TreeMap<String, Expression>();
-        file.problems()
-                .eachField(
-                        owner,
-                        "with",
-                        field -> arguments.put(
-                                argument(field.key()),
-                                values.data(field.value()).expression()));
+        var arguments = new LinkedHashMap<String, Expression>();
+        Problems problems = file.problems();
+        for (YamlNode.Field field : problems.read(owner, "with", YamlNode::fields).orElse(List.of()))
+            problems.check(() -> arguments.put(argument(field.key()), ValueReader.forPython(values.data(field.value()), field.value())));
         return arguments;
     }
 

@@ -74,7 +74,7 @@ record SweepRulesReader(ValueReader values) {
     }
 
     private Object constant(YamlNode node) {
-        Expression value = values.data(node).expression();
+        Expression value = ValueReader.forPython(values.data(node), node);
         if (!ValueReader.isConstant(value))
             throw node.mistake(
                     "the space must be known before the run. Pass other values to the function under \"with\"");

@@ -1,5 +1,6 @@
 package io.mobula.workflow.file;
 
+import io.mobula.python.project.MappingKeys;
 import io.mobula.workflow.file.expression.Builtin;
 import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.Expression;
@@ -10,6 +11,8 @@ import io.mobula.workflow.file.expression.Sources;
 import io.mobula.workflow.file.expression.Template;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,6 +101,29 @@ record ValueReader(Problems problems, VisibleNames names, boolean hasJoin) {
                 new Expression.ListOf(items.stream().map(Checked::expression).toList()),
                 Shape.listOf(
                         items.stream().map(Checked::shape).reduce(Shape::or).orElse(Shape.ANY)));
+    }
+
+    /** Gives the objects in a result of {@link #data(YamlNode)} the order of the node's keys. Throws {@link Mistake}. */
+    static Expression forPython(Checked data, YamlNode node) {
+        MappingKeys.check(node);
+        return inWrittenOrder(data.expression(), node);
+    }
+
+    private static Expression inWrittenOrder(Expression value, YamlNode node) {
+        if (node.isSingle()) return value;
+        var parts = new ArrayList<Expression>();
+        if (value instanceof Expression.ObjectOf sorted) {
+            var keys = new ArrayList<String>();
+            for (YamlNode.Field field : node.fields()) {
+                int index = Collections.binarySearch(sorted.keys(), field.key().text());
+                keys.add(field.key().text());
+                parts.add(inWrittenOrder(sorted.parts().get(index), field.value()));
+            }
+            return new Expression.DictOf(List.copyOf(keys), List.copyOf(parts));
+        }
+        for (YamlNode item : node.items())
+            parts.add(inWrittenOrder(value.parts().get(parts.size()), item));
+        return new Expression.ListOf(List.copyOf(parts));
     }
 
     private Checked single(YamlNode node) {

@@ -66,6 +66,21 @@ class PythonStepsTest extends FileTests {
     }
 
     @Test
+    void argumentsAndMappingsKeepTheirOrderAlsoInTheCache() {
+        write("ml.py", "def show(**given): return ''.join(filter(str.isalpha, repr(given)))");
+        String file = """
+                name: order
+                steps:
+                  show: {python: "ml:show", cache: {for: 1d}, with: {z: [{%s}], a: 1}}
+                result: ${{ steps.show }}
+                """;
+        assertEquals("zyba", run(file.formatted("y: 1, b: 2")).out().strip());
+        assertEquals("zbya", run(file.formatted("b: 2, y: 1")).out().strip());
+        String refusal = run(file.formatted("1: 5")).err();
+        assertTrue(refusal.contains("Python would get the key 1 as a text"), refusal);
+    }
+
+    @Test
     void passesValuesObjectsVariablesAndSecrets() {
         mobula.secrets().set("shop", "hunter-22");
         write("data.txt", "beside");

@@ -7,6 +7,7 @@ import io.mobula.python.step.FunctionStep;
 import io.mobula.workflow.file.expression.Data;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Sources;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,7 +42,7 @@ public record PythonRecipe(
     @Override
     @SuppressWarnings("NullAway") // it misses the annotations of a compact constructor in another module
     public Task<?> body(Sources sources) {
-        var values = new TreeMap<String, @Nullable Object>();
+        var values = new LinkedHashMap<String, @Nullable Object>();
         arguments.forEach((name, argument) -> {
             Object value = argument.evaluate(sources);
             // Papermill writes parameters into a cell, so a notebook takes only JSON.

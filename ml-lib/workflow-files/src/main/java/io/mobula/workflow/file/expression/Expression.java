@@ -1,6 +1,7 @@
 package io.mobula.workflow.file.expression;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -135,6 +136,17 @@ public sealed interface Expression {
             var items = new ArrayList<@Nullable Object>();
             for (Expression part : parts) items.add(part.evaluate(sources));
             return items;
+        }
+    }
+
+    /** An object for Python, where the order of keys is a part of the value. */
+    record DictOf(List<String> keys, List<Expression> parts) implements Expression {
+        @Override
+        public Object evaluate(Sources sources) {
+            var fields = new LinkedHashMap<String, @Nullable Object>();
+            for (int i = 0; i < keys.size(); i++)
+                fields.put(keys.get(i), parts.get(i).evaluate(sources));
+            return fields;
         }
     }
 
