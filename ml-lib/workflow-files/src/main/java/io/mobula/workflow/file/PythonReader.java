@@ -80,8 +80,10 @@ record PythonReader(FileContext file, ValueReader values) {
     Map<String, Expression> arguments(YamlNode owner) {
         var arguments = new LinkedHashMap<String, Expression>();
         Problems problems = file.problems();
-        for (YamlNode.Field field : problems.read(owner, "with", YamlNode::fields).orElse(List.of()))
-            problems.check(() -> arguments.put(argument(field.key()), ValueReader.forPython(values.data(field.value()), field.value())));
+        for (YamlNode.Field field :
+                problems.read(owner, "with", YamlNode::fields).orElse(List.of()))
+            problems.check(() -> arguments.put(
+                    argument(field.key()), ValueReader.forPython(values.data(field.value()), field.value())));
         return arguments;
     }
 
