@@ -55,6 +55,7 @@ def measure(patterns, warm_up, repeats, seconds, sample):
             ).fit()
             assert len(results) == trials and not results.errors
 
+    divisor = 10 if repeats == 1 else 1  # --quick
     for name, trials, reuse in ("python sweep of 100 trials", 100, True), ("python sweep of 20 trials", 20, False):
         if wanted(name):
-            sample(name, mean_seconds(lambda: sweep(trials, reuse), 0))
+            sample(name, mean_seconds(lambda: sweep(trials // divisor, reuse), 0))

@@ -52,8 +52,9 @@ record PythonWork(Mobula mobula, PythonProject code, Selection selection, Timing
         repeat(PythonRuns.OUT, () -> awaitAndDrop(mobula.submit(make)), one -> one * 1_000);
 
         repeat(PythonRuns.START, this::startActor, one -> one * 1_000);
-        for (int round = 0; round < timing.starts(); round++) sweep(PythonRuns.LONG_SWEEP, 100);
-        for (int round = 0; round < timing.starts(); round++) sweep(PythonRuns.SHORT_SWEEP, 20);
+        int divisor = timing.equals(Timing.QUICK) ? 10 : 1;
+        for (int round = 0; round < timing.starts(); round++) sweep(PythonRuns.LONG_SWEEP, 100 / divisor);
+        for (int round = 0; round < timing.starts(); round++) sweep(PythonRuns.SHORT_SWEEP, 20 / divisor);
     }
 
     private void awaitAndDrop(ObjectRef<PythonValue> array) {
