@@ -1,6 +1,8 @@
+import base64
 import io
 import json
 import pickle
+import struct
 import subprocess
 import threading
 import zipfile
@@ -10,7 +12,7 @@ from urllib.parse import urlsplit
 import pytest
 
 import mobula
-from mobula._client import cluster
+from mobula._client import cluster, values
 from mobula._client.archive import pack
 
 
@@ -25,6 +27,9 @@ class Handler(BaseHTTPRequestHandler):
         self.wfile.write(json.dumps(answer).encode())
 
     do_POST = do_GET
+
+    def log_message(self, *_):
+        pass
 
 
 @pytest.fixture
@@ -57,7 +62,45 @@ def test_a_sweep_is_a_workflow_file_and_its_mistakes_come_back(server, tmp_path)
 
     assert caught.value.mistakes == [("a.yaml", 2, 3, "wrong")]
     file = json.loads(zipfile.ZipFile(io.BytesIO(server.bodies[-1])).read("mobula-client.yaml"))
-    assert file["steps"]["sweep"]["sweep"] == {"python": "digits:train", "max-failures": 1, "space": {"a_b": [1]}}
+    assert file["steps"]["digits"]["sweep"] == {"python": "digits:train", "max-failures": 1, "space": {"a_b": [1]}}
+
+
+def test_a_mistake_in_a_keyword_comes_first_and_is_quoted(server, tmp_path):
+    mistake = {"file": "mobula-client.yaml", "line": 6, "column": 15, "message": "wrong"}
+    output = ["uv: Resolved 10 packages", "mobula-client.yaml:6:15: wrong"]
+    server.answers["/definitions"] = {"state": "failed", "code": "X", "mistakes": [mistake], "output": output}
+    client = mobula.connect(project=tmp_path)
+
+    with pytest.raises(mobula.DefinitionError, match=r'^At "python": "digits:trian": wrong'):
+        client.sweep("digits", "digits:trian")
+    with pytest.raises(TypeError, match=r"^space\['width'] is a range"):
+        client.sweep("digits", "digits:train", space={"width": range(9)})
+
+
+def test_a_result_that_needs_a_missing_package_says_so():
+    pickled = b"cnot_installed\nModel\n."
+    packed = struct.pack("<3q", 0, 1, len(pickled)).ljust(64, b"\0") + pickled
+    result = {"best": {"type": "not_installed.Model", "bytes": {"base64": base64.b64encode(packed).decode()}}}
+
+    with pytest.raises(mobula.MobulaError, match=r"\['best'] is a not_installed.Model.* Install the package here"):
+        values._restored(result, "The result", allow_pickle=True)
+
+
+def test_watch_prints_no_frames_of_java(server, capsys):
+    failure = {"step": "fit", "kind": "failure", "text": "No metric\n\tat Scorer.read(Scorer.java:50)"}
+    output = {"step": "fit", "kind": "output", "text": "\tat home"}
+    server.answers |= {
+        "/runs/a/logs": {"entries": [output, failure], "ended": True},
+        "/runs/a/progress": {"names": []},
+        "/sweeps": {"items": []},
+        "/training": {"items": []},
+        "/run-events": {"next": 0},
+        "/runs/a": {"run": {"state": "failed"}},
+    }
+
+    with pytest.raises(mobula.RunFailed):
+        mobula.connect().run("a").watch()
+    assert capsys.readouterr().err == "(fit) \tat home\n(fit) No metric\n"
 
 
 @pytest.mark.parametrize("value", [(1, 2), {1: 2}, float("nan"), b""])
@@ -107,3 +150,7 @@ def test_connect_starts_a_cluster_that_has_stopped_or_crashed(server, tmp_path, 
     assert mobula.connect().url == mobula.connect().url == url
     assert up.read_text() == "cluster up --nodes 1\n"
     assert capsys.readouterr().err.count("until you call `mobula cluster down`") == 1
+
+
+def test_the_package_of_a_clone_uses_the_launcher_of_the_clone(pytestconfig):
+    assert cluster.launcher() == ["bash", str(pytestconfig.rootpath.resolve() / "mobula")]

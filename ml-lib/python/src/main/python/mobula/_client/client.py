@@ -1,6 +1,7 @@
 """Starts workflows, sweeps, training runs and deployments."""
 
 import json
+import re
 import sys
 import time
 from collections.abc import Callable, Mapping
@@ -125,7 +126,8 @@ class Client:
         return Run(self._api, self._upload("start", folder, file, extra, **query)["run"], allow_pickle=True)
 
     def _start_step(self, verb: str, name: str, function: Code, options: Mapping[str, object]) -> Run[Any]:
-        file = {"name": name, "steps": {verb: {verb: _entry(function, options)}}, "result": f"${{{{ steps.{verb} }}}}"}
+        step = name if re.fullmatch(r"[A-Za-z][A-Za-z0-9_-]{0,79}", name) else verb  # lists show the step's name
+        file = {"name": name, "steps": {step: {verb: _entry(function, options)}}, "result": f"${{{{ steps.{step} }}}}"}
         outcome = self._upload("start", self._folder(function), _OWN_FILE, {_OWN_FILE: _json(file, "The definition")})
         return Run(self._api, outcome["run"], allow_pickle=True)
 
@@ -149,15 +151,12 @@ class Client:
         while outcome["state"] == "running":
             if time.monotonic() - told_at > _QUIET_SECONDS:
                 last = "".join(f" Its last line: {line}" for line in outcome["output"][-1:])
-                print(f"mobula: Waiting for {outcome['id']} to {action} {file}.{last}", file=sys.stderr, flush=True)
+                what = "your code" if file == _OWN_FILE else file
+                print(f"mobula: Waiting for {outcome['id']} to {action} {what}.{last}", file=sys.stderr, flush=True)
                 told_at = time.monotonic()
             outcome = self._api.get(path_of("definitions", outcome["id"]), waitMillis=5000)
         if outcome["state"] == "failed":
-            mistakes = [Mistake(*(one[field] for field in Mistake._fields)) for one in outcome["mistakes"]]
-            lines = [
-                line.removeprefix("mobula: ") for line in outcome["output"] if not line.startswith("For help, run")
-            ]
-            raise DefinitionError(outcome["code"], "\n".join(lines), mistakes)
+            raise _refusal(outcome, extra.get(_OWN_FILE, b""))
         for line in outcome["output"][: -1 if action == "start" else None]:
             print(f"mobula: {line}", file=sys.stderr)
         return outcome
@@ -191,8 +190,23 @@ class Deployment:
 
 
 def _entry(code: Code, options: Mapping[str, object]) -> dict[str, object]:
+    for name, value in options.items():
+        check_json(value, name)
     keys = {name.removesuffix("_").replace("_", "-"): value for name, value in options.items()}
     return {"python": code if isinstance(code, str) else target_of(code), **keys}
+
+
+def _refusal(outcome: Mapping[str, Any], own_file: bytes) -> DefinitionError:
+    """Begins with the first mistake. The user never sees the client's own file, so its lines are quoted."""
+    mistakes = [Mistake(*(one[field] for field in Mistake._fields)) for one in outcome["mistakes"]]
+    lines = [line.removeprefix("mobula: ") for line in outcome["output"] if not line.startswith("For help, run")]
+    places = tuple(f"{mistake.file}:{mistake.line}:" for mistake in mistakes)
+    first = next((index for index, line in enumerate(lines) if line.startswith(places)), 0)
+    message = "\n".join(lines[first:])
+    if own_file:
+        quotes = [line.decode().strip(" ,:{[") or "the top" for line in own_file.splitlines()]
+        message = re.sub(rf"(?m)^{_OWN_FILE}:(\d+):\d+:", lambda at: f"At {quotes[int(at[1]) - 1]}:", message)
+    return DefinitionError(outcome["code"], message, mistakes)
 
 
 def _json(value: object, place: str) -> bytes:

@@ -88,7 +88,7 @@ class Run(Generic[R]):
         for entries in self._log_parts(None, _WATCH_MILLIS):
             for entry in entries:
                 for line in entry.text.splitlines():
-                    if not ("[PYTHON_FAILED]" in entry.text and line.startswith("\tat ")):  # frames of Java
+                    if entry.kind != "failure" or not line.startswith(("\tat ", "\t... ")):  # frames of Java
                         print(f"({entry.step or self.id}) {line}", file=sys.stderr)
             if time.monotonic() - shown_at >= _WATCH_MILLIS / 1000:
                 shown, shown_at = self._show_progress(shown), time.monotonic()

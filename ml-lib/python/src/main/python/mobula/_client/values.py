@@ -31,7 +31,14 @@ def _restored(value: Any, place: str, allow_pickle: bool) -> Any:
                 )
             from mobula._worker.pickles import load
 
-            return load(memoryview(bytearray(base64.b64decode(text))))
+            try:
+                return load(memoryview(bytearray(base64.b64decode(text))))
+            except ModuleNotFoundError as error:
+                raise MobulaError(
+                    "PYTHON_VALUE_UNFIT",
+                    f"{place} is a {kind}, and this program cannot load it: {error}. The cluster keeps the result."
+                    " Install the package here, and read it with client.run(id, allow_pickle=True)",
+                ) from None
         case dict():
             return {
                 _restored(key, place, False): _restored(item, f"{place}[{key!r}]", allow_pickle)

@@ -37,7 +37,10 @@ def describe(error: BaseException) -> list[Any]:
     report = traceback.TracebackException.from_exception(error)
     _trim(report)
     lines = list(report.format())  # only the summary again, if the call itself had wrong arguments
-    return ["error", "PYTHON_FAILED", types, summary(error), "".join(lines).rstrip() if len(lines) > 1 else "", cause]
+    text = summary(error)
+    if isinstance(error, ModuleNotFoundError) and error.name:
+        text += ". If the name is right, add its package to the project's requirements"
+    return ["error", "PYTHON_FAILED", types, text, "".join(lines).rstrip() if len(lines) > 1 else "", cause]
 
 
 def summary(error: BaseException) -> str:

@@ -103,7 +103,7 @@ class SweepStepTest extends FileTests {
         try (Mobula mobula = connect()) {
             Run<Object> run = Workflows.on(mobula).start(workflow, Map.of());
             assertContains(
-                    "No module named 'not_installed'",
+                    "No module named 'not_installed'. If the name is right, add its package",
                     String.valueOf(
                             assertThrows(WorkflowException.class, run::result).getMessage()));
             assertEquals(1, run.steps().getFirst().attempts());
