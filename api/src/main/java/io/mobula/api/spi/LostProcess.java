@@ -14,7 +14,7 @@ public interface LostProcess {
 
     /** Searches the exception and its causes, but not the failures of other tasks and actors. */
     static Optional<String> in(Throwable thrown) {
-        Throwable cause = thrown;
+        Throwable cause = PrintableError.of(thrown); // the methods of a user's exception may throw
         for (int depth = 0; depth < 100 && cause != null && !(cause instanceof MobulaException); depth++) {
             if (cause instanceof LostProcess lost)
                 return Optional.of(SecretMask.ofProcess().apply(lost.why()));

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirDeletionStrategy;
 
 /** The real podman, with an image of busybox in a storage of its own. Skipped as far as podman does not work here. */
 class PodmanTest {
@@ -49,7 +50,8 @@ class PodmanTest {
             ./podman import --quiet --change 'ENTRYPOINT=["/missing"]' image.tar localhost/busybox:1
             """;
 
-    @TempDir
+    /** Podman cleans up in the background, and may still write here. */
+    @TempDir(deletionStrategy = TempDirDeletionStrategy.IgnoreFailures.class)
     private Path folder;
 
     private static boolean succeeds(String... words) throws InterruptedException {
