@@ -45,6 +45,9 @@ class Shop:
     def sizes(self, bodies: list[bytes]):
         return map(len, bodies)
 
+    def flat(self, lists):
+        return [item for items in lists for item in items]
+
     def upload(self, form: mobula.Form):
         return [form.text("note"), form.all("note")[0].file_name]
 

@@ -158,7 +158,13 @@ class Replica:
             wanted = "a generator" if style == "STREAM" else "a list with one result for each input"
             raise TypeError(f"The method {name} returned a {type(result).__name__}. It must return {wanted}")
         if style == "BATCH":
-            return [b"DONE", *(piece for each in result for piece in write_result(each))]
+            answers = [write_result(each) for each in result]
+            if len(answers) != len(heads):
+                raise ValueError(
+                    f"The method {name} returned {len(answers)} results for a batch of {len(heads)}."
+                    " It must return one for each input, in their order"
+                )
+            return [b"DONE", *(piece for answer in answers for piece in answer)]
         self._stream(connection, result)
         return [b"DONE"]
 

@@ -65,6 +65,7 @@ class PythonReplicaTest extends ServingFixture {
                 .get("/search", "search")
                 .post("/mirror", "mirror")
                 .postBatched("/sizes", "sizes")
+                .postBatched("/flat", "flat")
                 .post("/upload", "upload")
                 .get("/meet", "meet")
                 .get("/meet-async", "meet_async")
@@ -128,6 +129,15 @@ class PythonReplicaTest extends ServingFixture {
                 answers.stream()
                         .map(answer -> plain(answer.join()).substring(0, 11))
                         .toList());
+    }
+
+    @Test
+    void aBatchNeedsOneResultForEachInput() {
+        assertEquals("200 7", post("/flat", "[7]").join());
+        String many = post("/flat", "[7, 8]").join();
+        assertTrue(many.startsWith("500") && many.contains("returned 2 results for a batch of 1"), many);
+        String few = post("/flat", "[]").join();
+        assertTrue(few.startsWith("500") && few.contains("returned 0 results for a batch of 1"), few);
     }
 
     @Test
