@@ -48,7 +48,7 @@ def test_a_digest_is_the_same_in_each_process():
     program = "from mobula._flow.digest import digest; print(digest({'k': [set('abcdefgh')]}))"
     variables = {"PYTHONPATH": str(Path(mobula.__file__).parents[1])}
     digests = {
-        subprocess.check_output([sys.executable, "-c", program], env=variables | {"PYTHONHASHSEED": seed})
+        subprocess.check_output([sys.executable, "-Bc", program], env=variables | {"PYTHONHASHSEED": seed})
         for seed in "12"
     }
     assert len(digests) == 1
