@@ -55,6 +55,9 @@ def wrong(config, trial):
             trial.report(height=np.zeros(3))
         case "key":
             config["age"]
+        case "score":
+            trial.report(height=1)
+            return 2.0
 
 
 def shows_variables(config):

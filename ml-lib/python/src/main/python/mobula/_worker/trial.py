@@ -39,6 +39,11 @@ def run(target: str, folder: str, config: dict[str, Any], facts: dict[str, Any],
                     f"{target} has reported nothing, and has returned {type(result).__name__}."
                     " Call trial.report(accuracy=…), or return a dict of metrics"
                 )
+            elif result is not None:
+                raise TypeError(
+                    f"{target} has returned {type(result).__name__}, which a sweep cannot use."
+                    " Return nothing, or a dict such as {'accuracy': score, 'checkpoint': model}"
+                )
     finally:
         if "mlflow" in sys.modules:  # this process ends without waiting for threads
             sys.modules["mlflow"].flush_async_logging()

@@ -123,13 +123,15 @@ class PythonSweepTest {
 
     @Test
     void wrongReportsAreExplained() {
-        var sweep = over("name", "array", "key", "nothing").start(mobula, "wrong", CODE.trainable("trials:wrong"));
+        var sweep =
+                over("name", "array", "key", "nothing", "score").start(mobula, "wrong", CODE.trainable("trials:wrong"));
         assertThrows(RuntimeException.class, sweep::results);
         List<String> expected = List.of(
                 "no metric 'height'. It has heigth, loss",
                 "'height' is a ndarray of shape (3,)",
                 "KeyError: 'age'",
-                "has reported nothing");
+                "has reported nothing",
+                "has returned float, which a sweep cannot use");
         for (int i = 0; i < expected.size(); i++) {
             String cause = sweep.soFar().get(i).cause().lines().findFirst().orElseThrow();
             assertTrue(cause.contains(expected.get(i)), cause);
