@@ -1,4 +1,4 @@
-"""What the class of a deployment can take, return and raise."""
+"""The types of the inputs, results and errors of a deployed class."""
 
 from __future__ import annotations
 

@@ -112,7 +112,7 @@ public final class MachineGpus {
         return types.size() == 1 ? types.getFirst() : Optional.empty();
     }
 
-    /** What went wrong, with the remedy. */
+    /** A warning about missing or unreadable devices, with its remedy. */
     public Optional<String> problem() {
         return problem;
     }

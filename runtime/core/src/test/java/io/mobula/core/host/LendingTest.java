@@ -62,7 +62,7 @@ class LendingTest {
         private static final int GPUS = 3;
         private static final int SEATS = 3;
         private static final Demand CAPACITY = Amounts.sum(List.of(of("cpu", 8), of("gpu", GPUS), seats(SEATS)));
-        /** What the tasks of each shape need beside a CPU. */
+        /** The resources that the tasks of each shape need beside a CPU. */
         private static final List<Demand> SHAPES = List.of(
                 Demand.NONE,
                 of("gpu", 0.3),
