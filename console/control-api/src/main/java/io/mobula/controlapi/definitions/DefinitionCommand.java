@@ -32,7 +32,7 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
     /** The uploaded folder is left out of the class path, which would otherwise travel as the program's code. */
     private static final String MOBULA = "java $MOBULA_FLAGS -cp \"${CLASSPATH#.:}\" io.mobula.cli.Main ";
 
-    private static final String FLAGS = "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
+    private static final String FLAGS = String.join(" ", JvmCommand.ALWAYS)
             + " -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
     /** The node's variables that tell where packages, models, certificates and caches are. Other jobs do not get them. */

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.python.PythonException;
 import io.mobula.run.host.ProcessGroup;
-import java.io.File;
+import io.mobula.run.host.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Runs uv, which ends with this JVM. It downloads no Python unless the user has set {@code UV_PYTHON_DOWNLOADS}.
@@ -115,9 +114,6 @@ record Uv(Map<String, String> variables, String aim, Consumer<String> progress) 
 
     /** Finds a program by its name or its absolute path. */
     static Optional<Path> onPath(String program, Map<String, String> variables) {
-        return Stream.of(variables.getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .map(folder -> Path.of(folder).resolve(program))
-                .filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst();
+        return SearchPath.find(program, variables.getOrDefault("PATH", ""));
     }
 }

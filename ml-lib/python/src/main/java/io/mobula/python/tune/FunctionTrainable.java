@@ -1,6 +1,5 @@
 package io.mobula.python.tune;
 
-import io.mobula.api.Mobula;
 import io.mobula.api.TaskBuilder;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.python.PythonException;
@@ -13,6 +12,7 @@ import io.mobula.tune.Trainable;
 import io.mobula.tune.Trial;
 import io.mobula.tune.setup.PreparedTrainable;
 import io.mobula.workflow.StepContext;
+import io.mobula.workflow.io.StepVariables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -129,8 +129,7 @@ public record FunctionTrainable(PythonFunction function, Map<String, String> sec
 
     private Map<String, String> variables() {
         var variables = new HashMap<String, String>();
-        secrets.forEach((variable, secret) ->
-                variables.put(variable, Mobula.current().secrets().read(secret).reveal()));
+        StepVariables.setSecrets(variables, secrets);
         return variables;
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.python.project.Launch;
+import io.mobula.workflow.folder.LocalFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The Python process that forks workers, reports their ends, and kills them when this JVM is gone. Thread safe. */
@@ -236,8 +236,8 @@ final class ParentProcess {
     }
 
     private void deleteHome() {
-        try (Stream<Path> files = Files.walk(home)) {
-            for (Path file : files.toList().reversed()) Files.delete(file);
+        try {
+            LocalFiles.delete(home);
         } catch (IOException | UncheckedIOException deleted) {
             // The parent deletes the folder itself, unless it is killed.
         }

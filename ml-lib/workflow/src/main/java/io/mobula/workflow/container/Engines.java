@@ -1,16 +1,13 @@
 package io.mobula.workflow.container;
 
+import io.mobula.run.host.SearchPath;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** Chooses the engine of this node by the setting {@value #SETTING}. */
 final class Engines {
@@ -54,19 +51,12 @@ final class Engines {
     private static Engine open(String candidate, String searchPath) throws IOException, InterruptedException {
         if (!NAMES.contains(new File(candidate).getName()))
             throw new IOException(candidate + " is none of " + String.join(", ", NAMES));
-        var program = new EngineProgram(
-                find(candidate, searchPath).orElseThrow(() -> new IOException(candidate + " is not installed")));
+        var program = new EngineProgram(SearchPath.find(candidate, searchPath)
+                .orElseThrow(() -> new IOException(candidate + " is not installed")));
         return switch (program.name()) {
             case "podman" -> OciEngine.podman(program);
             case "docker" -> OciEngine.docker(program);
             default -> new Apptainer(program);
         };
-    }
-
-    private static Optional<Path> find(String candidate, String searchPath) {
-        return Stream.of(searchPath.split(File.pathSeparator))
-                .map(folder -> Path.of(folder).resolve(candidate))
-                .filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst();
     }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, List<String> flags) {
     /** Flags for every JVM. Without them Java 25 prints warnings at every start, because the object store and Netty call native code and Pekko uses Unsafe. */
-    private static final List<String> ALWAYS =
+    public static final List<String> ALWAYS =
             List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
 
     /** The AOT cache for a kind of process. Each kind has its own, because the JVM loads every class of the cache at the start. */

@@ -63,9 +63,8 @@ public record SweepRecipe(String step, Code code, SweepSettings settings, Map<St
 
     private PythonTrainable trainable(Sources sources) {
         PythonTrainable trainable = code.project.trainable(code.target).withSecrets(code.secrets);
-        for (var argument : code.arguments.entrySet())
-            trainable = trainable.keyword(
-                    argument.getKey(), PythonArguments.plain(argument.getValue().evaluate(sources)));
+        for (var argument : PythonArguments.evaluate(code.arguments, sources).entrySet())
+            trainable = trainable.keyword(argument.getKey(), argument.getValue());
         Expression server = computed.get("mlflow");
         if (server == null) return trainable;
         URI address = URI.create(server.text(sources));
