@@ -36,6 +36,9 @@ final class SoakLoad implements AutoCloseable {
     /** Ended runs are kept so briefly that the soak sees their deletion. */
     private static final Duration RUNS_KEPT = Duration.ofMinutes(3);
 
+    /** The feed of run events is full within the first third of an hour. */
+    private static final int EVENTS_KEPT = 500;
+
     private static final Duration EXECUTOR_END = Duration.ofSeconds(5);
     private static final Duration REQUEST_LIMIT = Duration.ofMinutes(1);
 
@@ -66,6 +69,7 @@ final class SoakLoad implements AutoCloseable {
         mobula = Mobula.connect(cluster.options().withTaskOutput(ConnectOptions.TaskOutput.LEFT_ON_NODES));
         Path inbox = Files.createDirectories(cluster.folder().resolveSibling("inbox"));
         Workflows.on(mobula).keep(RUNS_KEPT, Bytes.gibi(1));
+        Workflows.on(mobula).keepEvents(EVENTS_KEPT);
         var _ = Workflows.on(mobula).start(SoakWorkflows.REPORT, "first").result();
         Triggers triggers = Triggers.on(mobula);
         triggers.set(Trigger.every("often", Duration.ofSeconds(5)), SoakWorkflows.REPORT, "north");

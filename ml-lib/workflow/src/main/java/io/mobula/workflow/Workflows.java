@@ -23,6 +23,7 @@ import io.mobula.run.log.Registration;
 import io.mobula.run.log.Retention;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunCopy;
+import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StoredCause;
@@ -325,6 +326,15 @@ public final class Workflows {
         var retention = new Retention(Policies.checkTime("The age of runs", age), size.count());
         retention.write(client.store());
         retention.apply(client.store(), client.store().list(), client.now());
+    }
+
+    /**
+     * Sets how many ends and deletions of runs the project's feed keeps, from 500 to 1,000,000. Default: 50,000. Each takes
+     * about 400 bytes in the heap of every control node. Triggers, deadlines and notifications know the earlier ends of
+     * deleted and retried runs only from this feed.
+     */
+    public void keepEvents(int count) {
+        new RunFeed(client.store().journal()).keep(count);
     }
 
     private static void checkInput(Workflow<?, ?> workflow, @Nullable Object input) {

@@ -23,8 +23,10 @@ import java.util.stream.Stream;
  * <p>Cost: two reads, which are linear in the number of new events. Methods block.
  */
 public record RunFeed(Journal journal) {
-    /** {@link #trim} keeps this many entries. */
-    private static final int KEPT_ENTRIES = 50_000;
+    private static final int DEFAULT_ENTRIES = 50_000;
+    private static final int MIN_ENTRIES = 500;
+    private static final int MAX_ENTRIES = 1_000_000;
+    private static final String SETTING = Streams.SETTING.of("feed-entries");
 
     private static final int DELETES_PER_COMMIT = 5_000;
     /** The entry of a deletion leaves out a larger cause. Those of times and of ended runs are far smaller. */
@@ -154,9 +156,23 @@ public record RunFeed(Journal journal) {
                 .findFirst();
     }
 
+    /** Sets the number of entries that {@link #trim()} keeps in all processes. */
+    public void keep(int entries) {
+        if (entries < MIN_ENTRIES || entries > MAX_ENTRIES)
+            throw new IllegalArgumentException(
+                    "The feed of runs cannot keep %,d events. Choose a number from %,d to %,d"
+                            .formatted(entries, MIN_ENTRIES, MAX_ENTRIES));
+        new RunStore(journal)
+                .commit(new Transaction()
+                        .setHeader(SETTING, new RecordWriter().number(entries).toBytes()));
+        trim(entries);
+    }
+
     /** Deletes the oldest entries once there are a tenth too many. */
     public void trim() {
-        trim(KEPT_ENTRIES);
+        trim(journal.find(SETTING)
+                .map(setting -> (int) new RecordReader(setting.header()).number())
+                .orElse(DEFAULT_ENTRIES));
     }
 
     /** Like {@link #trim()}, with another limit. */

@@ -2,6 +2,7 @@ package io.mobula.run.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.spi.Journal;
@@ -125,6 +126,19 @@ class RunFeedTest {
         assertTrue(page.mayLackEnds(0, (_, state) -> state == State.FAILED));
         assertFalse(page.mayLackEnds(first, (_, state) -> state == State.FAILED));
         assertFalse(page.mayLackEnds(0, (_, state) -> state == State.CANCELLED));
+    }
+
+    @Test
+    void everyProcessTrimsTheFeedToTheChosenLength() {
+        assertThrows(IllegalArgumentException.class, () -> feed.keep(0));
+        feed.keep(500);
+        var ends = new Transaction();
+        for (int number = 1; number <= 600; number++) RunFeed.addEnd(ends, run("job", number, State.SUCCEEDED));
+        store.commit(ends);
+
+        new RunFeed(journal).trim();
+
+        assertEquals(500, after(0).size());
     }
 
     @Test
