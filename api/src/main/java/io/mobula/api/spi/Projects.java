@@ -42,6 +42,19 @@ public record Projects(Journal whole) {
         return List.copyOf(all.values());
     }
 
+    /** The projects that this process may read. A node hides the others, but {@link #list} always adds the default one. */
+    public List<Project> listReadable() {
+        try {
+            get(ProjectName.DEFAULT);
+            return list();
+        } catch (ConnectionException refused) {
+            if (refused.code() != ErrorCode.ACCESS_DENIED) throw refused;
+            return list().stream()
+                    .filter(project -> !project.name().isDefault())
+                    .toList();
+        }
+    }
+
     public Optional<Project> find(ProjectName name) {
         return whole.find(PREFIX + name)
                 .map(Project::decode)

@@ -69,4 +69,17 @@ class TeamTokensTest {
         String output = teams.run(ofAds, "secret set db --file " + value).ok();
         assertTrue(output.startsWith("Stored db for project ads of the cluster"), output);
     }
+
+    @Test
+    void aTeamPlansAsViewerAndAppliesAsRunner(@TempDir Path source) throws Exception {
+        Files.writeString(
+                source.resolve("load.yaml"), "name: load\nsteps:\n  a: {command: [env], secrets: {KEY: key}}\n");
+        String output =
+                teams.run(teams.token("reader", "ads=viewer"), "plan " + source).output();
+        assertTrue(output.contains("workflow load") && output.contains("were not checked"), output);
+
+        String runner = teams.token("deployer", "ads=runner");
+        assertTrue(teams.run(runner, "apply --prune " + source).ok().contains("1 added"));
+        teams.run(runner, "plan --check " + source).ok();
+    }
 }

@@ -35,7 +35,7 @@ final class Sessions {
 
     /** The projects that the token may see. */
     List<ProjectName> projects() {
-        return RunStorage.of(plain).projects().list().stream()
+        return RunStorage.of(plain).projects().listReadable().stream()
                 .map(Project::name)
                 .toList();
     }

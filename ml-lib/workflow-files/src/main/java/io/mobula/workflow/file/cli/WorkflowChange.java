@@ -1,6 +1,8 @@
 package io.mobula.workflow.file.cli;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.error.ConnectionException;
+import io.mobula.api.error.ErrorCode;
 import io.mobula.run.log.Claim;
 import io.mobula.workflow.Graph;
 import io.mobula.workflow.WorkflowVersions;
@@ -125,7 +127,13 @@ final class WorkflowChange {
     /** One line for each secret of a step that the project lacks. */
     List<String> missingSecrets() {
         var missing = new TreeMap<>(file.ifSecretIsMissing());
-        if (!missing.isEmpty()) mobula.secrets().list().forEach(secret -> missing.remove(secret.name()));
+        try {
+            if (!missing.isEmpty()) mobula.secrets().list().forEach(secret -> missing.remove(secret.name()));
+        } catch (ConnectionException refused) {
+            if (refused.code() != ErrorCode.ACCESS_DENIED) throw refused;
+            return List.of(
+                    "The secrets of %s were not checked, because a viewer may not list them".formatted(file.path()));
+        }
         return missing.values().stream().map(Mistake::asWarning).toList();
     }
 
