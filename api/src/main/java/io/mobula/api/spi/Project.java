@@ -13,7 +13,7 @@ import java.util.Properties;
  * The settings of a project.
  *
  * @param description one line of any text, which may be empty
- * @param weight the project's share of a busy node, relative to other projects
+ * @param weight the project's share of a busy node and of scarce storage, relative to other projects
  */
 public record Project(ProjectName name, String description, int weight, Quota quota) {
     public static final int MAX_DESCRIPTION_LENGTH = 500;

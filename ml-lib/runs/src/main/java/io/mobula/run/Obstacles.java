@@ -54,7 +54,7 @@ final class Obstacles {
         try {
             store.checkRoom();
         } catch (ObjectStoreFullException full) {
-            return Optional.of(new Obstacle(Kind.DISK_FULL, "waits for disk space. " + full.detail()));
+            return Optional.of(new Obstacle(Kind.DISK_FULL, RunStore.noteOfNoRoom(full)));
         }
         if (!(deciders instanceof Deciders.OnCluster cluster)) return Optional.empty();
         if (cluster.isGone(program))

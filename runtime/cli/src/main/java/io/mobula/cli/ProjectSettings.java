@@ -18,7 +18,8 @@ final class ProjectSettings {
     @Option(
             names = "--weight",
             paramLabel = "N",
-            description = "Share of busy nodes, relative to other projects: 1 to 1000. A new project has 1.")
+            description =
+                    "Share of busy nodes and of scarce storage, relative to other projects: 1 to 1000. A new project has 1.")
     private Optional<Integer> weight = Optional.empty();
 
     @Option(

@@ -22,12 +22,15 @@ import io.mobula.call.ProjectTokens;
 import io.mobula.call.Purpose;
 import io.mobula.call.TlsAnswering;
 import io.mobula.call.VersionRange;
+import io.mobula.config.DurableConfig;
 import io.mobula.config.ExecutorConfig;
 import io.mobula.control.ControlClient;
+import io.mobula.core.durable.CopyRules;
 import io.mobula.core.id.ProcessId;
 import io.mobula.journal.JournalExports;
 import io.mobula.journal.JournalGuard;
 import io.mobula.journal.JournalServer;
+import io.mobula.journal.StorageSpace;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +66,10 @@ final class NodeServer implements AutoCloseable {
                 capabilities,
                 AttachTiming.DEFAULT,
                 Optional.of(admission).filter(_ -> confinedTo.isEmpty()));
-        journal = new JournalServer(control::journal, this::diskIsNearlyFull, () -> new ViewFileKeepers(control::view));
+        journal = new JournalServer(
+                control::journal,
+                () -> storageSpace(control.view().nodes().size()),
+                () -> new ViewFileKeepers(control::view));
         control.onFirstReplica(() -> journal.offer(new JournalExports(
                 setup.config().node().dataDir().resolve("exports"),
                 new NewestControlState(control),
@@ -124,12 +130,18 @@ final class NodeServer implements AutoCloseable {
     }
 
     /**
-     * Whether the disk is too full for the journal to grow. The journal may use half of the space that durable values
-     * leave free, so that runs can still record their end.
+     * The journal may use half of the space that durable values leave free, so that runs can still record their end.
+     * The space of the cluster is estimated as if all its nodes had the settings and the disk of this one.
      */
-    private boolean diskIsNearlyFull() {
-        return setup.config().node().dataDir().resolve("control").toFile().getUsableSpace()
-                < setup.config().durable().minFreeBytes() / 2;
+    private StorageSpace storageSpace(int nodes) {
+        DurableConfig durable = setup.config().durable();
+        long journalDiskBytes =
+                setup.config().node().dataDir().resolve("control").toFile().getUsableSpace();
+        long freeBytes = Math.max(0, durable.folder().toFile().getUsableSpace() - durable.minFreeBytes());
+        double disks = Math.max(1, (double) nodes / CopyRules.COPIES);
+        return new StorageSpace(
+                journalDiskBytes < durable.minFreeBytes() / 2, (long) (disks * durable.capacityBytes()), (long)
+                        (disks * freeBytes));
     }
 
     @Override

@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
@@ -42,7 +41,7 @@ public final class JournalServer implements AutoCloseable {
     private record Ready(Optional<JournalReplica> replica, Result result) {}
 
     private final Supplier<Optional<JournalLog>> logs;
-    private final BooleanSupplier diskIsNearlyFull;
+    private final Supplier<StorageSpace> spaces;
     private final FileShares shares;
     private final Set<MessageChannel> connections = ConcurrentHashMap.newKeySet();
     private volatile Optional<JournalExports> exports = Optional.empty();
@@ -53,9 +52,9 @@ public final class JournalServer implements AutoCloseable {
      * @param keepers makes an empty table
      */
     public JournalServer(
-            Supplier<Optional<JournalLog>> logs, BooleanSupplier diskIsNearlyFull, Supplier<FileKeepers> keepers) {
+            Supplier<Optional<JournalLog>> logs, Supplier<StorageSpace> spaces, Supplier<FileKeepers> keepers) {
         this.logs = logs;
-        this.diskIsNearlyFull = diskIsNearlyFull;
+        this.spaces = spaces;
         this.shares = new FileShares(keepers);
     }
 
@@ -134,7 +133,7 @@ public final class JournalServer implements AutoCloseable {
         };
     }
 
-    /** If a quota refuses transactions, the reasons follow the result. Clients of earlier releases ignore them. */
+    /** If a project's limits refuse transactions, the reasons follow the result. Clients of earlier releases ignore them. */
     private CompletionStage<Ready> write(JournalLog log, JournalReplica leading, byte[] batch) {
         var refusals = new ArrayList<String>();
         return log.append(entry(batch, leading.store(), refusals))
@@ -151,9 +150,10 @@ public final class JournalServer implements AutoCloseable {
     private byte[] entry(byte[] bytes, SegmentStore store, List<String> refusals) {
         WriteBatch batch = WriteBatch.decode(bytes);
         batch.transactions().forEach(one -> one.ifPresent(Transactions::checkedSize));
-        if (diskIsNearlyFull.getAsBoolean()) return batch.onlyDeletions().encode();
+        StorageSpace space = spaces.get();
+        if (space.diskIsNearlyFull()) return batch.onlyDeletions().encode();
         if (!store.hasStreams(Projects.PREFIX)) return bytes;
-        WriteBatch accepted = batch.within(new StorageQuotas(store), refusals);
+        WriteBatch accepted = batch.within(new StorageLimits(store, space), refusals);
         if (refusals.stream().allMatch(String::isEmpty)) refusals.clear();
         return refusals.isEmpty() ? bytes : accepted.encode();
     }

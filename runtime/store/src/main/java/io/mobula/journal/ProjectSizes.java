@@ -17,6 +17,12 @@ final class ProjectSizes {
     /** The number of streams that keep a file, by owner. The default project is left out to save memory: it has the rest. */
     private final Map<SavedValue.File, Map<Optional<ProjectName>, Integer>> keepers = new HashMap<>();
 
+    private long totalBytes;
+
+    long total() {
+        return totalBytes;
+    }
+
     long of(ProjectName project) {
         long[] sum = bytes.get(project);
         return sum == null ? 0 : sum[0];
@@ -27,6 +33,7 @@ final class ProjectSizes {
         if (owner.isEmpty()) return;
         long[] sum = bytes.computeIfAbsent(owner.get(), _ -> new long[1]);
         sum[0] += change;
+        totalBytes += change;
         if (sum[0] == 0) bytes.remove(owner.get());
     }
 

@@ -323,6 +323,11 @@ final class SegmentStore implements Closeable {
         return index.find(name);
     }
 
+    /** The sum over all projects. */
+    synchronized long storedBytes() {
+        return index.storedBytes();
+    }
+
     synchronized long storedBytes(ProjectName project) {
         return index.storedBytes(project);
     }

@@ -177,6 +177,10 @@ final class StreamIndex {
         return liveBytes;
     }
 
+    long storedBytes() {
+        return sizes.total();
+    }
+
     long storedBytes(ProjectName project) {
         return sizes.of(project);
     }

@@ -13,7 +13,7 @@ import java.util.UUID;
  *
  * @param sequence counts the client's batches
  * @param knownTransaction a transaction that was committed before the batch was first sent
- * @param transactions empty in place of each one that the leader has refused for lack of disk space or of quota
+ * @param transactions empty in place of each one that the leader has refused for lack of disk space, or for a project's limits
  */
 record WriteBatch(UUID client, long sequence, long knownTransaction, List<Optional<Transaction>> transactions) {
     private static final int FORMAT = 1;
@@ -37,10 +37,10 @@ record WriteBatch(UUID client, long sequence, long knownTransaction, List<Option
     }
 
     /** @param reasons gets a text for each transaction, which is empty if it is accepted */
-    WriteBatch within(StorageQuotas quotas, List<String> reasons) {
+    WriteBatch within(StorageLimits limits, List<String> reasons) {
         var accepted = new ArrayList<Optional<Transaction>>();
         for (Optional<Transaction> one : transactions) {
-            Optional<String> refusal = one.flatMap(quotas::refusal);
+            Optional<String> refusal = one.flatMap(limits::refusal);
             reasons.add(refusal.orElse(""));
             accepted.add(one.filter(_ -> refusal.isEmpty()));
         }

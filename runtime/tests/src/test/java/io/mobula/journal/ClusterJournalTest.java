@@ -96,9 +96,15 @@ class ClusterJournalTest extends JournalContract {
         replica = JournalReplica.open(folder, Optional.empty());
         believed = replica;
         Optional<JournalLog> log = Optional.of(new FailingLog());
-        server = new JournalServer(() -> log, nearlyFull::get, LoopbackNodes::noKeepers);
+        server = new JournalServer(
+                () -> log,
+                () -> new StorageSpace(nearlyFull.get(), Long.MAX_VALUE, Long.MAX_VALUE),
+                LoopbackNodes::noKeepers);
         var nodes = new LoopbackNodes(Map.of(
-                "node-1", new JournalServer(Optional::empty, () -> false, LoopbackNodes::noKeepers), "node-2", server));
+                "node-1",
+                new JournalServer(Optional::empty, () -> StorageSpace.UNLIMITED, LoopbackNodes::noKeepers),
+                "node-2",
+                server));
         journal = new ClusterJournal(nodes);
         other = new ClusterJournal(nodes);
     }

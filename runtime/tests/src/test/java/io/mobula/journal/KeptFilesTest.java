@@ -166,7 +166,7 @@ class KeptFilesTest {
     }
 
     private void startServer() {
-        var server = new JournalServer(() -> Optional.of(new Log()), () -> false, () -> {
+        var server = new JournalServer(() -> Optional.of(new Log()), () -> StorageSpace.UNLIMITED, () -> {
             tables.incrementAndGet();
             return new ViewFileKeepers(() -> view);
         });

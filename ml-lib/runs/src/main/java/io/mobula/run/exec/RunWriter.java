@@ -2,6 +2,7 @@ package io.mobula.run.exec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.host.Threads;
@@ -57,6 +58,11 @@ final class RunWriter {
 
     private static final long FILE_BYTES_PER_COMPACTION = 256L << 20;
     private static final Logger LOG = LoggerFactory.getLogger(RunWriter.class);
+
+    private enum WhenFull {
+        WAIT,
+        THROW
+    }
 
     private static final class Batch {
         final RecordWriter record = new RecordWriter();
@@ -234,7 +240,7 @@ final class RunWriter {
     private void writeAll() {
         for (Batch batch = nextBatch(); batch != null; batch = nextBatch()) {
             Batch written = batch;
-            if (!write(batch, fenced())) {
+            if (!writeOrExplain(batch)) {
                 refused.run();
                 batch.written.complete(false);
                 dropAll().forEach(dropped -> dropped.written.complete(false));
@@ -278,14 +284,26 @@ final class RunWriter {
                 .expect(stream, streamVersion);
     }
 
-    private boolean write(Batch batch, Transaction change) {
+    /** If the batch is too large for the project's storage, the run's note says so until there is room. */
+    private boolean writeOrExplain(Batch batch) {
+        try {
+            return write(batch, fenced(), WhenFull.THROW);
+        } catch (ObjectStoreFullException full) {
+            if (batch.summary == null) batch.summary = stored.summary();
+            var explanation = new Batch();
+            explanation.summary = stored.summary().withNote(RunStore.noteOfNoRoom(full));
+            return write(explanation, fenced(), WhenFull.WAIT) && write(batch, fenced(), WhenFull.WAIT);
+        }
+    }
+
+    private boolean write(Batch batch, Transaction change, WhenFull whenFull) {
         change.append(stream, batch.record.toBytes()).keep(stream, batch.files);
         batch.others.forEach(change::add);
         if (batch.summary != null) RunStore.setSummary(change, batch.summary);
         if (batch.ending != null)
             change.append(Streams.RUN.of(stored.summary().id()), RunCodec.bytes(batch.ending))
                     .keep(stream, batch.ending.files());
-        OptionalLong number = commitWithRetries(change);
+        OptionalLong number = commitWithRetries(change, whenFull);
         if (number.isEmpty()) return false;
         streamVersion = number.getAsLong();
         if (batch.summary != null) stored = new RunStore.Stored(batch.summary, streamVersion);
@@ -293,12 +311,15 @@ final class RunWriter {
     }
 
     /** Repeats the transaction while the journal fails. Its expected versions keep it from being applied twice. */
-    private OptionalLong commitWithRetries(Transaction change) {
+    private OptionalLong commitWithRetries(Transaction change, WhenFull whenFull) {
         for (int failures = 0; failures == 0 || !abandoned; failures++) {
             try {
                 OptionalLong number = store.commit(change);
                 return number.isPresent() || failures == 0 ? number : findUnansweredCommit();
             } catch (RuntimeException failure) {
+                // After another failure, the transaction may be committed already.
+                if (failure instanceof ObjectStoreFullException && failures == 0 && whenFull == WhenFull.THROW)
+                    throw failure;
                 if (failures % RETRIES_PER_WARNING == 0 && !abandoned)
                     LOG.warn(
                             "Run {} waits until its journal can be written: {}",
@@ -332,7 +353,8 @@ final class RunWriter {
         events.forEach(history::add);
         var needed = new Batch();
         events.stream().filter(history::needs).forEach(needed::add);
-        boolean replaced = needed.record.size() <= 2 * MOST_RECORD_BYTES && write(needed, fenced().delete(stream));
+        boolean replaced =
+                needed.record.size() <= 2 * MOST_RECORD_BYTES && write(needed, fenced().delete(stream), WhenFull.WAIT);
         eventsUntilCompaction = Math.max(EVENTS_PER_COMPACTION, replaced ? needed.events : events.size());
         fileBytesUntilCompaction = FILE_BYTES_PER_COMPACTION;
     }

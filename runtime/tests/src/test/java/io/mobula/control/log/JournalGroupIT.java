@@ -20,6 +20,7 @@ import io.mobula.journal.JournalLog;
 import io.mobula.journal.JournalServer;
 import io.mobula.journal.KeptFiles;
 import io.mobula.journal.LoopbackNodes;
+import io.mobula.journal.StorageSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,10 @@ class JournalGroupIT {
                     settings.contact());
             servers.put(
                     name,
-                    new JournalServer(() -> log.flatMap(RatisLog::journal), () -> false, LoopbackNodes::noKeepers));
+                    new JournalServer(
+                            () -> log.flatMap(RatisLog::journal),
+                            () -> StorageSpace.UNLIMITED,
+                            LoopbackNodes::noKeepers));
             nodes.add(this);
             open();
         }
@@ -162,7 +166,7 @@ class JournalGroupIT {
             probes.incrementAndGet();
             return Optional.empty();
         };
-        servers.put("worker", new JournalServer(noReplica, () -> false, LoopbackNodes::noKeepers));
+        servers.put("worker", new JournalServer(noReplica, () -> StorageSpace.UNLIMITED, LoopbackNodes::noKeepers));
         controlLeader();
 
         // The node refuses the first write, because it must create the journal and then win its election.

@@ -1,0 +1,124 @@
+package io.mobula.journal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.ProjectJournal;
+import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.Projects;
+import io.mobula.api.spi.SavedValue;
+import io.mobula.api.spi.Transaction;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Fair shares of a storage that has room for 100 runs. */
+class StorageLimitsTest {
+    private static final long RUN_BYTES = 1L << 30;
+    private static final long TOTAL_BYTES = 100 * RUN_BYTES + (1 << 20);
+
+    private final ArrayDeque<String> stored = new ArrayDeque<>();
+    private StorageSpace space = new StorageSpace(false, TOTAL_BYTES, Long.MAX_VALUE);
+    private JournalReplica replica;
+    private int files;
+
+    @BeforeEach
+    void open(@TempDir Path folder) throws IOException {
+        replica = JournalReplica.open(folder, Optional.empty());
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        replica.close();
+    }
+
+    private void create(String project, int weight) throws IOException {
+        replica.amend(new Transaction()
+                .setHeader(Projects.PREFIX + project, ("weight=" + weight).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private Transaction result(String run) {
+        return new Transaction().keep(run, List.of(new SavedValue.File("%064x".formatted(++files), RUN_BYTES)));
+    }
+
+    private Transaction newRun(String project) {
+        String run = ProjectJournal.prefix(new ProjectName(project)) + "run/" + files;
+        return result(run).expect(run, Journal.ABSENT);
+    }
+
+    private Optional<String> refusal(Transaction change) {
+        return new StorageLimits(replica.store(), space).refusal(change);
+    }
+
+    private boolean write(Transaction change) throws IOException {
+        if (refusal(change).isPresent()) return false;
+        replica.amend(change);
+        stored.add(change.parts().getFirst().stream());
+        return true;
+    }
+
+    /** Starts runs until one is refused or the storage is full, and returns their number. */
+    private int fill(String project) throws IOException {
+        int started = 0;
+        while (stored.size() < 100 && write(newRun(project))) started++;
+        return started;
+    }
+
+    @Test
+    void aProjectBeyondItsShareLeavesTheLastFifthToTheOthers() throws IOException {
+        create("sales", 1);
+        assertEquals(80, fill("sales"));
+        assertTrue(refusal(newRun("sales")).orElseThrow().contains("mobula project set sales --weight"));
+        assertEquals(20, fill("default"));
+    }
+
+    @Test
+    void itsStartedRunsMayUseHalfOfThatFifthAndItCanAlwaysDelete() throws IOException {
+        create("sales", 1);
+        fill("sales");
+        for (int i = 0; i < 10; i++) assertTrue(write(result(stored.getFirst())));
+        assertFalse(write(result(stored.getFirst())));
+        assertTrue(write(new Transaction().delete(stored.getFirst())));
+    }
+
+    @Test
+    void busyProjectsReachTheRatioOfTheirWeightsAsOldRunsExpire() throws IOException {
+        create("sales", 3);
+        fill("default");
+        for (int expired = 0; expired < 200; expired++) {
+            replica.amend(new Transaction().delete(stored.removeFirst()));
+            fill("default");
+            fill("sales");
+        }
+        assertEquals(25, replica.store().storedBytes(ProjectName.DEFAULT) / RUN_BYTES);
+        assertEquals(75, replica.store().storedBytes(new ProjectName("sales")) / RUN_BYTES);
+    }
+
+    @Test
+    void oneBatchOnASmallDiskTakesNoMoreThanSingleWritesWould() throws IOException {
+        create("sales", 1);
+        var limits = new StorageLimits(replica.store(), new StorageSpace(false, Long.MAX_VALUE, TOTAL_BYTES));
+        assertEquals(
+                80,
+                IntStream.range(0, 100)
+                        .filter(_ -> limits.refusal(newRun("sales")).isEmpty())
+                        .count());
+    }
+
+    @Test
+    void theOnlyProjectHasNoShareToExceed() throws IOException {
+        create("default", 2);
+        space = new StorageSpace(false, 0, 0);
+        assertEquals(100, fill("default"));
+    }
+}
