@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
 
 /** Creates the configuration records from the merged settings and checks the range of each value. The comments in {@code reference.conf} describe the same ranges for users. */
 final class ConfigBuilder {
+    private static final String NEEDS_EXECUTORS =
+            "but executor.mode is shared, which runs all jobs in the node. Set it to per-job.";
     private static final long KIB = 1024;
     private static final long MIB = 1024 * KIB;
     private static final long GIB = 1024 * MIB;
@@ -214,6 +216,7 @@ final class ConfigBuilder {
         if (!apart && !values.is("executor.mode", "shared")) {
             values.refuse("executor.mode", "which is not a mode. Allowed are shared and per-job.");
         }
+        Map<String, String> accounts = accounts(apart);
         return new ExecutorConfig(
                 apart ? ExecutorConfig.Mode.PER_JOB : ExecutorConfig.Mode.SHARED,
                 values.isAuto("executor.heap")
@@ -225,7 +228,24 @@ final class ConfigBuilder {
                 values.duration("executor.interrupt-grace", Range.time(Duration.ofMillis(100), Duration.ofHours(1))),
                 values.number("executor.memory-floor", Range.of(0.0, 0.5)),
                 containerEngine(),
-                accounts(apart));
+                accounts,
+                confineDefault(apart, accounts));
+    }
+
+    private ExecutorConfig.Confine confineDefault(boolean apart, Map<String, String> accounts) {
+        String key = "executor.confine-default";
+        if (values.is(key, "on")) {
+            if (!apart) values.refuse(key, NEEDS_EXECUTORS);
+            return ExecutorConfig.Confine.ON;
+        }
+        if (values.is(key, "off")) {
+            if (!accounts.isEmpty())
+                values.refuse(
+                        key, "but the accounts in executor.accounts cannot read the cluster's token. Set it to auto.");
+            return ExecutorConfig.Confine.OFF;
+        }
+        if (!values.isAuto(key)) values.refuse(key, "which is not a mode. Allowed are auto, on and off.");
+        return ExecutorConfig.Confine.AUTO;
     }
 
     private Map<String, String> accounts(boolean apart) {
@@ -233,8 +253,7 @@ final class ConfigBuilder {
         Map<String, String> accounts =
                 values.named(key, NODE_NAME, "which is not a project with an account. Write sales = mobula-sales.");
         if (accounts.isEmpty()) return accounts;
-        if (!apart)
-            values.refuse(key, "but executor.mode is shared, which runs all jobs in the node. Set it to per-job.");
+        if (!apart) values.refuse(key, NEEDS_EXECUTORS);
         else if (!accounts.containsKey("default"))
             values.refuse(key, "which has no entry for default. Add one: projects without an entry use it too.");
         return accounts;

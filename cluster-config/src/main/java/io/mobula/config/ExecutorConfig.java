@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param memoryFloor part of the machine's memory that must stay free; if less is free, the node kills the process of the largest job
  * @param containerEngine name or path of the program that runs containers; empty for the first that is installed
  * @param accounts the account for each project's processes; empty if all use the node's
+ * @param confineDefault whether the jobs of the default project must do without the cluster's token
  */
 public record ExecutorConfig(
         Mode mode,
@@ -26,12 +27,20 @@ public record ExecutorConfig(
         Duration interruptGrace,
         double memoryFloor,
         Optional<String> containerEngine,
-        Map<String, String> accounts) {
+        Map<String, String> accounts,
+        Confine confineDefault) {
     public enum Mode {
         /** All jobs run in the node's JVM. */
         SHARED,
         /** Each job has its own JVM. */
         PER_JOB
+    }
+
+    public enum Confine {
+        /** When the cluster has another project. */
+        AUTO,
+        ON,
+        OFF
     }
 
     public ExecutorConfig {

@@ -21,7 +21,6 @@ import io.mobula.report.Job;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -90,6 +89,12 @@ final class ProjectCommand extends Subcommand implements Runnable {
                 converter = ProjectTargetOption.NameConverter.class,
                 description = "Up to 40 of a-z, 0-9, '-' and '_'.")
         ProjectName name;
+
+        long livingActors(Target project) {
+            return services.actors().get().actors(project).stream()
+                    .filter(actor -> actor.state() != ActorSource.State.DEAD)
+                    .count();
+        }
     }
 
     @Command(name = "create", description = "Create a project. Without options it has no quota.")
@@ -104,6 +109,10 @@ final class ProjectCommand extends Subcommand implements Runnable {
                         "Project %s exists already. Change it with `mobula project set %1$s`.".formatted(name));
             changes().record(cluster.target(), "createProject", name.text());
             console.line("Created project %s. Use it with --project %1$s or MOBULA_PROJECT=%1$s.".formatted(name));
+            if (storage.projects().list().size() == 2
+                    && livingActors(cluster.target().withProject(ProjectName.DEFAULT)) > 0)
+                console.line(
+                        "Running jobs of the project default may still hold the cluster's token. Renew them with `mobula cluster restart --rolling`.");
         }
     }
 
@@ -129,21 +138,11 @@ final class ProjectCommand extends Subcommand implements Runnable {
         @Override
         void run(Mobula session, RunStorage storage) {
             ClusterUse use = services.watch().get().usage(cluster.target());
-            List<ProjectRow> rows = storage.projects().list().stream()
-                    .flatMap(project -> rowIfAllowed(project, use, storage))
+            List<ProjectRow> rows = storage.projects().listReadable().stream()
+                    .map(project -> ProjectRow.of(project, use, storage))
                     .toList();
             if (json) printJson(rows);
             else ProjectRow.table(rows).print(console);
-        }
-
-        /** The node leaves out the projects that the token may not see, but the list always has the default one. */
-        private static Stream<ProjectRow> rowIfAllowed(Project project, ClusterUse use, RunStorage storage) {
-            try {
-                return Stream.of(ProjectRow.of(project, use, storage));
-            } catch (ConnectionException refused) {
-                if (refused.code() != ErrorCode.ACCESS_DENIED || !project.name().isDefault()) throw refused;
-                return Stream.empty();
-            }
         }
     }
 
@@ -238,12 +237,6 @@ final class ProjectCommand extends Subcommand implements Runnable {
             if (storedBytes > 0 || actors > 0)
                 throw new CommandFailed("Project %s has %s of stored data and %s. Add --force to delete them for good."
                         .formatted(name, Figures.bytes(storedBytes), Figures.count(actors, "living actor")));
-        }
-
-        private long livingActors(Target project) {
-            return services.actors().get().actors(project).stream()
-                    .filter(actor -> actor.state() != ActorSource.State.DEAD)
-                    .count();
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * A recent copy of the tokens in the journal. It saves a read for each request, and lets known tokens work for a while
+ * A recent copy of data in the journal, such as tokens. It saves a read for each request, and stays usable for a while
  * when the journal has no leader. At most one read runs at a time. Thread safety: any thread.
  */
 public final class RecentCopy<T> {
@@ -92,7 +92,7 @@ public final class RecentCopy<T> {
                     System.nanoTime(),
                     CompletableFuture.runAsync(
                             () -> copy = Optional.of(new Copy<>(now, source.get())),
-                            Threads.virtual("mobula-tokens")::start));
+                            Threads.virtual("mobula-recent-copy")::start));
         }
         return read;
     }
@@ -103,7 +103,7 @@ public final class RecentCopy<T> {
             long spentNanos = youngerThan(USABLE).isPresent() ? System.nanoTime() - awaited.startNanos : 0;
             awaited.done.get(maxWait.toNanos() - spentNanos, TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException failed) {
-            LOG.debug("Could not read the tokens from the journal", failed);
+            LOG.debug("Could not read the journal", failed);
         }
     }
 }

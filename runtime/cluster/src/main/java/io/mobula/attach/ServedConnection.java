@@ -276,8 +276,10 @@ final class ServedConnection {
         }
         JobShare jobShare =
                 ask.jobShare().atMost(services.host().largestQuota()).in(project);
+        boolean knowsProjects =
+                peerProtocol >= Projects.PROTOCOL && services.control().hasProtocol(Projects.PROTOCOL);
         CompletableFuture<ProcessId> starting = services.control()
-                .startJob(new JobSpec(ask.name(), services.control().self(), ask.code(), jobShare))
+                .startJob(new JobSpec(ask.name(), services.control().self(), ask.code(), jobShare, knowsProjects))
                 .toCompletableFuture();
         try {
             ProcessId driver = starting.get(START_LIMIT.toMillis(), TimeUnit.MILLISECONDS);

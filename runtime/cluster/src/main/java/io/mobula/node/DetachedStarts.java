@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import io.mobula.access.Confinement.Rights;
 import io.mobula.api.Secret;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.ValueException;
@@ -39,10 +40,10 @@ final class DetachedStarts implements AutoCloseable {
     /** The node's executors. */
     interface Processes {
         /** @param own the group's settings, with the values of its secrets */
-        void launch(GroupSpec group, ProjectName project, OwnProcess own, BundleReserved bundle);
+        void launch(GroupSpec group, Rights rights, OwnProcess own, BundleReserved bundle);
 
         /** Waits for the control log, and throws a {@code MobulaException} without its answer. */
-        ProjectName projectOf(ProcessId job);
+        Rights rightsOf(ProcessId job);
 
         /** Ends the bundle's process, if it has one. */
         void dismiss(BundleReserved bundle);
@@ -78,11 +79,11 @@ final class DetachedStarts implements AutoCloseable {
     private void launch(BundleReserved bundle) {
         GroupSpec group = starting.get(bundle);
         if (group == null) return;
-        ProjectName project;
+        Rights rights;
         OwnProcess own;
         try {
-            project = processes.projectOf(group.job());
-            own = SecretVariables.reveal(group.process().orElseThrow(), name -> secrets.apply(project, name));
+            rights = processes.rightsOf(group.job());
+            own = SecretVariables.reveal(group.process().orElseThrow(), name -> secrets.apply(rights.project(), name));
         } catch (ValueException | IllegalArgumentException unusable) {
             String why = unusable instanceof MobulaException coded ? coded.detail() : unusable.getMessage();
             processes.giveUp(bundle, "its process needs a secret: " + why);
@@ -96,7 +97,7 @@ final class DetachedStarts implements AutoCloseable {
             return;
         }
         synchronized (launching) {
-            if (starting.containsKey(bundle)) processes.launch(group, project, own, bundle);
+            if (starting.containsKey(bundle)) processes.launch(group, rights, own, bundle);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.mobula.node;
 
+import io.mobula.access.Confinement.Rights;
 import io.mobula.api.spi.Account;
-import io.mobula.api.spi.ProjectName;
 import io.mobula.attach.ExecutorRegistration;
 import io.mobula.call.Address;
 import io.mobula.core.control.ClusterView;
@@ -42,29 +42,24 @@ final class ExecutorSetup {
         return known;
     }
 
-    ExecutorCommand command(ProjectName project) {
-        return command().as(node.confinement().account(project));
+    ExecutorCommand command(Rights rights) {
+        return command().as(rights.account());
     }
 
     ExecutorFolder nextFolder() {
         return ExecutorFolder.of(node.config().node().dataDir(), ++started);
     }
 
-    Assignment assignment(ProcessId job, ProjectName project) {
+    Assignment assignment(ProcessId job, Rights rights) {
         int output = node.outputs().reserveFolder(job.toString());
-        Optional<Account> account = node.confinement().account(project);
+        Optional<Account> account = rights.account();
         account.ifPresent(
                 owner -> AccountFolders.giveOutput(node.config(), new JobOutputId(job.toString(), output), owner));
         // Only the node's account may use its Unix socket.
         Address address = account.isEmpty()
                 ? node.address()
                 : Address.Tcp.parse(node.description().address());
-        return new Assignment(
-                job,
-                address,
-                UUID.randomUUID().toString(),
-                output,
-                node.confinement().key(project));
+        return new Assignment(job, address, UUID.randomUUID().toString(), output, rights.key());
     }
 
     ClusterView.Node describe(ProcessId self, ExecutorHandle handle, ExecutorRegistration who) {

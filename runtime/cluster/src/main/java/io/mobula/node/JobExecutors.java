@@ -1,6 +1,7 @@
 package io.mobula.node;
 
 import io.mobula.access.Confinement;
+import io.mobula.access.Confinement.Rights;
 import io.mobula.api.Secret;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.SessionException;
@@ -101,7 +102,7 @@ final class JobExecutors implements AutoCloseable {
     private final DetachedStarts detached;
     private final ExecutorReports reports;
     private final ExecutorSetup setup;
-    private final ProjectLookup projects;
+    private final RightsLookup lookup;
 
     /** The executors of jobs and bundles. This field and those below are guarded by {@code this}. */
     private final Set<ExecutorHandle> handles = new HashSet<>();
@@ -115,7 +116,7 @@ final class JobExecutors implements AutoCloseable {
     /** Ended jobs that have asked for an executor. They get it if they are resumed. */
     private final EndedJobs<ProcessId> wantedAfterEnd = new EndedJobs<>();
 
-    /** The jobs whose executors wait for the lookup of their project. */
+    /** The jobs whose executors wait for the lookup of their rights. */
     private final Set<ProcessId> lookingUp = new HashSet<>();
 
     private boolean drained;
@@ -124,7 +125,7 @@ final class JobExecutors implements AutoCloseable {
     JobExecutors(Node node, ControlClient control) {
         this.node = node;
         this.control = control;
-        this.projects = new ProjectLookup(control);
+        this.lookup = new RightsLookup(control, node.confinement());
         this.perJob = node.config().executor().mode() == ExecutorConfig.Mode.PER_JOB;
         this.reports = new ExecutorReports(node.description().name(), node.events(), node.outputs());
         this.loans = new ExecutorLoans(control, node.description().capacity());
@@ -164,21 +165,21 @@ final class JobExecutors implements AutoCloseable {
         if (!perJob || closed || ended.contains(job)) return;
         restarts.putIfAbsent(job, RestartBackoff.OF_PROCESS); // remembers the job in case it has to wait
         if (drained || handleOf(job) != null || !lookingUp.add(job)) return;
-        projects.withProject(job, project -> start(job, project));
+        lookup.withRights(job, rights -> start(job, rights));
     }
 
-    private synchronized void start(ProcessId job, Optional<ProjectName> project) {
+    private synchronized void start(ProcessId job, Optional<Rights> rights) {
         lookingUp.remove(job);
         if (closed || drained || !restarts.containsKey(job)) return;
-        if (project.isEmpty()) {
+        if (rights.isEmpty()) {
             scheduleRestart(job);
             return;
         }
         try {
             ExecutorProcess process = spares.isEmpty()
-                    ? ExecutorProcess.start(setup.command(project.get()), setup.nextFolder(), this::exited)
+                    ? ExecutorProcess.start(setup.command(rights.get()), setup.nextFolder(), this::exited)
                     : spares.remove();
-            assign(new ExecutorHandle(setup.assignment(job, project.get()), process, loans, control, this::replace));
+            assign(new ExecutorHandle(setup.assignment(job, rights.get()), process, loans, control, this::replace));
         } catch (IOException impossible) {
             reports.cannotStart("the process of " + job, impossible);
             scheduleRestart(job);
@@ -209,10 +210,10 @@ final class JobExecutors implements AutoCloseable {
     void startFor(GroupSpec group, BundleReserved bundle) {
         if (group.detached()) detached.start(group, bundle);
         else
-            projects.withProject(
+            lookup.withRights(
                     group.job(),
                     found -> found.ifPresentOrElse(
-                            project -> launch(group, project, group.process().orElseThrow(), bundle),
+                            rights -> launch(group, rights, group.process().orElseThrow(), bundle),
                             () -> later(ASK_AGAIN_AFTER, () -> {
                                 if (!isOver(group.job())) startFor(group, bundle);
                             })));
@@ -228,14 +229,14 @@ final class JobExecutors implements AutoCloseable {
         detached.heard(change);
     }
 
-    private synchronized void launch(GroupSpec group, ProjectName project, OwnProcess own, BundleReserved bundle) {
+    private synchronized void launch(GroupSpec group, Rights rights, OwnProcess own, BundleReserved bundle) {
         Demand demand = group.bundles().get(bundle.bundle().index());
         if (closed || handles.stream().anyMatch(handle -> bundle.equals(handle.bundle))) return;
         try {
             ExecutorProcess process =
-                    ExecutorProcess.start(setup.command(project), setup.nextFolder(), own, demand, this::exited);
+                    ExecutorProcess.start(setup.command(rights), setup.nextFolder(), own, demand, this::exited);
             assign(new ExecutorHandle(
-                    setup.assignment(group.job(), project), process, loans, control, this::replace, bundle));
+                    setup.assignment(group.job(), rights), process, loans, control, this::replace, bundle));
         } catch (IOException impossible) {
             reports.cannotStart("the process of " + bundle.bundle(), impossible);
             giveUp(
@@ -295,6 +296,7 @@ final class JobExecutors implements AutoCloseable {
     /** Stops the job's executors once the control log confirms that the job has ended. */
     synchronized void endJob(ProcessId job) {
         ended.add(job);
+        if (lookingUp.contains(job)) wantedAfterEnd.add(job);
         restarts.remove(job);
         dismissOnceGone(job);
     }
@@ -339,9 +341,9 @@ final class JobExecutors implements AutoCloseable {
         startSpares();
     }
 
-    /** The number of executors, without spares. */
+    /** The number of executors, with those that are about to start and without spares. */
     synchronized int running() {
-        return handles.size();
+        return handles.size() + lookingUp.size();
     }
 
     private void exited(ExecutorProcess process, int code) {
@@ -422,13 +424,13 @@ final class JobExecutors implements AutoCloseable {
 
     private final class BundleProcesses implements DetachedStarts.Processes {
         @Override
-        public ProjectName projectOf(ProcessId job) {
-            return projects.projectOf(job);
+        public Rights rightsOf(ProcessId job) {
+            return lookup.rightsOf(job);
         }
 
         @Override
-        public void launch(GroupSpec group, ProjectName project, OwnProcess own, BundleReserved bundle) {
-            JobExecutors.this.launch(group, project, own, bundle);
+        public void launch(GroupSpec group, Rights rights, OwnProcess own, BundleReserved bundle) {
+            JobExecutors.this.launch(group, rights, own, bundle);
         }
 
         @Override

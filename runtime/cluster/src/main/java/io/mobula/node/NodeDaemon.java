@@ -25,6 +25,7 @@ import io.mobula.gpu.MachineGpus;
 import io.mobula.output.NodeLogs;
 import io.mobula.output.OutputLog;
 import io.mobula.process.LocalProcess;
+import io.mobula.project.OtherProjects;
 import io.mobula.project.ProjectWatch;
 import io.mobula.store.ObjectStore;
 import io.mobula.submit.SubmittedJobs;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -135,7 +137,7 @@ public final class NodeDaemon implements AutoCloseable {
             durable = role.isNode() ? Optional.of(NodeDurables.open(config, peers, control, code)) : Optional.empty();
             tasks = new TaskHosting(
                     new TaskHosting.NodeParts(setup, role, control, store, code, peers, records), durable);
-            var confinement = new Confinement(setup.token(), accounts);
+            var confinement = new Confinement(setup.token(), accounts, confinesDefault());
             executors = role.isNode() ? Optional.of(startExecutors(confinement)) : Optional.empty();
             projects = executors.map(this::watchProjects);
             submitted = JobDrivers.open(setup, confinement, code, new NodeLogs(output, records.outputs()));
@@ -180,6 +182,15 @@ public final class NodeDaemon implements AutoCloseable {
         control.onFirstReplica(() -> api.listen(control::journal));
         reportStarted();
         begun.complete(null);
+    }
+
+    private BooleanSupplier confinesDefault() {
+        var others = new OtherProjects(peers.journal(), records.jobs());
+        return () -> switch (setup.config().executor().confineDefault()) {
+            case AUTO -> others.exist();
+            case ON -> true;
+            case OFF -> false;
+        };
     }
 
     private JobExecutors startExecutors(Confinement confinement) {

@@ -1,6 +1,7 @@
 package io.mobula.submit;
 
 import io.mobula.access.Confinement;
+import io.mobula.access.Confinement.Rights;
 import io.mobula.api.spi.Account;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.credential.JobToken;
@@ -44,21 +45,23 @@ public final class JobAccess {
     /**
      * Issues a job's token. The runtimes of the releases up to {@code 4427cfea} cannot redeem it: they would present it
      * to the nodes. So a job that may bring its own runtime gets no {@code MOBULA_TOKEN}, and such a runtime then reads
-     * the file {@code token} in {@code MOBULA_DIR}. A job that is confined to its project must not do that.
+     * the file {@code token} in {@code MOBULA_DIR}. Only a job of the default project may do that, under the node's account.
      */
     Grant grant(JobFolder folder, Submission job, List<Path> jars) throws IOException {
-        Optional<String> key = confinement.key(job.project());
-        JobToken own = JobToken.issue(key.orElse(confinement.clusterToken()), folder.credential());
+        Rights rights = confinement.of(job.project());
+        Optional<Account> account = rights.account();
+        JobToken own = JobToken.issue(rights.key().orElse(confinement.clusterToken()), folder.credential());
         var variables = new TreeMap<>(cluster);
         variables.put(JobToken.VARIABLE, own.text());
-        if (key.isPresent() || (job.program() instanceof Submission.Program && !containRuntime(jars))) {
+        boolean mayReadTokenFile = job.project().isDefault() && account.isEmpty();
+        if (!mayReadTokenFile || (job.program() instanceof Submission.Program && !containRuntime(jars))) {
             variables.put(JobToken.USER_VARIABLE, own.text());
         } else if (!tokenFile.endsWith(TOKEN_FILE)) {
             Path home = Files.createDirectories(folder.temporary().resolve("mobula"));
             Files.createSymbolicLink(home.resolve(TOKEN_FILE), tokenFile);
             variables.put("MOBULA_DIR", home.toAbsolutePath().toString());
         }
-        Optional<Account> account = confinement.account(job.project());
+
         if (account.isPresent()) {
             variables.remove("MOBULA_DIR");
             variables.computeIfPresent(

@@ -87,7 +87,7 @@ class JobExecutorsTest {
                         outputs,
                         spans,
                         (_, name) -> Secret.read(name),
-                        new Confinement("token", Map.of()),
+                        new Confinement("token", Map.of(), () -> false),
                         _ -> {}),
                 control);
     }

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mobula.access.Confinement;
+import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.call.ProjectTokens;
+import io.mobula.call.Token;
 import io.mobula.code.ClassVersion;
 import io.mobula.code.Manifest;
 import io.mobula.credential.JobToken;
@@ -25,6 +28,8 @@ class JobAccessTest {
     @TempDir
     private Path folder;
 
+    private boolean confinesDefault;
+
     private Map<String, String> variablesOfJarWith(String entry) throws IOException {
         Path jar = folder.resolve("app.jar");
         try (var zip = new ZipOutputStream(Files.newOutputStream(jar))) {
@@ -36,7 +41,8 @@ class JobAccessTest {
         var submission =
                 new Submission("app", program, new Manifest(List.of()), ClassVersion.NONE, OptionalLong.empty());
         Path tokenFile = Files.writeString(folder.resolve("cluster.secret"), TOKEN);
-        return new JobAccess(Map.of(), new Confinement(TOKEN, Map.of()), tokenFile, SecretMask.NONE)
+        return new JobAccess(
+                        Map.of(), new Confinement(TOKEN, Map.of(), () -> confinesDefault), tokenFile, SecretMask.NONE)
                 .grant(job, submission, List.of(jar))
                 .variables();
     }
@@ -56,5 +62,12 @@ class JobAccessTest {
 
         assertFalse(variables.containsKey("MOBULA_TOKEN"));
         assertEquals(TOKEN, Files.readString(Path.of(variables.getOrDefault("MOBULA_DIR", ""), "token")));
+    }
+
+    @Test
+    void aConfinedJobOfTheDefaultProjectGetsOnlyItsKey() throws IOException {
+        confinesDefault = true;
+        String redeemed = JobToken.redeem(variablesOfJarWith("Main.class").getOrDefault("MOBULA_TOKEN", ""));
+        assertEquals(ProjectTokens.key(Token.of(TOKEN), ProjectName.DEFAULT), redeemed);
     }
 }

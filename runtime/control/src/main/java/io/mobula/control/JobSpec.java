@@ -11,13 +11,18 @@ import io.mobula.core.message.JobShare;
  * @param name the driver's display name
  * @param home the node that the driver is connected to; it reports the driver's death
  * @param code hashes of the files in the job's class path
+ * @param knowsProjects whether the driver can dial executors that lack the cluster's token, unlike those of earlier releases
  */
-public record JobSpec(String name, ProcessId home, Manifest code, JobShare jobShare) {
+public record JobSpec(String name, ProcessId home, Manifest code, JobShare jobShare, boolean knowsProjects) {
+    public JobSpec(String name, ProcessId home, Manifest code, JobShare jobShare) {
+        this(name, home, code, jobShare, false);
+    }
+
     public static JobSpec of(Job job) {
         var code = new Manifest(job.code().stream()
                 .map(part -> new Manifest.Entry(part.name(), part.sha256(), part.sizeBytes()))
                 .toList());
-        return new JobSpec(job.name(), job.home(), code, job.jobShare());
+        return new JobSpec(job.name(), job.home(), code, job.jobShare(), job.knowsProjects());
     }
 
     public Job toLog() {
@@ -27,6 +32,7 @@ public record JobSpec(String name, ProcessId home, Manifest code, JobShare jobSh
                 code.entries().stream()
                         .map(entry -> new Job.CodePart(entry.name(), entry.sha256(), entry.sizeBytes()))
                         .toList(),
-                jobShare);
+                jobShare,
+                knowsProjects);
     }
 }

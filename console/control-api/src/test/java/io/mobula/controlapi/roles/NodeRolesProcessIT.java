@@ -98,6 +98,43 @@ class NodeRolesProcessIT {
     }
 
     @Test
+    void aTaskOfTheDefaultProjectReachesNoOtherProject() throws Exception {
+        for (String token : List.of(teams.token("plain", "default=runner"), TwoTeams.TOKEN))
+            try (Mobula session = Mobula.connect(teams.as(token))) {
+                assertEquals("password of default", TeamWork.password(session, "default"));
+                assertDenied(() -> TeamWork.password(session, "sales"));
+                assertDenied(() -> TeamWork.runs(session, "ads"));
+            }
+    }
+
+    @Test
+    void aNodeCanLeaveTheClustersTokenToTheDefaultProject(@TempDir Path other) throws Exception {
+        try (var trusting = new TwoTeams(other, "executor.confine-default=off");
+                Mobula session = Mobula.connect(trusting.as(TwoTeams.TOKEN))) {
+            assertEquals(0, TeamWork.runs(session, "ads"));
+        }
+    }
+
+    @Test
+    void aRunSaysThatItsResultExceedsTheQuotaAndEndsWhenThatIsRaised() throws Exception {
+        teams.run(TwoTeams.TOKEN, "project create small").ok();
+        try (Mobula session = Mobula.connect(teams.as(TwoTeams.TOKEN).withProject("small"))) {
+            assertEquals(1, Workflows.on(session).start(TeamWork.ZEROS, 1).result().length);
+            long quota = RunStorage.of(session).storedBytes(new ProjectName("small")) + (1 << 20);
+            teams.run(TwoTeams.TOKEN, "project set small --storage " + quota).ok();
+            int size = (int) (quota / 10 + (4 << 20));
+
+            var run = Workflows.on(session).start(TeamWork.ZEROS, size);
+
+            for (int i = 0; i < 600 && !run.status().toString().contains("its quota"); i++) Thread.sleep(100);
+            assertTrue(run.status().toString().contains("mobula project set small --storage"), run.status()::toString);
+            teams.run(TwoTeams.TOKEN, "project set small --storage none").ok();
+            assertEquals(size, run.result().length);
+            assertFalse(run.status().toString().contains("quota"));
+        }
+    }
+
+    @Test
     void largeValuesReachExecutorsAndNodes() {
         ObjectRef<byte[]> large = sales.put(new byte[1 << 20]);
         ObjectRef<byte[]> copy = TeamWork.copy(sales, large);

@@ -18,6 +18,9 @@ final class TeamWork {
     static final Workflow<String, String> PAYROLL =
             Workflow.define("payroll", (w, text) -> w.task("payroll-step", () -> text.get()));
 
+    static final Workflow<Integer, byte[]> ZEROS =
+            Workflow.define("zeros", (w, size) -> w.task("fill", () -> new byte[size.get()]));
+
     private TeamWork() {}
 
     private static Mobula view(String project) {

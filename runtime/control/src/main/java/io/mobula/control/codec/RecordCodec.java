@@ -118,7 +118,7 @@ public final class RecordCodec {
         if (job.jobShare().weight() != Share.EQUAL)
             proto.setWeight(job.jobShare().weight());
         if (job.jobShare().isCapped()) proto.setQuota(job.jobShare().quota());
-        proto.setProject(job.jobShare().project().toField());
+        proto.setProject(job.jobShare().project().toField()).setKnowsProjects(job.knowsProjects());
         for (Job.CodePart part : job.code()) {
             proto.addCode(CodePartProto.newBuilder()
                     .setName(part.name())
@@ -135,7 +135,8 @@ public final class RecordCodec {
                 proto.getCodeList().stream()
                         .map(part -> new Job.CodePart(part.getName(), part.getSha256(), part.getSizeBytes()))
                         .toList(),
-                JobShare.fromMessage(proto.getWeight(), proto.getQuota(), proto.getProject()));
+                JobShare.fromMessage(proto.getWeight(), proto.getQuota(), proto.getProject()),
+                proto.getKnowsProjects());
     }
 
     public static DeathProto death(Died died) {
