@@ -4,11 +4,14 @@ import { formatCount, formatDuration, formatShare, formatWord, plural } from '..
 
 export function PoolsPage() {
   return (
-    <Page title="Pools" subtitle="Limits that the steps of all runs share. A pool is listed while it is in use.">
+    <Page
+      title="Pools"
+      subtitle="Limits that the steps of all runs share. A pool that no applied file names is listed only while it is in use."
+    >
       <PagedTable
         label="Pools"
         path="/api/v1/pools"
-        params={{}}
+        params={{ query: { idle: true } }}
         everyMillis={5000}
         rowKey={(pool) => pool.name}
         rowLink={(pool) => path`/pools/${pool.name}`}
@@ -21,16 +24,16 @@ export function PoolsPage() {
           },
           {
             header: 'In use',
-            grow: true,
             cell: ({ slots, holding }) =>
               slots === undefined ? undefined : (
                 <UsageBar used={holding} total={slots} text={formatShare(holding, slots)} tone="busy" />
               ),
           },
           { header: 'Waiting', cell: (pool) => formatCount(pool.waiting), numeric: true },
+          { header: 'Workflows', cell: (pool) => pool.workflows.join(', '), grow: true, wideOnly: true },
         ]}
         empty={
-          <Empty title="No pool is in use" command="pool: {name: db, slots: 4}">
+          <Empty title="No pools" command="pool: {name: db, slots: 4}">
             Give a step a pool to limit how many use a database or an API at once.
           </Empty>
         }

@@ -7,18 +7,24 @@ import io.mobula.controlapi.operation.Operations;
 import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.Reply;
 import io.mobula.controlapi.operation.Texts;
+import io.mobula.run.log.Claim;
+import io.mobula.run.log.PoolShares;
 import io.mobula.workflow.PoolStatus;
 import io.mobula.workflow.Workflows;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The operations of {@code assets.yaml} that read pools. */
 public record PoolOperations(Backend backend) implements Operations {
-    record Summary(String name, OptionalInt slots, double intervalMillis, int holding, int waiting) {}
+    record Summary(
+            String name, OptionalInt slots, double intervalMillis, int holding, int waiting, List<String> workflows) {}
 
     record Use(String run, Optional<String> step, Optional<String> key, String priority, String state, Instant since) {}
 
@@ -28,13 +34,29 @@ public record PoolOperations(Backend backend) implements Operations {
     }
 
     private Reply list(ApiRequest request) {
-        return Reply.json(Page.of(Workflows.on(backend.session()).pools(), request.paging())
+        var pools = new TreeMap<String, PoolStatus>();
+        Workflows.on(backend.session()).pools().forEach(pool -> pools.put(pool.name(), pool));
+        boolean withIdle = Boolean.parseBoolean(request.query("idle").orElseThrow());
+        var workflowsByPool = new HashMap<String, List<String>>();
+        for (var workflow : Claim.all(backend.journal(), Claim.Kind.WORKFLOW).entrySet())
+            workflow.getValue().claim().facts().forEach((pool, words) -> {
+                workflowsByPool.computeIfAbsent(pool, _ -> new ArrayList<>()).add(workflow.getKey());
+                if (withIdle)
+                    PoolShares.Size.fromWords(words).ifPresent(size -> pools.putIfAbsent(pool, idle(pool, size)));
+            });
+        return Reply.json(Page.of(List.copyOf(pools.values()), request.paging())
                 .map(pool -> new Summary(
                         pool.name(),
                         pool.slots(),
                         pool.interval().toSeconds() * 1e3 + pool.interval().toNanosPart() / 1e6,
                         pool.holding().size(),
-                        pool.waiting().size())));
+                        pool.waiting().size(),
+                        workflowsByPool.getOrDefault(pool.name(), List.of()))));
+    }
+
+    private static PoolStatus idle(String name, PoolShares.Size size) {
+        OptionalInt slots = size.interval().isZero() ? OptionalInt.of(size.slots()) : OptionalInt.empty();
+        return new PoolStatus(name, slots, size.interval(), List.of(), List.of());
     }
 
     private Reply steps(ApiRequest request) {

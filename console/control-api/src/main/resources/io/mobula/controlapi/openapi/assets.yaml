@@ -129,10 +129,14 @@ paths:
     get:
       operationId: listPools
       tags: [pools]
-      summary: List the pools in use by name
+      summary: List the pools by name
       description: Each request reads the events of all live runs.
       x-role: viewer
       parameters:
+        - name: idle
+          in: query
+          description: With true, the pools of applied files are also listed while no step uses them.
+          schema: { type: boolean, default: false }
         - $ref: "common.yaml#/components/parameters/Limit"
         - $ref: "common.yaml#/components/parameters/Cursor"
       responses:
@@ -335,13 +339,17 @@ components:
         message: { type: string }
     Pool:
       type: object
-      required: [name, intervalMillis, holding, waiting]
+      required: [name, intervalMillis, holding, waiting, workflows]
       properties:
         name: { type: string }
         slots: { type: integer, description: Absent for a rate. }
         intervalMillis: { type: number, description: The least time between two starts. }
         holding: { type: integer }
         waiting: { type: integer }
+        workflows:
+          type: array
+          items: { type: string }
+          description: The workflows whose applied files name this pool.
     PoolStep:
       type: object
       required: [run, priority, state, since]

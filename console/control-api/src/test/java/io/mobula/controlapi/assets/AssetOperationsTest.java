@@ -3,7 +3,11 @@ package io.mobula.controlapi.assets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.Transaction;
 import io.mobula.controlapi.ApiFixture;
+import io.mobula.run.log.Claim;
+import io.mobula.run.log.RunStore;
 import io.mobula.workflow.Asset;
 import io.mobula.workflow.AssetOutput;
 import io.mobula.workflow.Assets;
@@ -16,6 +20,9 @@ import io.mobula.workflow.Workflows;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -68,6 +75,24 @@ class AssetOperationsTest {
     }
 
     @Test
+    void idlePoolsHaveTheSizesOfTheAppliedFiles() {
+        try (ApiFixture api = ApiFixture.embedded(folder)) {
+            var sizes = new TreeMap<>(Map.of("api", "a start every 1m0.5s", "db", "4 slots", "lock", "1 slot"));
+            byte[] claim = new Claim("team", Optional.of("flow.yaml"), sizes).toBytes();
+            var store = new RunStore(RunStorage.of(api.session()).journal());
+            for (String workflow : List.of("sales", "stock"))
+                store.commit(new Transaction().setHeader(Claim.Kind.WORKFLOW.stream(workflow), claim));
+
+            assertEquals(0, api.get("/api/v1/pools").ok().get("items").size());
+            JsonNode pools = api.get("/api/v1/pools?idle=true").ok().get("items");
+            assertEquals(List.of("api", "db", "lock"), pools.findValuesAsString("name"));
+            assertEquals(List.of("4", "1"), pools.findValuesAsString("slots"));
+            assertEquals(60_500, pools.at("/0/intervalMillis").asDouble());
+            assertEquals("[\"sales\",\"stock\"]", pools.at("/1/workflows").toString());
+        }
+    }
+
+    @Test
     void aPoolShowsItsHolderAndTheRunThatWaits() throws InterruptedException {
         try (ApiFixture api = ApiFixture.embedded(folder)) {
             Workflow<Void, String> locked = Workflow.durable("locked", Void.class, (w, _) -> w.signal(GO))
@@ -75,7 +100,8 @@ class AssetOperationsTest {
                     .poolKey(_ -> "acme");
             Workflows workflows = Workflows.on(api.session());
             List<Run<String>> runs = List.of(workflows.start(locked, null), workflows.start(locked, null));
-            String expected = "[{\"name\":\"the db\",\"slots\":1,\"intervalMillis\":0.0,\"holding\":1,\"waiting\":1}]";
+            String expected =
+                    "[{\"name\":\"the db\",\"slots\":1,\"intervalMillis\":0.0,\"holding\":1,\"waiting\":1,\"workflows\":[]}]";
             long endNanos = System.nanoTime() + Duration.ofMinutes(1).toNanos();
             while (!api.get("/api/v1/pools").ok().get("items").toString().equals(expected)) {
                 assertTrue(

@@ -4,11 +4,14 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +34,25 @@ public record PoolShares(
      *
      * @param interval the least time between two starts
      */
-    public record Size(int slots, Duration interval) {}
+    public record Size(int slots, Duration interval) {
+        private static final Pattern WORDS = Pattern.compile("(\\d+) slots?|a start every ([\\d.hms]+)");
+
+        /** The text for plans. A {@link Claim} stores it, so its form stays. */
+        public String toWords() {
+            if (interval.isZero()) return slots + (slots == 1 ? " slot" : " slots");
+            return "a start every " + interval.toString().substring(2).toLowerCase(Locale.ROOT);
+        }
+
+        /** Reads the size at the start of the text. Empty if the text has another form. */
+        public static Optional<Size> fromWords(String text) {
+            Matcher words = WORDS.matcher(text);
+            if (!words.lookingAt()) return Optional.empty();
+            return Optional.of(
+                    words.group(1) != null
+                            ? new Size(Integer.parseInt(words.group(1)), Duration.ZERO)
+                            : new Size(Integer.MAX_VALUE, Duration.parse("PT" + words.group(2))));
+        }
+    }
 
     public PoolShares {
         if (queue.isEmpty() && slots.isEmpty()) size = Optional.empty();

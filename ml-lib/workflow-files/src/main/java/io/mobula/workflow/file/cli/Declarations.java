@@ -1,11 +1,11 @@
 package io.mobula.workflow.file.cli;
 
+import io.mobula.run.log.PoolShares;
 import io.mobula.workflow.Pool;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -26,8 +26,7 @@ record Declarations(SortedSet<String> assets, SortedMap<String, String> pools) {
     }
 
     private static String size(Pool pool) {
-        if (pool.interval().isZero()) return pool.slots() + (pool.slots() == 1 ? " slot" : " slots");
-        return "a start every " + pool.interval().toString().substring(2).toLowerCase(Locale.ROOT);
+        return new PoolShares.Size(pool.slots(), pool.interval()).toWords();
     }
 
     /** The assets and the sizes of pools that the earlier declarations lack. */
