@@ -10,10 +10,18 @@ final class ErrorLines {
     private static final int MAX_CHARS = 300;
     private static final Pattern STEP = Pattern.compile("step .+?: ");
 
+    /** The text before the first line of a failed command's standard error. */
+    private static final Pattern COMMAND_PREFIX =
+            Pattern.compile("^java\\.io\\.IOException: \\S+ ended with exit code \\d+\\. ");
+
     private ErrorLines() {}
 
-    /** The last line that is not indented, as the frames of a stack are. */
+    /** The last line that is not indented, as the frames of a stack are. For a command, only its own output. */
     static String last(String message) {
+        return COMMAND_PREFIX.matcher(lastUnindented(message)).replaceFirst("");
+    }
+
+    private static String lastUnindented(String message) {
         List<String> lines = message.lines()
                 .filter(line -> !line.isBlank() && !Character.isWhitespace(line.charAt(0)))
                 .toList();
@@ -31,7 +39,7 @@ final class ErrorLines {
     static String abridge(String message) {
         if (message.length() <= MAX_CHARS) return message;
         String first = message.lines().findFirst().orElseThrow();
-        String last = last(message);
+        String last = lastUnindented(message);
         boolean hasLostItsEnd = message.endsWith("…");
         if (hasLostItsEnd || first.strip().equals(last)) return Words.shorten(first, MAX_CHARS);
         return Words.shorten(first, MAX_CHARS) + "\n…\n" + Words.shorten(last, MAX_CHARS);

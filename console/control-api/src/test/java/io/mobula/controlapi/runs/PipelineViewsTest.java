@@ -157,6 +157,13 @@ class PipelineViewsTest {
     }
 
     @Test
+    void aListShowsTheErrorOutputOfACommandWithoutTheException() {
+        String silent = "java.io.IOException: sh ended with exit code 1.";
+        assertEquals("step load: locked", ErrorLines.ofRun("step load: " + silent + " locked"));
+        assertEquals(silent, ErrorLines.last(silent));
+    }
+
+    @Test
     void formsFollowTheTypesOfRecordsAndFiles() throws IOException {
         workflows.register(Workflow.durable("orders", Order.class, (_, order) -> order.count()));
         JsonNode fields = get("workflows/orders/form").get("fields");
@@ -169,6 +176,14 @@ class PipelineViewsTest {
                 "0.12345678901234567891",
                 get("workflows/exact/form").at("/fields/0/fallback").asString());
         assertEquals(404, api.get("/api/v1/workflows/unknown/form").status());
+    }
+
+    @Test
+    void aFormHasTheInputsInTheOrderOfTheFile() throws IOException {
+        register("{name: range, inputs: {start: date, end: date, region: text}, steps: {a: {value: 1}}}");
+        assertEquals(
+                List.of("start", "end", "region"),
+                texts(get("workflows/range/form").get("fields"), "/name"));
     }
 
     @Test

@@ -24,7 +24,7 @@ record FileDefinition(String main, Map<String, byte[]> files, Class<?> owner, St
         implements Workflow.Definition<Object, Object>, LoadedDefinition {
     private record Signature(ZoneId zone, InputCheck input) {
         Signature(FileModel model) {
-            this(model.zone().id(), model.input());
+            this(model.zone().id(), model.inputInFileOrder());
         }
     }
 

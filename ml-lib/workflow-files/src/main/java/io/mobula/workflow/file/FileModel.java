@@ -16,12 +16,15 @@ import java.util.Set;
 /**
  * A file that has been read and checked.
  *
+ * @param input has its fields sorted by name, so that their order in the file does not change the fingerprint
+ * @param inputInFileOrder the same fields, for forms
  * @param used the names that its expressions read
  */
 record FileModel(
         String name,
         FileZone zone,
         InputCheck input,
+        InputCheck inputInFileOrder,
         Step steps,
         Set<String> used,
         List<Attachment> attachments,

@@ -187,7 +187,8 @@ final class WorkflowReader {
         Step steps = isBlock ? groups.block(root, whole, names) : groups.body(root, names.inner());
         python.checkUsed(problems);
         if (names.used().contains("run.scheduled")) new TriggerReader(values, name, input).warnOfOtherZones(root);
-        return new FileModel(name, zone, input, steps, names.used(), attachments, metadata(root));
+        return new FileModel(
+                name, zone, input, inFileOrder(root, inputs), steps, names.used(), attachments, metadata(root));
     }
 
     private Metadata metadata(YamlNode root) {
@@ -215,6 +216,15 @@ final class WorkflowReader {
     private static String name(YamlNode node) {
         return node.checked(() -> Workflow.define(node.text(), Void.class, (_, nothing) -> nothing)
                 .name());
+    }
+
+    /** Leaves out the inputs whose declarations have mistakes. */
+    private static InputCheck inFileOrder(YamlNode root, Map<String, InputField> inputs) {
+        if (inputs.isEmpty()) return new InputCheck(List.of());
+        return new InputCheck(root.get("inputs").fields().stream()
+                .flatMap(field ->
+                        Stream.ofNullable(inputs.get("input." + field.key().text())))
+                .toList());
     }
 
     private Map<String, InputField> inputs(YamlNode root, VisibleNames names) {
