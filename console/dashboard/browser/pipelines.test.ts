@@ -135,6 +135,11 @@ describe('pipelines by keyboard', () => {
     cluster.remove();
   });
 
+  test('a pool is listed before its first use', async () => {
+    await press('g', 'q');
+    await page.getByRole('row', { name: /^reviewers 1 slot .*sales$/ }).waitFor();
+  });
+
   test('a backfill lists its dates, and then runs them', async () => {
     await openWorkflow('Grid');
     await shows(MARKUP);
@@ -193,6 +198,7 @@ describe('pipelines by keyboard', () => {
   test('a form starts a run with exact values, which holds a pool until it is approved', async () => {
     await openWorkflow('Grid');
     await activate(button('New run'));
+    assert.deepEqual(await dialog().locator('label strong').allInnerTexts(), ['rows', 'remark']);
     await type('remark', MARKUP);
     await type('rows', '1,5');
     await press('Enter');
@@ -223,6 +229,17 @@ describe('pipelines by keyboard', () => {
     await button('Pause').waitFor();
     await openFirstRow('m', 'Notifications');
     await shows('Delivered');
+  });
+
+  test('a schedule is paused in the list, and resumed on the page of its workflow', async () => {
+    await press('g', 'g');
+    await shows('daily at 00:00 (Asia/Tokyo)');
+    await activate(button('Pause trigger'));
+    await shows('Paused', page.getByRole('table', { name: 'Workflows' }));
+    await activate(page.getByRole('link', { name: 'sales', exact: true }));
+    await button('New run').waitFor();
+    await activate(button('Resume trigger'));
+    await button('Pause trigger').waitFor();
   });
 
   test('a long form keeps pasted lines, and shows its refusal without scrolling', async () => {

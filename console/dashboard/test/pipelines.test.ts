@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { controlName, formJson, type Field } from '../src/pages/runs/formValue';
 import { formatRunDate } from '../src/pages/runs/run';
+import { describeSource } from '../src/pages/triggers/schedule';
 import { endedByTime, stepNames } from '../src/pages/workflows/grid';
 import { formatDateTime } from '../src/text/format';
 import { indentJson } from '../src/text/json';
@@ -74,4 +75,19 @@ test('a step that only some runs have keeps its place in the grid', () => {
     'load',
     'report',
   ]);
+});
+
+test('common cron expressions are shown in words, and all others as they are', () => {
+  const common = {
+    '30 2 * * *': 'daily at 02:30',
+    '5 * * * *': 'hourly at minute 5',
+    '0 7 * * mon-fri': 'Monday to Friday at 07:00',
+    '0 8 * * 7': 'every Sunday at 08:00',
+    '0 8 * * TUE': 'every Tuesday at 08:00',
+    '0 0 1 * *': 'day 1 of the month at 00:00',
+  };
+  for (const [cron, words] of Object.entries(common))
+    assert.equal(describeSource(`cron ${cron} (UTC)`), `${words} (UTC)`);
+  for (const cron of ['0 0 1 * 1', '0 * * * 1', '*/7 * * * *', '0 8,9 * * *', '0 0 1 1 *', '0 0 2 * * *', '@daily'])
+    assert.equal(describeSource(`cron ${cron} (UTC)`), `cron ${cron} (UTC)`);
 });

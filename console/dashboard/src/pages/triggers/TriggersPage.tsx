@@ -1,7 +1,7 @@
 import { Link, path } from '../../app/router';
 import { Ago, Empty, Page, PagedTable } from '../../components';
 import { workflowLink } from '../runs/run';
-import { PauseButton, scheduledTime, TriggerState } from './parts';
+import { PauseButton, scheduledTime, TriggerSources, TriggerState } from './parts';
 
 export function TriggersPage() {
   return (
@@ -30,7 +30,7 @@ export function TriggerTable({ workflow }: { workflow?: string }) {
           wideOnly: true,
           cell: (trigger) => <Link to={workflowLink(trigger.workflow)}>{trigger.workflow}</Link>,
         },
-        { header: 'Fires on', grow: true, cell: (trigger) => trigger.source },
+        { header: 'Fires on', grow: true, cell: (trigger) => <TriggerSources triggers={[trigger]} /> },
         {
           header: 'Next',
           wideOnly: true,

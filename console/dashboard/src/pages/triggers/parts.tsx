@@ -2,6 +2,7 @@ import { api, type Schemas } from '../../api/client';
 import { path } from '../../app/paths';
 import { Link } from '../../app/router';
 import { ActionButton, StateBadge } from '../../components';
+import { describeSource } from './schedule';
 
 export type Trigger = Schemas['Trigger'];
 
@@ -11,11 +12,24 @@ export function TriggerState({ trigger }: { trigger: Trigger }) {
   return trigger.problem ? <StateBadge state="problem" tone="bad" /> : <StateBadge state="active" tone="good" />;
 }
 
-export function PauseButton({ trigger: { name, paused }, small }: { trigger: Trigger; small?: boolean }) {
+/** The schedules and events of these triggers. The tooltip has the cron expressions. */
+export function TriggerSources({ triggers }: { triggers: Trigger[] }) {
+  const sources = triggers.map((trigger) => trigger.source);
+  return <span title={sources.join('\n')}>{sources.map(describeSource).join('; ')}</span>;
+}
+
+interface PauseButtonProps {
+  trigger: Trigger;
+  small?: boolean;
+  /** Adds "trigger" to the label, where a user could expect the button to pause runs. */
+  withNoun?: boolean;
+}
+
+export function PauseButton({ trigger: { name, paused }, small, withNoun }: PauseButtonProps) {
   const route = paused ? '/api/v1/triggers/{name}/resume' : '/api/v1/triggers/{name}/pause';
   return (
     <ActionButton
-      label={paused ? 'Resume' : 'Pause'}
+      label={(paused ? 'Resume' : 'Pause') + (withNoun ? ' trigger' : '')}
       role="runner"
       small={small}
       action={() => api.POST(route, { params: { path: { name } } })}

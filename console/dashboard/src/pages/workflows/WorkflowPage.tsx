@@ -3,10 +3,11 @@ import { Card, Empty, Facts, Notice, Page, Tabs, Tag } from '../../components';
 import { formatVersion, ON_REGISTRATION, RUN_STATES } from '../runs/run';
 import { RunTable } from '../runs/RunTable';
 import { StartButton } from '../runs/StartButton';
+import { TriggerSources } from '../triggers/parts';
 import { TriggerTable } from '../triggers/TriggersPage';
 import { BackfillButton, Backfills } from './Backfills';
 import { Month } from './Month';
-import { Labels, LastRun, NextRun } from './parts';
+import { Labels, LastRun, NextRun, TriggerSwitch } from './parts';
 import { Source, VersionGraph } from './Source';
 import { Versions } from './Versions';
 
@@ -30,6 +31,7 @@ export function WorkflowPage({ name }: { name: string }) {
         workflow?.startable &&
         triggers && (
           <>
+            <TriggerSwitch triggers={triggers} />
             <BackfillButton workflow={name} triggers={triggers} />
             <StartButton only={name} primary />
           </>
@@ -41,7 +43,7 @@ export function WorkflowPage({ name }: { name: string }) {
         <Card>
           <Facts
             facts={{
-              'Starts on': triggers?.map((trigger) => trigger.source).join('; '),
+              'Starts on': !!triggers?.length && <TriggerSources triggers={triggers} />,
               'Last run': last && <LastRun run={last} />,
               'Next run': triggers && <NextRun triggers={triggers} />,
               Owners: workflow.owners.join(', '),

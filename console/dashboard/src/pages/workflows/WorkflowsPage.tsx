@@ -4,7 +4,8 @@ import { Link, path } from '../../app/router';
 import { Empty, Page, PagedTable, toneOf } from '../../components';
 import { formatDateTime, formatDuration, plural } from '../../text/format';
 import { formatVersion, ON_REGISTRATION, RUN_STATES, workflowLink } from '../runs/run';
-import { Labels, LastRun, NextRun, type Workflow } from './parts';
+import { TriggerSources } from '../triggers/parts';
+import { Labels, LastRun, NextRun, TriggerSwitch, type Workflow } from './parts';
 
 const asChoices = (values: string[] = []) => values.map((value) => ({ value, label: value }));
 
@@ -38,8 +39,24 @@ export function WorkflowsPage() {
             cell: ({ runs: [last] }) => last && <LastRun run={last} />,
           },
           { header: 'Recent runs', cell: ({ runs }) => <RecentRuns runs={runs} />, wideOnly: true },
-          { header: 'Next run', cell: ({ triggers }) => <NextRun triggers={triggers} /> },
+          {
+            header: 'Next run',
+            cell: ({ triggers }) => (
+              <>
+                <NextRun triggers={triggers} />
+                <div className="workflow-schedule muted truncate wide-only">
+                  <TriggerSources triggers={triggers} />
+                </div>
+              </>
+            ),
+          },
           { header: 'Version', cell: ({ workflow }) => formatVersion(workflow.version), wideOnly: true },
+          {
+            header: 'Action',
+            cell: ({ triggers }) => <TriggerSwitch triggers={triggers} small />,
+            numeric: true,
+            wideOnly: true,
+          },
         ]}
         empty={
           <Empty title="No workflow is registered" command="mobula apply pipelines">

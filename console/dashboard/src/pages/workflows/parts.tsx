@@ -1,7 +1,8 @@
 import type { Schemas } from '../../api/client';
 import { Link, path } from '../../app/router';
 import { Ago, StateBadge, Tag } from '../../components';
-import { TriggerState, type Trigger } from '../triggers/parts';
+import { workflowLink } from '../runs/run';
+import { PauseButton, TriggerState, type Trigger } from '../triggers/parts';
 
 export type Workflow = Schemas['RegisteredWorkflow'];
 
@@ -30,6 +31,18 @@ export function LastRun({ run }: { run: Schemas['WorkflowActivity']['runs'][numb
         <Ago time={run.startedAt} />
       </span>
     </>
+  );
+}
+
+/** Pauses or resumes a workflow's only trigger. Several get a link, because some may be meant to stay paused. */
+export function TriggerSwitch({ triggers, small }: { triggers: Trigger[]; small?: boolean }) {
+  const [first] = triggers;
+  if (!first) return null;
+  if (triggers.length === 1) return <PauseButton trigger={first} small={small} withNoun />;
+  return (
+    <Link className={small ? 'button small' : 'button'} to={`${workflowLink(first.workflow)}?tab=triggers`}>
+      {triggers.length} triggers
+    </Link>
   );
 }
 

@@ -1,0 +1,22 @@
+const DAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
+
+const isNumber = (field: string) => /^\d+$/.test(field);
+
+/** The source of a trigger, with a common cron expression in words. Any other source stays as it is. */
+export function describeSource(source: string): string {
+  const match = /^cron (\S+) (\S+) (\S+) \* (\S+) (\(.*)$/.exec(source);
+  if (!match) return source;
+  const [, minute = '', hour = '', day = '', weekday = '', zone = ''] = match;
+  const days = describeDays(day, weekday.toUpperCase());
+  if (!days || !isNumber(minute)) return source;
+  if (isNumber(hour)) return `${days} at ${hour.padStart(2, '0')}:${minute.padStart(2, '0')} ${zone}`;
+  return hour === '*' && days === 'daily' ? `hourly at minute ${minute} ${zone}` : source;
+}
+
+function describeDays(day: string, weekday: string): string | undefined {
+  if (day !== '*') return isNumber(day) && weekday === '*' ? `day ${day} of the month` : undefined;
+  if (weekday === '*') return 'daily';
+  if (weekday === '1-5' || weekday === 'MON-FRI') return 'Monday to Friday';
+  const name = DAYS.find((one, number) => weekday === String(number) || weekday === one.slice(0, 3).toUpperCase());
+  return name && `every ${name}`;
+}
