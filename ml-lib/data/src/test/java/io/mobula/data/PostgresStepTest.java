@@ -69,7 +69,7 @@ class PostgresStepTest extends SqlStepTest {
                         - CREATE TABLE t (s TEXT, b BYTEA, c BYTEA, d DATE, z TIMESTAMPTZ)
                         - INSERT INTO t VALUES (:bytes, :bytes, :text, :time, :time)
                         - SELECT date_trunc('day', :time)
-                        - SELECT s, b, c, d, z FROM t WHERE d = :time
+                        - SELECT s, b, c, d, z FROM t WHERE :time IS NULL OR d = :time
                       with: {bytes: "${{ steps.read.rows[0].b }}", text: 'a\\\\b', time: "${{ run.scheduled }}"}
                 result: ${{ steps.write.rows }}
                 """);
@@ -84,6 +84,13 @@ class PostgresStepTest extends SqlStepTest {
                 Collections.nCopies(8, Map.of("a", "{1,2}")),
                 result("run: SELECT :n::INT; SELECT ARRAY[1, 2] a\nbatch: " + Collections.nCopies(8, "{n: 1}"))
                         .get("rows"));
+    }
+
+    @Test
+    void aValueThatCouldBeChangedIsRefusedIfItsColumnDoesNotExistYet() throws IOException {
+        assertFails(
+                "run: CREATE TABLE late (b BYTEA); INSERT INTO late VALUES (:text)\nwith: {text: 'a\\\\b'}",
+                "a list of statements");
     }
 
     @Test

@@ -13,10 +13,12 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Types;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class SqlBinder {
     private static final Pattern HEX_BYTES = Pattern.compile("\\\\x\\p{XDigit}*+");
 
-    /** Each kind is asked for separately, because one unclear place leaves the whole question without an answer. */
+    /** The kinds of values that PostgreSQL may change. */
     private static final List<Predicate<@Nullable Object>> DOUBTFUL_KINDS = List.of(
             value -> value instanceof byte[],
             value -> value instanceof OffsetDateTime,
@@ -46,6 +48,9 @@ final class SqlBinder {
 
     /** The name of the type by the index of a value; null where the server cannot tell it. */
     private final Map<Integer, @Nullable String> placeTypes = new HashMap<>();
+
+    /** The reason if the server cannot describe the statement at all. */
+    private Optional<SQLException> undescribable = Optional.empty();
 
     SqlBinder(SqlDatabase database, PreparedStatement statement, String sql) {
         this.statement = statement;
@@ -61,10 +66,26 @@ final class SqlBinder {
                         .filter(index -> kind.test(values.get(index)))
                         .boxed()
                         .toList();
-                if (!placeTypes.keySet().containsAll(places)) askForTypes(values, places);
+                if (!placeTypes.keySet().containsAll(places)) findTypes(values, places);
+                if (undescribable.isPresent() && places.stream().anyMatch(index -> mayBeChanged(values.get(index))))
+                    throw explain(undescribable.get());
                 for (int index : places) fitted.set(index, fitted(values.get(index), placeTypes.get(index)));
             }
         setAll(statement, fitted);
+    }
+
+    /** A time in UTC has the same day with and without a conversion. */
+    private static boolean mayBeChanged(@Nullable Object doubtful) {
+        return !(doubtful instanceof OffsetDateTime time && time.getOffset().equals(ZoneOffset.UTC));
+    }
+
+    private SQLException explain(SQLException refusal) {
+        if (!sql.contains(";")) return refusal;
+        return new SQLException(
+                "The types of the parameters cannot be found before the text runs. If a statement needs an earlier one, give \"run\" a list of statements. "
+                        + refusal.getMessage(),
+                refusal.getSQLState(),
+                refusal);
     }
 
     private static @Nullable Object fitted(@Nullable Object value, @Nullable String type) throws SqlFailure {
@@ -83,10 +104,21 @@ final class SqlBinder {
                 + " gets bytes that are no text in UTF-8. Use a column of the type bytea, or write :name::bytea");
     }
 
-    /** Has the server describe the statement, which does not run it. */
-    private void askForTypes(List<@Nullable Object> values, List<Integer> places) throws SQLException {
+    /** One unclear place, as in {@code :time IS NULL}, leaves a question without an answer. Then each place is asked for alone. */
+    private void findTypes(List<@Nullable Object> values, List<Integer> places) throws SQLException {
+        if (askForTypes(values, places).isEmpty()) return;
+        undescribable = askForTypes(values, List.of());
+        for (int index : places)
+            if (undescribable.isPresent() || askForTypes(values, List.of(index)).isPresent())
+                placeTypes.put(index, null);
+    }
+
+    /** Has the server describe the statement, which does not run it. Returns the server's refusal. */
+    private Optional<SQLException> askForTypes(List<@Nullable Object> values, List<Integer> places)
+            throws SQLException {
         Connection connection = statement.getConnection();
         Savepoint before = connection.getAutoCommit() ? null : connection.setSavepoint();
+        Optional<SQLException> refusal = Optional.empty();
         try (PreparedStatement question = connection.prepareStatement(sql)) {
             var open = new ArrayList<@Nullable Object>(values);
             for (int index : places) open.set(index, null); // a null has no type
@@ -94,11 +126,11 @@ final class SqlBinder {
             ParameterMetaData types = question.getParameterMetaData();
             for (int index : places) placeTypes.put(index, types.getParameterTypeName(index + 1));
         } catch (SQLException unclear) {
-            // The values keep their own types. If the statement is wrong, running it says so.
-            for (int index : places) placeTypes.putIfAbsent(index, null);
+            refusal = Optional.of(unclear);
             if (before != null) connection.rollback(before);
         }
         if (before != null) connection.releaseSavepoint(before);
+        return refusal;
     }
 
     private void setAll(PreparedStatement target, List<@Nullable Object> values) throws SQLException {
