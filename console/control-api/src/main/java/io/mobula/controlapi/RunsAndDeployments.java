@@ -2,6 +2,7 @@ package io.mobula.controlapi;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.error.MobulaException;
+import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.cli.Services;
 import io.mobula.cli.cluster.StoredWork;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Finds out for {@code mobula cluster up} when the journal, the live runs and the deployments answer. */
 public final class RunsAndDeployments implements StoredWork {
@@ -42,9 +44,7 @@ public final class RunsAndDeployments implements StoredWork {
                     Mobula session = backend.session();
                     var _ = RunStorage.of(session).journal().find("any"); // blocks until the journal has a leader
                     List<Actor> actors = services.actors().get().actors(target);
-                    Optional<String> missing = missingActor(actors)
-                            .or(() -> Serve.status(session.withDeadline(STATUS_LIMIT))
-                                    .flatMap(status -> missingDeployment(status, actors)));
+                    Optional<String> missing = missingActor(actors).or(() -> missingInAnyProject(session, actors));
                     if (missing.isEmpty()) return;
                     waitsFor.accept(missing.get());
                 } catch (MobulaException notYet) {
@@ -52,6 +52,17 @@ public final class RunsAndDeployments implements StoredWork {
                 }
             }
         }
+    }
+
+    private static Optional<String> missingInAnyProject(Mobula session, List<Actor> actors) {
+        for (var project :
+                actors.stream().collect(Collectors.groupingBy(Actor::project)).entrySet()) {
+            Mobula view = RunStorage.of(session).viewOf(new ProjectName(project.getKey()));
+            Optional<String> missing = Serve.status(view.withDeadline(STATUS_LIMIT))
+                    .flatMap(status -> missingDeployment(status, project.getValue()));
+            if (missing.isPresent()) return missing;
+        }
+        return Optional.empty();
     }
 
     static Optional<String> missingActor(List<Actor> actors) {
