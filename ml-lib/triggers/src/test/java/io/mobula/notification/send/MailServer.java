@@ -16,8 +16,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /** An SMTP server for one connection, which keeps the lines that it gets. */
-final class MailServer implements AutoCloseable {
-    final List<String> inClear = new CopyOnWriteArrayList<>();
+public final class MailServer implements AutoCloseable {
+    public final List<String> inClear = new CopyOnWriteArrayList<>();
     final List<String> overTls = new CopyOnWriteArrayList<>();
 
     private final Map<String, String> replies = new HashMap<>(Map.of(
@@ -32,7 +32,7 @@ final class MailServer implements AutoCloseable {
     private final SSLContext tls;
 
     /** @param replies replace the usual ones for a whole line, or for its first word */
-    MailServer(SSLContext tls, String scheme, Map<String, String> replies) throws IOException {
+    public MailServer(SSLContext tls, String scheme, Map<String, String> replies) throws IOException {
         this.tls = tls;
         this.replies.putAll(replies);
         Thread.startVirtualThread(() -> {
@@ -70,7 +70,7 @@ final class MailServer implements AutoCloseable {
         socket.getOutputStream().write((reply + "\r\n").getBytes(US_ASCII));
     }
 
-    int port() {
+    public int port() {
         return listener.getLocalPort();
     }
 

@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.mobula.notification.send.MailServer;
 import io.mobula.output.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import javax.net.ssl.SSLContext;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +92,22 @@ class StepKindsTest extends RunningFileTests {
                 """)
     void lintFinds(String step, String message) {
         assertContains(message, mistakes(write("w.yaml", "name: job\nsteps:\n  a: " + step)));
+    }
+
+    @Test
+    void aMailReachesEachRecipient() throws Exception {
+        try (var server = new MailServer(SSLContext.getDefault(), "smtp", Map.of())) {
+            String file = """
+        name: job
+        steps:
+          a:
+            mail: {server: 'smtp://127.0.0.1:%d', tls: false, from: runs@example.org,
+              to: [a@example.org, b@example.org], subject: 'Done: ${{ run.id }}', text: Loaded}
+        """.formatted(server.port());
+            assertEquals("null", json(file, Map.of()));
+            for (String line : List.of("RCPT TO:<a@example.org>", "RCPT TO:<b@example.org>", "Subject: Done: job-1"))
+                assertContains(line, server.inClear.toString());
+        }
     }
 
     @Test
