@@ -43,6 +43,12 @@ public interface RunStorage {
     /** The size of a project's streams and of the files that they keep, as its quota counts it. Needs {@link Projects#PROTOCOL}. */
     long storedBytes(ProjectName project);
 
+    /**
+     * Announces records that a started run is about to write, because the journal accepts those beyond the project's limits.
+     * Failure: {@code DURABLE_STORE_FULL}. Cost: one read for many small records.
+     */
+    default void checkRoomForRecords(long bytes) {}
+
     default Projects projects() {
         return new Projects(wholeJournal());
     }

@@ -1,5 +1,7 @@
 package io.mobula.run;
 
+import io.mobula.api.error.ConnectionException;
+import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.run.log.DeciderStarts;
 import io.mobula.run.log.RunStore;
@@ -54,7 +56,10 @@ final class Obstacles {
         try {
             store.checkRoom();
         } catch (ObjectStoreFullException full) {
-            return Optional.of(new Obstacle(Kind.DISK_FULL, RunStore.noteOfNoRoom(full)));
+            return Optional.of(new Obstacle(Kind.DISK_FULL, "waits for disk space. " + full.detail()));
+        } catch (ConnectionException refused) {
+            if (refused.code() != ErrorCode.ACCESS_DENIED) throw refused;
+            return Optional.empty(); // a viewer may neither try a write nor look for the decider
         }
         if (!(deciders instanceof Deciders.OnCluster cluster)) return Optional.empty();
         if (cluster.isGone(program))

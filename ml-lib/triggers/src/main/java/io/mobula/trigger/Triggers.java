@@ -243,8 +243,6 @@ public final class Triggers {
         // One listing saves a read of the journal for each workflow.
         for (Registration known : registered.list())
             if (registered.isStartable(known)) obstacles.put(known.workflow(), "");
-        // One listing spares a read for each workflow.
-        registered.list().stream().filter(registered::isStartable).forEach(one -> obstacles.put(one.workflow(), ""));
         return store.list().stream()
                 .filter(trigger -> labelled.test(trigger.definition().workflow()))
                 .map(trigger -> status(trigger, workflow -> obstacles.computeIfAbsent(workflow, this::obstacle)))

@@ -163,7 +163,8 @@ public final class NodeDaemon implements AutoCloseable {
                     disks,
                     gpus,
                     projects);
-            server = new NodeServer(setup, control, peers, new NodeAttachHost(answering, startNanos, this::close));
+            server = new NodeServer(
+                    setup, control, peers, durable, new NodeAttachHost(answering, startNanos, this::close));
             followLog();
             server.listen(executors);
         } catch (IOException e) {

@@ -22,11 +22,11 @@ import io.mobula.call.ProjectTokens;
 import io.mobula.call.Purpose;
 import io.mobula.call.TlsAnswering;
 import io.mobula.call.VersionRange;
-import io.mobula.config.DurableConfig;
 import io.mobula.config.ExecutorConfig;
 import io.mobula.control.ControlClient;
 import io.mobula.core.durable.CopyRules;
 import io.mobula.core.id.ProcessId;
+import io.mobula.durable.NodeValues;
 import io.mobula.journal.JournalExports;
 import io.mobula.journal.JournalGuard;
 import io.mobula.journal.JournalServer;
@@ -46,8 +46,11 @@ final class NodeServer implements AutoCloseable {
     /** Null until {@link #listen}. */
     private @Nullable Listener listener;
 
-    /** @param host answers drivers and the command line */
-    NodeServer(NodeSetup setup, ControlClient control, PeerLinks peers, AttachHost host) {
+    /**
+     * @param values empty in an executor, which has no journal either
+     * @param host answers drivers and the command line
+     */
+    NodeServer(NodeSetup setup, ControlClient control, PeerLinks peers, Optional<NodeValues> values, AttachHost host) {
         this.setup = setup;
         this.peers = peers;
         var capabilities = new Capabilities(setup.cluster(), setup.secret());
@@ -68,7 +71,7 @@ final class NodeServer implements AutoCloseable {
                 Optional.of(admission).filter(_ -> confinedTo.isEmpty()));
         journal = new JournalServer(
                 control::journal,
-                () -> storageSpace(control.view().nodes().size()),
+                () -> storageSpace(values.orElseThrow(), control.view().nodes().size()),
                 () -> new ViewFileKeepers(control::view));
         control.onFirstReplica(() -> journal.offer(new JournalExports(
                 setup.config().node().dataDir().resolve("exports"),
@@ -131,17 +134,14 @@ final class NodeServer implements AutoCloseable {
 
     /**
      * The journal may use half of the space that durable values leave free, so that runs can still record their end.
-     * The space of the cluster is estimated as if all its nodes had the settings and the disk of this one.
+     * The space of the cluster is estimated as if all its nodes had as much room as this one.
      */
-    private StorageSpace storageSpace(int nodes) {
-        DurableConfig durable = setup.config().durable();
-        long journalDiskBytes =
-                setup.config().node().dataDir().resolve("control").toFile().getUsableSpace();
-        long freeBytes = Math.max(0, durable.folder().toFile().getUsableSpace() - durable.minFreeBytes());
-        double disks = Math.max(1, (double) nodes / CopyRules.COPIES);
+    private StorageSpace storageSpace(NodeValues values, int nodes) {
+        boolean diskIsNearlyFull =
+                setup.config().node().dataDir().resolve("control").toFile().getUsableSpace()
+                        < setup.config().durable().minFreeBytes() / 2;
         return new StorageSpace(
-                journalDiskBytes < durable.minFreeBytes() / 2, (long) (disks * durable.capacityBytes()), (long)
-                        (disks * freeBytes));
+                diskIsNearlyFull, values.roomBytes() * Math.max(nodes, CopyRules.COPIES) / CopyRules.COPIES);
     }
 
     @Override

@@ -64,6 +64,7 @@ public final class ClusterRunStorage extends JobRunStorage {
 
     private final LocalProcess local;
     private final Services services;
+    private final ProjectValues files;
     private final ProjectSecrets secrets;
     private final Supplier<Manifest> present;
     private final String program;
@@ -78,7 +79,12 @@ public final class ClusterRunStorage extends JobRunStorage {
      */
     public ClusterRunStorage(
             JobRuntime runtime, ProjectName project, Manifest code, Supplier<Manifest> present, Services services) {
-        super(runtime, project, SavedValueCodec.onCluster(runtime, services.store));
+        var limited = new ProjectValues(services.store.durable(), services.journal, project);
+        super(
+                runtime,
+                project,
+                SavedValueCodec.onCluster(runtime, services.store).with(limited));
+        this.files = limited;
         this.local = runtime.process();
         this.services = services;
         this.secrets = services.secrets.of(project);
@@ -104,6 +110,11 @@ public final class ClusterRunStorage extends JobRunStorage {
     @Override
     public long storedBytes(ProjectName project) {
         return services.journal.storedBytes(project);
+    }
+
+    @Override
+    public void checkRoomForRecords(long bytes) {
+        files.checkRoomForRecords(bytes);
     }
 
     @Override

@@ -118,6 +118,11 @@ public final class NodeValues implements AutoCloseable {
         return folder.find(sha256);
     }
 
+    /** The bytes that still fit into the capacity and on the disk. */
+    public long roomBytes() {
+        return folder.roomBytes();
+    }
+
     Path folder() {
         return settings.folder();
     }

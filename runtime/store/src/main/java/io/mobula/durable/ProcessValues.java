@@ -106,7 +106,8 @@ public final class ProcessValues implements DurableValues, BlobSource {
         }
     }
 
-    private static String hash(Blob bytes) {
+    /** The name that these bytes have as a value. */
+    public static String hash(Blob bytes) {
         try {
             return Sha256.of(bytes);
         } catch (IOException unreadable) {

@@ -69,6 +69,8 @@ final class ValueFolder {
     /** Disk space reserved for values that are being written. */
     private long reservedBytes;
 
+    private long usedBytes;
+
     private ValueFolder(Path folder, Limits limits, LongSupplier clock) {
         this.folder = folder;
         this.files = new BlobFiles(folder);
@@ -85,7 +87,7 @@ final class ValueFolder {
                 String name = file.getFileName().toString();
                 if (name.endsWith(BlobFiles.TEMPORARY)) Files.deleteIfExists(file);
                 else if (Sha256.isName(name))
-                    opened.held.put(name, new Held(Files.size(file), clock.getAsLong(), Stamp.UNKNOWN));
+                    opened.hold(name, new Held(Files.size(file), clock.getAsLong(), Stamp.UNKNOWN));
             }
         }
         return opened;
@@ -108,8 +110,18 @@ final class ValueFolder {
         return claimed;
     }
 
-    synchronized long usedBytes() {
-        return held.values().stream().mapToLong(there -> there.sizeBytes).sum();
+    private synchronized void hold(String sha256, Held copy) {
+        Held replaced = held.put(sha256, copy);
+        usedBytes += copy.sizeBytes - (replaced == null ? 0 : replaced.sizeBytes);
+    }
+
+    private synchronized void forget(String sha256, Held copy) {
+        if (held.remove(sha256, copy)) usedBytes -= copy.sizeBytes;
+    }
+
+    synchronized long roomBytes() {
+        long onDisk = folder.toFile().getUsableSpace() - limits.minFreeBytes();
+        return Math.max(0, Math.min(limits.capacityBytes() - usedBytes, onDisk) - reservedBytes);
     }
 
     /** Claims the value and returns true if the folder has an undamaged copy. Reads the file if it may have changed since it was last verified. */
@@ -130,9 +142,7 @@ final class ValueFolder {
             }
             return whole;
         } catch (NoSuchFileException removedByHand) {
-            synchronized (this) {
-                held.remove(value.sha256(), there);
-            }
+            forget(value.sha256(), there);
             return false;
         }
     }
@@ -143,9 +153,7 @@ final class ValueFolder {
         try {
             files.write(value.sha256(), value.sizeBytes(), content);
             var written = new Held(value.sizeBytes(), clock.getAsLong(), Stamp.of(files.path(value.sha256())));
-            synchronized (this) {
-                held.put(value.sha256(), written);
-            }
+            hold(value.sha256(), written);
         } catch (IOException e) {
             if (freeBytes() < limits.minFreeBytes())
                 throw noSpace(freeBytes()); // other programs have filled the disk meanwhile
@@ -158,7 +166,7 @@ final class ValueFolder {
     }
 
     private synchronized void reserve(DurableValue value) throws IOException {
-        long used = usedBytes() + reservedBytes;
+        long used = usedBytes + reservedBytes;
         if (used + value.sizeBytes() > limits.capacityBytes())
             throw new NoRoomException(
                     "%,d of its %,d bytes for durable values are used. Raise durable.capacity on that node, or remove deployments"
@@ -182,7 +190,7 @@ final class ValueFolder {
     synchronized void delete(String sha256, long claimedNanos) throws IOException {
         Held there = held.get(sha256);
         if (there == null || there.claimedNanos != claimedNanos) return;
-        held.remove(sha256);
+        forget(sha256, there);
         Files.deleteIfExists(files.path(sha256));
     }
 }

@@ -5,6 +5,7 @@ import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.Projects;
+import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,6 +30,7 @@ import java.util.function.LongSupplier;
  */
 public final class ClusterJournal implements Journal, AutoCloseable {
     private static final long FLUSH_SECONDS = 2;
+    private static final long ROOM_SECONDS = 2;
 
     private final LeaderConnection connection;
     private final BatchWriter writer;
@@ -118,6 +120,22 @@ public final class ClusterJournal implements Journal, AutoCloseable {
     public long storedBytes(ProjectName project) {
         return query(Protocol.STORED, out -> out.putText(Projects.PREFIX + project))
                 .getLong();
+    }
+
+    /**
+     * The reason, for users, if a project's quota or share has no room for this file. Also empty without a quick answer, because
+     * values must be saved while the journal has no leader, or one of an earlier release.
+     */
+    public Optional<String> refusal(ProjectName project, SavedValue.File file) {
+        CompletableFuture<ByteBuffer> answer = connection.ask(Protocol.ROOM, out -> {
+            out.putLong(ABSENT);
+            out.putText(Projects.PREFIX + project);
+            out.putFile(file);
+        });
+        return answer.orTimeout(ROOM_SECONDS, TimeUnit.SECONDS)
+                .thenApply(in -> Encoder.getList(in, Encoder::getText).stream().findFirst())
+                .exceptionally(_ -> Optional.empty())
+                .join();
     }
 
     /** A new reader of the files that streams keep, which waits this long for each answer. */

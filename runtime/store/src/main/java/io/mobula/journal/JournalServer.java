@@ -120,7 +120,8 @@ public final class JournalServer implements AutoCloseable {
             case Protocol.CHANGES ->
                 read(log, in.getLong(), changes(Encoder.getText(in), Encoder.getText(in), in.getLong(), guard));
             case Protocol.READ -> read(log, in.getLong(), records(Encoder.getText(in), in.getLong()));
-            case Protocol.STORED -> read(log, in.getLong(), stored(Encoder.getText(in)));
+            case Protocol.STORED -> read(log, in.getLong(), stored(project(in)));
+            case Protocol.ROOM -> read(log, in.getLong(), room(project(in), Encoder.getFile(in)));
             case Protocol.KEPT_FILES -> read(log, Protocol.NEWEST, keptFiles(in.getLong(), Encoder.getFile(in)));
             case Protocol.KEPT_SHARE ->
                 read(log, Protocol.NEWEST, keptShare(Encoder.getText(in), in.getLong(), Encoder.getFile(in)));
@@ -214,10 +215,21 @@ public final class JournalServer implements AutoCloseable {
                 out.putList(store.isEmpty() ? List.<byte[]>of() : store.get().read(name, from), out::putBytes);
     }
 
-    private static Result stored(String registryStream) {
+    private static ProjectName project(ByteBuffer in) {
+        String registryStream = Encoder.getText(in);
         if (!registryStream.startsWith(Projects.PREFIX))
             throw new IllegalArgumentException(registryStream + " is no project");
-        var project = new ProjectName(registryStream.substring(Projects.PREFIX.length()));
+        return new ProjectName(registryStream.substring(Projects.PREFIX.length()));
+    }
+
+    private Result room(ProjectName project, SavedValue.File file) {
+        return (store, out) -> out.putList(
+                store.flatMap(open -> new StorageLimits(open, spaces.get()).refusal(project, file)).stream()
+                        .toList(),
+                out::putText);
+    }
+
+    private static Result stored(ProjectName project) {
         return (store, out) ->
                 out.putLong(store.map(open -> open.storedBytes(project)).orElse(0L));
     }

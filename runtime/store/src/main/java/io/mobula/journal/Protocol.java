@@ -32,6 +32,9 @@ final class Protocol {
     /** Like FIND for a project's stream in the registry, but answers with the bytes that the project stores. Since protocol version 5. */
     static final int STORED = 12;
 
+    /** Like STORED with a file, but answers with the reason if the project may not keep that file. Since protocol version 5. */
+    static final int ROOM = 13;
+
     /** Makes the {@link JournalExport} with an id, and lists its files. This and the next two since protocol version 5. */
     static final int EXPORT = 20;
 

@@ -23,7 +23,7 @@ final class RequestCheck {
                         .forEach(part ->
                                 guard.check(part instanceof Transaction.Expect ? Use.READ : Use.WRITE, part.stream()));
             case Protocol.WATCH -> guard.check(Use.WATCH, Encoder.getText(in));
-            case Protocol.FIND, Protocol.READ, Protocol.CHANGES, Protocol.STORED ->
+            case Protocol.FIND, Protocol.READ, Protocol.CHANGES, Protocol.STORED, Protocol.ROOM ->
                 guard.check(Use.READ, Encoder.getText(in.position(Long.BYTES)));
             case Protocol.LIST -> guard.check(Use.LIST, Encoder.getText(in.position(Long.BYTES)));
             default -> guard.check(Use.MANAGE, "");

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 
 /**
  * Checks the transactions of one batch against the projects' quotas and fair shares of storage (ADR 96). At either limit a
- * project can start no run. Other changes may use a reserve beyond it, so that runs can end or be cancelled.
- * Deletions are always accepted.
+ * project can start no run. Other changes may use a reserve beyond it. Deletions, small changes and the changes of started
+ * runs are accepted, so that work can be stopped; runs ask for room before they save a value.
  */
 final class StorageLimits {
     /** The prefix of runs in {@code io.mobula.run.log.Streams}, which the runtime cannot name. */
@@ -29,14 +29,22 @@ final class StorageLimits {
 
     private static final long MIN_RESERVE_BYTES = 1 << 20;
 
+    /** Enough to pause a trigger, or to record why it cannot fire. */
+    private static final long MAX_SMALL_CHANGE_BYTES = 8 << 10;
+
     /** The part of all storage that must stay free for a project to start runs beyond its share. */
     private static final double FREE_TO_START = 0.2;
 
-    /** The same for its other changes. */
+    /** The part that must stay free for such a project to make any other change. */
     private static final double FREE_TO_CONTINUE = 0.1;
 
-    /** The bytes that one transaction adds to a project. */
-    private record Growth(ProjectName project, long usedBytes, long neededBytes, boolean startsRun) {
+    /**
+     * The bytes that a transaction or a file adds to a project.
+     *
+     * @param freeAfterBytes the room that the cluster has left with them
+     */
+    private record Growth(
+            ProjectName project, long usedBytes, long neededBytes, long freeAfterBytes, boolean startsRun) {
         boolean exceeds(long limitBytes) {
             long reserve = (startsRun || limitBytes == 0) ? 0 : Math.max(MIN_RESERVE_BYTES, limitBytes / 10);
             return usedBytes + neededBytes - reserve > limitBytes;
@@ -44,8 +52,7 @@ final class StorageLimits {
     }
 
     private final SegmentStore store;
-    private final long totalBytes;
-    private long freeBytes;
+    private final long freeBytes;
     private final Map<ProjectName, Project> settings = new HashMap<>();
 
     /** Empty until a share is needed. */
@@ -58,9 +65,7 @@ final class StorageLimits {
 
     StorageLimits(SegmentStore store, StorageSpace space) {
         this.store = store;
-        long storedBytes = store.storedBytes();
-        this.totalBytes = space.totalBytes(storedBytes);
-        this.freeBytes = totalBytes - storedBytes;
+        this.freeBytes = space.freeBytes();
     }
 
     /** The reason to refuse the transaction, for users; empty if it is accepted. */
@@ -74,29 +79,53 @@ final class StorageLimits {
                             .computeIfAbsent(project, _ -> new Transaction())
                             .add(part));
         return byProject.entrySet().stream()
-                .flatMap(own -> refusal(own.getKey(), own.getValue()).stream())
+                .flatMap(own -> admit(own.getKey(), own.getValue()).stream())
                 .findFirst();
     }
 
-    private Optional<String> refusal(ProjectName project, Transaction own) {
+    /** The reason to refuse a file that is not on the disks yet. */
+    Optional<String> refusal(ProjectName project, SavedValue.File file) {
+        return store.keeps(project, file)
+                ? Optional.empty()
+                : refusal(new Growth(
+                        project, store.storedBytes(project), file.sizeBytes(), freeBytes - file.sizeBytes(), false));
+    }
+
+    private Optional<String> refusal(Growth growth) {
+        return beyondQuota(growth)
+                .or(() -> beyondShare(growth))
+                .map(reason -> "Project %s cannot store %,d more bytes: %s"
+                        .formatted(growth.project, growth.neededBytes, reason));
+    }
+
+    private Optional<String> admit(ProjectName project, Transaction own) {
         Set<SavedValue.File> earlier = addedFiles.computeIfAbsent(project, _ -> new HashSet<>());
         var files = new HashSet<SavedValue.File>();
         boolean startsRun = false;
+        boolean changesRun = false;
         for (Transaction.Part part : own.parts()) {
             if (part instanceof Transaction.Keep keep) files.addAll(keep.files());
-            if (part instanceof Transaction.Expect(String stream, long version))
-                startsRun |= version == Journal.ABSENT && stream.startsWith(ProjectJournal.prefix(project) + RUNS);
+            if (part instanceof Transaction.Expect(String stream, long version)
+                    && stream.startsWith(ProjectJournal.prefix(project) + RUNS)) {
+                startsRun |= version == Journal.ABSENT;
+                changesRun = true;
+            }
         }
         files.removeIf(file -> earlier.contains(file) || store.keeps(project, file));
         long needed = Transactions.checkedSize(own)
                 + files.stream().mapToLong(SavedValue.File::sizeBytes).sum();
+        // The files of a transaction are on the disks already.
         var growth = new Growth(
-                project, store.storedBytes(project) + addedBytes.getOrDefault(project, 0L), needed, startsRun);
-        Optional<String> reason = beyondQuota(growth).or(() -> beyondShare(growth));
-        if (reason.isPresent())
-            return Optional.of("Project %s cannot store %,d more bytes: %s".formatted(project, needed, reason.get()));
+                project,
+                store.storedBytes(project) + addedBytes.getOrDefault(project, 0L),
+                needed,
+                freeBytes,
+                startsRun);
+        boolean isLimited = startsRun || (!changesRun && needed > MAX_SMALL_CHANGE_BYTES);
+        Optional<String> reason = isLimited ? refusal(growth) : Optional.empty();
+        if (reason.isPresent()) return reason;
         addedBytes.merge(project, needed, Long::sum);
-        freeBytes -= needed;
+
         earlier.addAll(files);
         return Optional.empty();
     }
@@ -112,7 +141,8 @@ final class StorageLimits {
     }
 
     private Optional<String> beyondShare(Growth growth) {
-        if (freeBytes - growth.neededBytes >= totalBytes * (growth.startsRun ? FREE_TO_START : FREE_TO_CONTINUE))
+        long totalBytes = store.storedBytes() + growth.neededBytes + growth.freeAfterBytes;
+        if (growth.freeAfterBytes >= totalBytes * (growth.startsRun ? FREE_TO_START : FREE_TO_CONTINUE))
             return Optional.empty();
         int weight = settings(growth.project).weight();
         int allWeights = allWeights();

@@ -96,10 +96,7 @@ class ClusterJournalTest extends JournalContract {
         replica = JournalReplica.open(folder, Optional.empty());
         believed = replica;
         Optional<JournalLog> log = Optional.of(new FailingLog());
-        server = new JournalServer(
-                () -> log,
-                () -> new StorageSpace(nearlyFull.get(), Long.MAX_VALUE, Long.MAX_VALUE),
-                LoopbackNodes::noKeepers);
+        server = new JournalServer(() -> log, () -> new StorageSpace(nearlyFull.get(), 0), LoopbackNodes::noKeepers);
         var nodes = new LoopbackNodes(Map.of(
                 "node-1",
                 new JournalServer(Optional::empty, () -> StorageSpace.UNLIMITED, LoopbackNodes::noKeepers),

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,7 @@ class StorageLimitsTest {
     private static final long TOTAL_BYTES = 100 * RUN_BYTES + (1 << 20);
 
     private final ArrayDeque<String> stored = new ArrayDeque<>();
-    private StorageSpace space = new StorageSpace(false, TOTAL_BYTES, Long.MAX_VALUE);
+
     private JournalReplica replica;
     private int files;
 
@@ -57,7 +56,11 @@ class StorageLimitsTest {
     }
 
     private Optional<String> refusal(Transaction change) {
-        return new StorageLimits(replica.store(), space).refusal(change);
+        return new StorageLimits(
+                        replica.store(),
+                        new StorageSpace(
+                                false, TOTAL_BYTES - RUN_BYTES - replica.store().storedBytes()))
+                .refusal(change);
     }
 
     private boolean write(Transaction change) throws IOException {
@@ -83,11 +86,16 @@ class StorageLimitsTest {
     }
 
     @Test
-    void itsStartedRunsMayUseHalfOfThatFifthAndItCanAlwaysDelete() throws IOException {
+    void itsOtherChangesMayUseHalfOfThatFifthAndItCanAlwaysStopWork() throws IOException {
         create("sales", 1);
         fill("sales");
         for (int i = 0; i < 10; i++) assertTrue(write(result(stored.getFirst())));
         assertFalse(write(result(stored.getFirst())));
+        assertEquals(
+                Optional.empty(),
+                refusal(result(stored.getFirst()).expect(stored.getFirst(), 1)),
+                "a change of a started run");
+        assertTrue(write(new Transaction().setHeader("~sales:duty/paused", new byte[100])));
         assertTrue(write(new Transaction().delete(stored.getFirst())));
     }
 
@@ -105,20 +113,20 @@ class StorageLimitsTest {
     }
 
     @Test
-    void oneBatchOnASmallDiskTakesNoMoreThanSingleWritesWould() throws IOException {
+    void aFileThatWouldLeaveLessThanATenthIsRefusedInAdvance() throws IOException {
         create("sales", 1);
-        var limits = new StorageLimits(replica.store(), new StorageSpace(false, Long.MAX_VALUE, TOTAL_BYTES));
-        assertEquals(
-                80,
-                IntStream.range(0, 100)
-                        .filter(_ -> limits.refusal(newRun("sales")).isEmpty())
-                        .count());
+        var limits = new StorageLimits(replica.store(), new StorageSpace(false, TOTAL_BYTES));
+        var sales = new ProjectName("sales");
+        assertTrue(
+                limits.refusal(sales, new SavedValue.File("a", 90 * RUN_BYTES)).isEmpty());
+        assertTrue(
+                limits.refusal(sales, new SavedValue.File("a", 91 * RUN_BYTES)).isPresent());
     }
 
     @Test
     void theOnlyProjectHasNoShareToExceed() throws IOException {
         create("default", 2);
-        space = new StorageSpace(false, 0, 0);
+
         assertEquals(100, fill("default"));
     }
 }

@@ -7,7 +7,9 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.Secret;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.workflow.Command;
 import io.mobula.workflow.Workflow;
+import java.util.List;
 
 /** The code that runs on the node. It is apart from the tests, because jobs cannot load the runtime's classes that they use. */
 final class TeamWork {
@@ -20,6 +22,9 @@ final class TeamWork {
 
     static final Workflow<Integer, byte[]> ZEROS =
             Workflow.define("zeros", (w, size) -> w.task("fill", () -> new byte[size.get()]));
+
+    static final Workflow<List<Integer>, List<byte[]>> MANY_ZEROS = Workflow.define(
+            "many", (w, sizes) -> w.map("each", sizes, size -> w.task("fill", () -> new byte[size.get()])));
 
     private TeamWork() {}
 
@@ -46,6 +51,12 @@ final class TeamWork {
 
     static ObjectRef<byte[]> copy(Mobula session, ObjectRef<byte[]> bytes) {
         return session.submit(() -> bytes.get().clone());
+    }
+
+    /** The variable as the command of a step sees it. */
+    static String variable(Mobula session, String name) {
+        return session.submit(() -> Command.of("printenv", name).call().text().strip())
+                .get();
     }
 
     /** Runs a shell command in a task, and returns what it has printed. */

@@ -2,7 +2,6 @@ package io.mobula.run.exec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.host.Threads;
@@ -58,11 +57,6 @@ final class RunWriter {
 
     private static final long FILE_BYTES_PER_COMPACTION = 256L << 20;
     private static final Logger LOG = LoggerFactory.getLogger(RunWriter.class);
-
-    private enum WhenFull {
-        WAIT,
-        THROW
-    }
 
     private static final class Batch {
         final RecordWriter record = new RecordWriter();
@@ -240,7 +234,7 @@ final class RunWriter {
     private void writeAll() {
         for (Batch batch = nextBatch(); batch != null; batch = nextBatch()) {
             Batch written = batch;
-            if (!writeOrExplain(batch)) {
+            if (!write(batch, fenced())) {
                 refused.run();
                 batch.written.complete(false);
                 dropAll().forEach(dropped -> dropped.written.complete(false));
@@ -284,26 +278,14 @@ final class RunWriter {
                 .expect(stream, streamVersion);
     }
 
-    /** If the batch is too large for the project's storage, the run's note says so until there is room. */
-    private boolean writeOrExplain(Batch batch) {
-        try {
-            return write(batch, fenced(), WhenFull.THROW);
-        } catch (ObjectStoreFullException full) {
-            if (batch.summary == null) batch.summary = stored.summary();
-            var explanation = new Batch();
-            explanation.summary = stored.summary().withNote(RunStore.noteOfNoRoom(full));
-            return write(explanation, fenced(), WhenFull.WAIT) && write(batch, fenced(), WhenFull.WAIT);
-        }
-    }
-
-    private boolean write(Batch batch, Transaction change, WhenFull whenFull) {
+    private boolean write(Batch batch, Transaction change) {
         change.append(stream, batch.record.toBytes()).keep(stream, batch.files);
         batch.others.forEach(change::add);
         if (batch.summary != null) RunStore.setSummary(change, batch.summary);
         if (batch.ending != null)
             change.append(Streams.RUN.of(stored.summary().id()), RunCodec.bytes(batch.ending))
                     .keep(stream, batch.ending.files());
-        OptionalLong number = commitWithRetries(change, whenFull);
+        OptionalLong number = commitWithRetries(change);
         if (number.isEmpty()) return false;
         streamVersion = number.getAsLong();
         if (batch.summary != null) stored = new RunStore.Stored(batch.summary, streamVersion);
@@ -311,15 +293,12 @@ final class RunWriter {
     }
 
     /** Repeats the transaction while the journal fails. Its expected versions keep it from being applied twice. */
-    private OptionalLong commitWithRetries(Transaction change, WhenFull whenFull) {
+    private OptionalLong commitWithRetries(Transaction change) {
         for (int failures = 0; failures == 0 || !abandoned; failures++) {
             try {
                 OptionalLong number = store.commit(change);
                 return number.isPresent() || failures == 0 ? number : findUnansweredCommit();
             } catch (RuntimeException failure) {
-                // After another failure, the transaction may be committed already.
-                if (failure instanceof ObjectStoreFullException && failures == 0 && whenFull == WhenFull.THROW)
-                    throw failure;
                 if (failures % RETRIES_PER_WARNING == 0 && !abandoned)
                     LOG.warn(
                             "Run {} waits until its journal can be written: {}",
@@ -353,8 +332,7 @@ final class RunWriter {
         events.forEach(history::add);
         var needed = new Batch();
         events.stream().filter(history::needs).forEach(needed::add);
-        boolean replaced =
-                needed.record.size() <= 2 * MOST_RECORD_BYTES && write(needed, fenced().delete(stream), WhenFull.WAIT);
+        boolean replaced = needed.record.size() <= 2 * MOST_RECORD_BYTES && write(needed, fenced().delete(stream));
         eventsUntilCompaction = Math.max(EVENTS_PER_COMPACTION, replaced ? needed.events : events.size());
         fileBytesUntilCompaction = FILE_BYTES_PER_COMPACTION;
     }

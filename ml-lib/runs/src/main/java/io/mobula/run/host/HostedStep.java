@@ -35,6 +35,9 @@ final class HostedStep {
     /** The time after which a body is reported as running. Shorter bodies need no journal record for that. */
     private static final long ANNOUNCE_MILLIS = 300;
 
+    /** About the size of the events of one attempt, without its result. */
+    private static final long EVENT_BYTES = 256;
+
     private static final long SAVE_RETRY_MILLIS = 5_000;
     private static final int MOST_CAUSES = 100;
 
@@ -133,7 +136,9 @@ final class HostedStep {
     private Value save(Values values, @Nullable Object value) {
         while (true) {
             try {
-                return values.save(value, "the result of step " + id.path());
+                Value saved = values.save(value, "the result of step " + id.path());
+                values.storage().checkRoomForRecords(EVENT_BYTES + saved.saved().bytes().length);
+                return saved;
             } catch (ObjectStoreFullException full) {
                 if (stopped != null) throw full;
                 unsaved = new Wait.ForDisk(id.path(), full.detail());

@@ -179,11 +179,6 @@ public record RunStore(Journal journal) {
         commit(new Transaction().expect(never, Long.MAX_VALUE).setHeader(never, new byte[0]));
     }
 
-    /** The note of a run whose changes the journal refuses. */
-    public static String noteOfNoRoom(ObjectStoreFullException full) {
-        return "waits for disk space. " + full.detail();
-    }
-
     public long version(String stream) {
         return journal.find(stream).map(Journal.Stream::version).orElse(Journal.ABSENT);
     }

@@ -2,6 +2,7 @@ package io.mobula.trigger.exec;
 
 import io.mobula.api.error.ActorException;
 import io.mobula.api.error.ObjectLostException;
+import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duty;
@@ -137,8 +138,11 @@ public final class BackfillWorker implements Worker {
             var _ = new RegisteredWorkflows(client)
                     .tryStart(run, started -> backfill.write(progress.started(item, started)));
             return Wake.AT_ONCE;
-        } catch (RegisteredWorkflows.Refusal | ActorException | ObjectLostException obstacle) {
-            BackfillProgress waiting = progress.withNote(String.valueOf(obstacle.getMessage()));
+        } catch (RegisteredWorkflows.Refusal
+                | ActorException
+                | ObjectLostException
+                | ObjectStoreFullException obstacle) {
+            BackfillProgress waiting = progress.withNote(Worker.describe(obstacle));
             if (!waiting.equals(backfill.progress())) store.update(backfill, waiting);
             return Wake.NEVER.orAt(client.now() + RETRY_MILLIS);
         }

@@ -2,6 +2,7 @@ package io.mobula.trigger.exec;
 
 import io.mobula.api.error.ActorException;
 import io.mobula.api.error.ObjectLostException;
+import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
@@ -58,10 +59,14 @@ public final class TriggerWorker implements Worker {
             if (idle.isEmpty()) return Wake.AT_ONCE;
             setProblem(trigger, causes.problem());
             wake = idle.get();
-        } catch (RegisteredWorkflows.Refusal | TriggerException | ActorException | ObjectLostException obstacle) {
+        } catch (RegisteredWorkflows.Refusal
+                | TriggerException
+                | ActorException
+                | ObjectLostException
+                | ObjectStoreFullException obstacle) {
             // An embedded program also sees the triggers of ended programs, and has nothing to say about them.
             boolean isOfEndedProgram = obstacle instanceof RegisteredWorkflows.Refusal refusal && !refusal.isUnknown();
-            if (!isOfEndedProgram) setProblem(trigger, String.valueOf(obstacle.getMessage()));
+            if (!isOfEndedProgram) setProblem(trigger, Worker.describe(obstacle));
             wake = Wake.NEVER.orAt(client.now() + RETRY_MILLIS);
         }
         return runInTheWay.map(wake::orOn).orElse(wake);
