@@ -53,6 +53,12 @@ def test_an_error_has_the_code_and_the_remedy_of_the_server(server):
     assert pickle.loads(pickle.dumps(caught.value)).code == "TOKEN_INVALID"
 
 
+def test_a_job_does_not_take_the_token_of_its_node(server, monkeypatch):
+    monkeypatch.setenv("MOBULA_JOB_TOKEN", "of a job")
+    with pytest.raises(mobula.MobulaError, match="TOKEN_NEEDED"):
+        mobula.connect()
+
+
 def test_the_project_is_part_of_every_address(server, monkeypatch):
     monkeypatch.setenv("MOBULA_PROJECT", "sales")
     mobula.connect()

@@ -272,6 +272,17 @@ class ConfigLoaderTest {
     @Test
     void modesAndNamesOutsideTheAllowedAreRefused() {
         assertEquals(1, problems("executor.mode=process").size());
+        assertEquals(1, problems("executor.confine-default=sometimes").size());
+        assertEquals(
+                1,
+                problems("executor.confine-default=on", "executor.mode=shared").size());
+        assertEquals(
+                1,
+                problems("executor.confine-default=off", "executor.accounts.default=jobs")
+                        .size());
+        assertEquals(
+                ExecutorConfig.Confine.ON,
+                load("executor.confine-default=on").executor().confineDefault());
         assertEquals(1, problems("node.name=a b").size());
         assertEquals(1, problems("cluster.id=seven").size());
     }

@@ -108,6 +108,12 @@ def _error(command: subprocess.CompletedProcess[str]) -> MobulaError:
 
 
 def _read_token(file: Path) -> str:
+    if os.environ.get("MOBULA_JOB_TOKEN"):
+        raise MobulaError(
+            "TOKEN_NEEDED",
+            "A job may not use the token in its node's folder. Store one from `mobula token create` as a secret,"
+            " and pass it in MOBULA_TOKEN",
+        )
     try:
         return file.read_text().strip()
     except OSError as error:

@@ -16,8 +16,11 @@ public final class ProcessVariables {
     /** The variable with the cluster's token. Processes that run users' code must not inherit it. */
     public static final String TOKEN = "MOBULA_TOKEN";
 
-    /** The variable with the token of a submitted job. The commands of steps must not inherit it. */
+    /** The variable with the token of a job. The commands of steps must not inherit that of a submitted program. */
     public static final String JOB_TOKEN = "MOBULA_JOB_TOKEN";
+
+    /** The system property in which an executor without the cluster's token has the {@link #JOB_TOKEN} for its steps. */
+    public static final String JOB_TOKEN_PROPERTY = "mobula.executor.job-token";
 
     /** Begins a value that names a secret. No real value contains a NUL character. */
     private static final String SECRET = "\0secret ";

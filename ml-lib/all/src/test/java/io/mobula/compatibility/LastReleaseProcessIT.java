@@ -161,6 +161,32 @@ class LastReleaseProcessIT {
         }
     }
 
+    @Test
+    void besideAnotherProjectOldProgramsRunAndTheirWorkflowsLoseTheClustersToken() throws Exception {
+        String[] settings = {"executor.spares=0", "api.port=0"};
+        Path probe = Files.writeString(dir.resolve("probe.yaml"), """
+        name: probe
+        steps:
+          go: {signal: {type: integer}}
+          look: {shell: 'test -n "$MOBULA_JOB_TOKEN"', after: [go], retry: 0}
+        """);
+        try (var cluster = TestCluster.start(folder, NEW, 1, settings)) {
+            assertEnds(0, "", programs.mobula(NEW, "project", "create", "sales"));
+            assertEnds(0, "", oldProgram(address(cluster), EarlierRun.class));
+            assertEnds(0, "", oldProgram(address(cluster), KeptDeployment.class));
+            assertEnds(0, "", programs.mobula(OLD, "workflow", "apply", probe.toString()));
+            assertEnds(0, "", programs.mobula(OLD, "runs", "start", "probe", "{}"));
+        }
+        try (var cluster = TestCluster.start(folder, NEW, 1, settings);
+                Mobula mobula = cluster.connect();
+                Serve serve = Serve.on(mobula)) {
+            assertEnds(0, "", programs.mobula(NEW, "runs", "signal", "probe-1", "go", "1"));
+            var _ = Workflows.on(mobula).find("probe-1").orElseThrow().result(LIMIT);
+            finish(Workflows.on(mobula).find("stored-1").orElseThrow());
+            KeptDeployment.assertAnswersAndTakesAnUpdate(serve);
+        }
+    }
+
     /** Starts the workflow that {@link EarlierWork} has registered, and returns its result. */
     private Object runOdd(Mobula mobula, String release, String id) throws Exception {
         assertEnds(0, id, programs.mobula(release, "runs", "start", "odd", "3"));

@@ -66,7 +66,7 @@ class ServeCommandTest {
     void tellsWhatIsServed() {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
             assertEquals(0, command().run(List.of("status"), new Plain(mobula)));
-            assertEquals("Nothing is served on this cluster.\n", out.toString());
+            assertEquals("Nothing is served in this project.\n", out.toString());
             try (Serve serve = Serve.on(mobula).http(0)) {
                 var _ = serve.deployment("echo", Echo.class)
                         .post("/echo", String.class, Echo::same)

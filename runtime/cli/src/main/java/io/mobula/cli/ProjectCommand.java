@@ -112,7 +112,7 @@ final class ProjectCommand extends Subcommand implements Runnable {
             if (storage.projects().list().size() == 2
                     && livingActors(cluster.target().withProject(ProjectName.DEFAULT)) > 0)
                 console.line(
-                        "Running jobs of the project default may still hold the cluster's token. Renew them with `mobula cluster restart --rolling`.");
+                        "Running jobs of the project default may hold the cluster's token until their nodes restart. See executor.confine-default.");
         }
     }
 

@@ -30,8 +30,12 @@ public record JournalRules(Principal who) implements JournalGuard {
             return;
         }
         Optional<ProjectName> project = use != Use.LIST && ACCESS.startsWith(name) ? Optional.empty() : ownerOf(name);
-        if (project.isEmpty()) who.requireEverywhere(Role.ADMIN, "manage tokens, projects, backups or the audit log");
-        else if (use != Use.WRITE) who.require(Role.VIEWER, project, "read stored data");
+        if (project.isEmpty())
+            throw who.denied(
+                    "manage tokens, projects, backups or the audit log",
+                    "the role admin in the whole cluster",
+                    "Ask such an admin. An admin of a project finds its tokens and its audit log in the control API");
+        if (use != Use.WRITE) who.require(Role.VIEWER, project, "read stored data");
         else if (JournalSecrets.isSecret(
                 name.substring(ProjectJournal.prefix(project.get()).length())))
             who.require(Role.ADMIN, project, "change secrets");

@@ -82,6 +82,7 @@ final class ExecutorRole implements ProcessRole {
         assignment = mine;
         setup.setToken(
                 mine.key().orElseGet(() -> ClusterAccess.token(setup.config().cluster())));
+        mine.key().ifPresent(key -> NodeCredentials.offerToSteps(key, folder));
         var me = new ExecutorRegistration(mine.ticket(), self.address(), self.unixSocket(), self.pid());
         ExecutorControl joined = ExecutorControl.enlist(mine.node(), setup.dialerWithoutId(), me, LIMIT, onEnd);
         control = joined;

@@ -237,6 +237,7 @@ final class JobExecutors implements AutoCloseable {
                     ExecutorProcess.start(setup.command(rights), setup.nextFolder(), own, demand, this::exited);
             assign(new ExecutorHandle(
                     setup.assignment(group.job(), rights), process, loans, control, this::replace, bundle));
+            if (ended.contains(group.job())) dismissOnceGone(group.job()); // it has ended during the lookup
         } catch (IOException impossible) {
             reports.cannotStart("the process of " + bundle.bundle(), impossible);
             giveUp(

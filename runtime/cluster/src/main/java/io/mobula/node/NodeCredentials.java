@@ -1,10 +1,12 @@
 package io.mobula.node;
 
+import io.mobula.api.spi.ProcessVariables;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.config.TlsConfig;
 import io.mobula.credential.JobToken;
 import io.mobula.credential.TokenFilter;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +25,18 @@ final class NodeCredentials {
 
     static void maskToken(String token) {
         if (token.length() >= TokenFilter.MIN_TOKEN_CHARS) SecretMask.addToProcess(token);
+    }
+
+    /** Gives the steps of this executor a token for the project's key, which works until the folder is deleted. */
+    static void offerToSteps(String projectKey, Path folder) {
+        try {
+            JobToken token =
+                    JobToken.issue(projectKey, Files.createDirectories(folder).resolve("credential"));
+            maskToken(token.key());
+            System.setProperty(ProcessVariables.JOB_TOKEN_PROPERTY, token.text());
+        } catch (IOException e) {
+            throw new UncheckedIOException("Could not write the job's credential into " + folder, e);
+        }
     }
 
     /** A mask for the credentials alone. */

@@ -32,7 +32,9 @@ record RightsLookup(ControlClient control, Confinement confinement) {
         try {
             JobSpec spec = control.job(job).toCompletableFuture().join();
             ProjectName project = spec.jobShare().project();
-            return spec.knowsProjects() ? confinement.of(project) : confinement.ofEarlierRelease(project);
+            boolean hasEarlierDriver =
+                    !spec.knowsProjects() && !control.published().deaths().contains(job);
+            return hasEarlierDriver ? confinement.ofEarlierRelease(project) : confinement.of(project);
         } catch (CompletionException e) {
             throw new ConnectionException(
                     ErrorCode.CONTROL_UNAVAILABLE, "The control log did not describe " + job, e.getCause());

@@ -20,8 +20,8 @@ public final class OtherProjects {
     }
 
     /**
-     * Reads the journal. Plain tasks must also run while that has no leader, so after a short wait the last answer counts.
-     * Without one, the answer is whether this node has had a job of another project.
+     * Reads the journal. Plain tasks must also run while that has no leader, so the wait is short. Without an
+     * answer, any earlier sign of another project counts.
      */
     public boolean exist() {
         try {
@@ -29,6 +29,6 @@ public final class OtherProjects {
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         }
-        return registry.last().orElseGet(jobs::hasSeenOtherProject);
+        return registry.fresh().orElseGet(() -> registry.last().orElse(false) || jobs.hasSeenOtherProject());
     }
 }

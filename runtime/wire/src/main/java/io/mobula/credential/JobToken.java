@@ -22,8 +22,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The credential of one submitted job: a random key, and the path of a file that holds the cluster's token under that
- * key. Only the node's account can read the file, and the node deletes it when the job ends. No node and no server
+ * The credential of a submitted job or of an executor's steps: a random key, and the path of a file that holds the project's
+ * key or the cluster's token, encrypted with that random key.
+ * Only the job's account can read the file, and the node deletes it when the job ends. No node and no server
  * accepts the job's token itself, so it is useless to someone who reads it in a log (ADR 59).
  */
 public final class JobToken {
@@ -47,29 +48,30 @@ public final class JobToken {
     }
 
     /** Creates a token that works until the file is deleted. */
-    public static JobToken issue(String clusterToken, Path file) throws IOException {
+    public static JobToken issue(String credential, Path file) throws IOException {
         byte[] random = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(random);
         var token = new JobToken(HexFormat.of().formatHex(random), file.toAbsolutePath());
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try {
-            Files.write(file, token.cipher(Cipher.ENCRYPT_MODE).doFinal(clusterToken.getBytes(UTF_8)));
+            Files.write(file, token.cipher(Cipher.ENCRYPT_MODE).doFinal(credential.getBytes(UTF_8)));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has AES-GCM", e);
         }
         return token;
     }
 
-    /** The token in these variables, which may be a job's or the cluster's. */
+    /** The token in these variables, which may be a job's or the cluster's; without one, that of this executor. */
     public static Optional<String> find(Map<String, String> environment) {
         return Stream.of(USER_VARIABLE, VARIABLE)
                 .map(name -> environment.getOrDefault(name, ""))
                 .filter(text -> !text.isBlank())
-                .findFirst();
+                .findFirst()
+                .or(() -> Optional.ofNullable(System.getProperty(ProcessVariables.JOB_TOKEN_PROPERTY)));
     }
 
     /**
-     * Exchanges a job's token for the cluster's. Returns any other token unchanged.
+     * Exchanges a job's token for the credential in its file. Returns any other token unchanged.
      *
      * @throws ConnectionException if the job has ended, or runs on another machine or under another account
      */
@@ -83,8 +85,8 @@ public final class JobToken {
             throw new ConnectionException(
                     ErrorCode.TOKEN_REFUSED,
                     "The token of a submitted job is not valid here: it works only while its job runs, on that machine"
-                            + " and under the node's account. Submit the program as a job of its own, or set"
-                            + " MOBULA_TOKEN to the cluster's token",
+                            + " and under its account. Submit the program as a job of its own, or set"
+                            + " MOBULA_TOKEN to a token from `mobula token create`",
                     e);
         }
     }

@@ -59,6 +59,12 @@ class CommandRolesTest {
             "workflow lint",
             "workflow schema");
 
+    private static final String OF_WHOLE_CLUSTER = "(audit|backup|cluster|drain|memory|project|stack|token)( .*)?";
+
+    /** Once they are allowed, these open a port, wait for another server, or write into the working folder. */
+    private static final Set<String> REACH_OUTSIDE =
+            Set.of("models publish", "serve deploy", "serve run", "timeline", "ui");
+
     /** @param arguments the required ones, with capitals in place of their values */
     private record Command(String words, String arguments, String help) {
         boolean has(String option) {
@@ -172,7 +178,7 @@ class CommandRolesTest {
         Map<String, Long> before = storedOutsideAds();
         var notDenied = new TreeMap<String, String>();
         for (Command command : commands) {
-            TwoTeams.Result result = aimAtSales(command, token);
+            TwoTeams.Result result = aimAt("sales", command, token);
             if (!result.isDenied())
                 notDenied.put(command.words, result.output().lines().findFirst().orElse(""));
         }
@@ -182,9 +188,22 @@ class CommandRolesTest {
         assertTrue(commands.size() >= 120);
     }
 
-    private static TwoTeams.Result aimAtSales(Command command, String token) throws IOException {
+    @Test
+    void anAdminOfOneProjectIsRefusedOnlyTheCommandsForTheWholeCluster() throws Exception {
+        teams.run(TwoTeams.TOKEN, "project create one").ok();
+        String token = teams.token("of-one", "one=admin");
+        var denied = new TreeMap<String, String>();
+        for (Command command : commands) {
+            if (command.words.matches(OF_WHOLE_CLUSTER) || REACH_OUTSIDE.contains(command.words)) continue;
+            TwoTeams.Result result = aimAt("one", command, token);
+            if (result.isDenied()) denied.put(command.words, result.output());
+        }
+        assertEquals(Map.of(), denied);
+    }
+
+    private static TwoTeams.Result aimAt(String project, Command command, String token) throws IOException {
         boolean refusesProject = command.words.matches("backup (?!schedule).*");
-        String options = (command.has("--project") && !refusesProject ? " --project sales" : "")
+        String options = (command.has("--project") && !refusesProject ? " --project " + project : "")
                 + (command.has("--file") ? " --file " + workflow : "")
                 + (command.has("--no-open") ? " --no-open" : "");
         for (int i = 0; ; i++) {

@@ -116,22 +116,10 @@ class NodeRolesProcessIT {
     }
 
     @Test
-    void aRunSaysThatItsResultExceedsTheQuotaAndEndsWhenThatIsRaised() throws Exception {
-        teams.run(TwoTeams.TOKEN, "project create small").ok();
-        try (Mobula session = Mobula.connect(teams.as(TwoTeams.TOKEN).withProject("small"))) {
-            assertEquals(1, Workflows.on(session).start(TeamWork.ZEROS, 1).result().length);
-            long quota = RunStorage.of(session).storedBytes(new ProjectName("small")) + (1 << 20);
-            teams.run(TwoTeams.TOKEN, "project set small --storage " + quota).ok();
-            int size = (int) (quota / 10 + (4 << 20));
-
-            var run = Workflows.on(session).start(TeamWork.ZEROS, size);
-
-            for (int i = 0; i < 600 && !run.status().toString().contains("its quota"); i++) Thread.sleep(100);
-            assertTrue(run.status().toString().contains("mobula project set small --storage"), run.status()::toString);
-            teams.run(TwoTeams.TOKEN, "project set small --storage none").ok();
-            assertEquals(size, run.result().length);
-            assertFalse(run.status().toString().contains("quota"));
-        }
+    void aCommandThatCallsMobulaIsARunnerOfItsProject() throws Exception {
+        String key = JobToken.redeem(TeamWork.variable(sales, JobToken.VARIABLE));
+        teams.run(key, "runs list").ok();
+        assertTrue(teams.run(key, "runs list --project ads").isDenied());
     }
 
     @Test

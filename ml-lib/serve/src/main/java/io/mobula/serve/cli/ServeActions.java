@@ -70,7 +70,7 @@ public record ServeActions(Console console, ServeAccess access) {
                 .toList();
         console.terminal()
                 .out()
-                .print(status.map(there -> access.text(there, remarks)).orElse("Nothing is served on this cluster.\n"));
+                .print(status.map(there -> access.text(there, remarks)).orElse("Nothing is served in this project.\n"));
     }
 
     @Command(name = "deploy", description = "Deploy the entries of a file.")

@@ -1,6 +1,8 @@
 package io.mobula.workflow.cli;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.DeploymentList;
 import io.mobula.run.cli.Console;
 import java.util.List;
@@ -34,7 +36,12 @@ record ListedDeployment(String id, String deployment, Enum<?> state, String note
                     .map(ListedDeployment::of)
                     .toList();
         } catch (ExecutionException | TimeoutException unanswered) {
-            console.warn("(Deployments are left out: their controller did not answer. Try `mobula serve status`.)");
+            boolean isViewer = unanswered.getCause() instanceof MobulaException refused
+                    && refused.code() == ErrorCode.ACCESS_DENIED;
+            console.warn(
+                    isViewer
+                            ? "(Deployments are left out: a viewer sees them only in the dashboard and over HTTP.)"
+                            : "(Deployments are left out: their controller did not answer. Try `mobula serve status`.)");
             return List.of();
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt();

@@ -2,6 +2,7 @@ package io.mobula.workflow.io;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.Secret;
+import io.mobula.api.spi.ProcessVariables;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.workflow.StepContext;
@@ -23,6 +24,9 @@ public final class StepVariables {
                     RunStorage.of(Mobula.current()).project().text());
             variables.put("MOBULA_ATTEMPT", Integer.toString(step.attempt()));
         });
+        // Without it, a step that calls `mobula` would use the cluster's token from the node's folder.
+        String token = System.getProperty(ProcessVariables.JOB_TOKEN_PROPERTY);
+        if (token != null) variables.put(ProcessVariables.JOB_TOKEN, token);
         PartitionVariables.set(variables, folder);
         StepLocations.setVariables(variables, folder);
     }

@@ -14,7 +14,7 @@ public final class Tokens {
             return Files.readString(file).strip();
         } catch (IOException unreadable) {
             throw new CommandFailed(
-                    "Cannot read the cluster's token %s: %s. Pass the cluster's folder with --dir or MOBULA_DIR, or copy the file `token` from it."
+                    "Cannot read the cluster's token %s: %s. Set MOBULA_TOKEN to your own token, or pass the cluster's folder with --dir or MOBULA_DIR."
                             .formatted(file, FileErrors.reason(unreadable)),
                     unreadable);
         }
