@@ -105,6 +105,7 @@ public final class Soak {
 
     private void sampleProcess(String name, ProcessHandle process) throws IOException, InterruptedException {
         if (!process.isAlive()) throw new IOException("The " + name + " has ended during the soak.");
+        ResourceUse.trim(process.pid());
         // The share of mapped jars would vary with the other JVMs of the machine.
         double resident = ProcessMemory.proportionalKib(process.pid(), ProcessMemory.Pages.WITHOUT_FILES) / 1024.0;
         ResourceUse use = ResourceUse.of(process.pid());

@@ -52,6 +52,11 @@ public record ResourceUse(int threads, int descriptors, long heapBytes, Map<Stri
                 .collect(Collectors.joining(", "));
     }
 
+    /** Has the process return its freed native memory to the system, as nodes and executors do every 20 s. */
+    public static void trim(long pid) throws IOException, InterruptedException {
+        var _ = jcmd(pid, "System.trim_native_heap");
+    }
+
     /** Returns a thread dump of the process. */
     static String threads(long pid) throws IOException, InterruptedException {
         return jcmd(pid, "Thread.print");
