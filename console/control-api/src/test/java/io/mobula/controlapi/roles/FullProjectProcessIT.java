@@ -74,11 +74,11 @@ class FullProjectProcessIT {
         long before = storedBytes();
         teams.run(TwoTeams.TOKEN, "project set sales --storage " + (before + MIB))
                 .ok();
-        var run = Workflows.on(sales).start(TeamWork.MANY_ZEROS, List.copyOf(Collections.nCopies(1_000, 30_000)));
+        var run = Workflows.on(sales).start(TeamWork.MANY_ZEROS, List.copyOf(Collections.nCopies(2_000, 15_000)));
         awaitShown(run.id(), "mobula project set sales --storage");
         assertTrue(storedBytes() < before + 25 * MIB);
 
         teams.run(TwoTeams.TOKEN, "project set sales --storage none").ok();
-        assertEquals(1_000, run.result().size());
+        assertEquals(2_000, run.result().size());
     }
 }
