@@ -170,12 +170,15 @@ class LastReleaseProcessIT {
           go: {signal: {type: integer}}
           look: {shell: 'test -n "$MOBULA_JOB_TOKEN"', after: [go], retry: 0}
         """);
-        try (var cluster = TestCluster.start(folder, NEW, 1, settings)) {
+        TestCluster first = TestCluster.start(folder, NEW, 1, settings);
+        try {
             assertEnds(0, "", programs.mobula(NEW, "project", "create", "sales"));
-            assertEnds(0, "", oldProgram(address(cluster), EarlierRun.class));
-            assertEnds(0, "", oldProgram(address(cluster), KeptDeployment.class));
+            assertEnds(0, "", oldProgram(address(first), EarlierRun.class));
+            assertEnds(0, "", oldProgram(address(first), KeptDeployment.class));
             assertEnds(0, "", programs.mobula(OLD, "workflow", "apply", probe.toString()));
             assertEnds(0, "", programs.mobula(OLD, "runs", "start", "probe", "{}"));
+        } finally {
+            var _ = first.killAll();
         }
         try (var cluster = TestCluster.start(folder, NEW, 1, settings);
                 Mobula mobula = cluster.connect();
