@@ -301,7 +301,8 @@ public class S3StoreProcessIT extends ArtifactStoreContract {
         IOException refused = assertThrows(
                 IOException.class, () -> store(BUCKET, WrongKeys.class).saveJson("number", 1));
         assertTrue(
-                refused.getMessage().contains("403 SignatureDoesNotMatch. Check the credentials of WrongKeys"),
+                refused.getMessage()
+                        .matches(".*403 SignatureDoesNotMatch \\(.+\\)\\. Check the credentials of WrongKeys.*"),
                 refused::getMessage);
         assertFalse(refused.getMessage().contains("-key"), refused::getMessage);
         assertNull(refused.getCause());
