@@ -1,5 +1,10 @@
 package io.mobula.store.memory;
 
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,19 +14,20 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The file behind an arena. It lies in memory (tmpfs) and is mapped completely, but its pages are reserved step by step with {@link #back}. Only reserved addresses are used: touching an address for
  * which the system has no page would end the process with SIGBUS.
  *
- * <p>The file's name is deleted as soon as it is open. So the system frees the file when the last process that uses it has ended, even after a crash.
+ * <p>On Linux, {@code DELETE_ON_CLOSE} deletes the file's name as soon as it is open. So the system frees the file when the last process that uses it has ended, even after a crash.
  */
 final class ArenaFile {
     private static final String SUFFIX = ".arena";
+    private static final AtomicInteger CREATED = new AtomicInteger();
 
     /** Bytes to reserve at a time while somebody waits. */
     private static final long STEP_BYTES = 16L << 20;
@@ -66,17 +72,15 @@ final class ArenaFile {
         try {
             long free = Files.getFileStore(folder).getUsableSpace();
             if (free < capacityBytes) throw tooSmall(folder, free, capacityBytes);
-            Path file = folder.resolve(
-                    "mobula-" + owner + "-" + ProcessHandle.current().pid() + SUFFIX);
+            // The count tells this file from an earlier one that the process still has open.
+            String name = "mobula-" + owner + "-" + CREATED.incrementAndGet() + "-"
+                    + ProcessHandle.current().pid() + SUFFIX;
+            Path file = folder.toRealPath().resolve(name);
             FileChannel channel = FileChannel.open(
                     file,
-                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE),
+                    Set.of(CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            try {
-                return new ArenaFile(file, channel, capacityBytes);
-            } finally {
-                Files.deleteIfExists(file);
-            }
+            return new ArenaFile(file, channel, capacityBytes);
         } catch (IOException | UnsupportedOperationException e) {
             throw new ArenaUnavailableException(
                     "cannot create a file in " + folder + ": " + e
@@ -88,9 +92,9 @@ final class ArenaFile {
         }
     }
 
-    /** The number of the channel's file descriptor. Java does not expose it, so this looks for the file's name in {@code /proc/self/fd}. */
+    /** The number of the channel's file descriptor. Java does not expose it, so this looks for the file's former name in {@code /proc/self/fd}. */
     private static int descriptor(Path file) throws IOException {
-        Path path = file.toRealPath();
+        Path path = Path.of(file + " (deleted)");
         try (DirectoryStream<Path> open = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
             for (Path one : open) {
                 if (leadsTo(one, path))

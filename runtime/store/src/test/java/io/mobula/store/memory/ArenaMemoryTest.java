@@ -50,6 +50,20 @@ class ArenaMemoryTest {
     }
 
     @Test
+    void twoArenasOfOneOwnerLendTheirOwnFiles() throws Exception {
+        ArenaMemory earlier = ArenaMemory.open(SHM, owner, MIB);
+        ArenaMemory later = ArenaMemory.open(SHM, owner, 2 * MIB);
+        for (ArenaMemory memory : List.of(earlier, later)) {
+            Block block = ready(memory, MIB);
+            Path lent = Path.of(memory.placeOf(block.memory()).orElseThrow().file());
+            assertEquals(memory.capacityBytes(), Files.size(lent));
+            memory.giveBack(block);
+        }
+        earlier.close();
+        later.close();
+    }
+
+    @Test
     void onlyTheSameNodeDeletesTheFilesOfACrashAtItsNextStart() throws Exception {
         Path left = Files.createFile(SHM.resolve("mobula-" + owner + "-1234567.arena"));
         Path others = Files.createFile(SHM.resolve("mobula-x" + owner + "-1234567.arena"));
