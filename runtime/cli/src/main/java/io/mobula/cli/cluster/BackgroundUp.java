@@ -35,7 +35,7 @@ public final class BackgroundUp {
                 folder); // A killed supervisor leaves its state file, which would look like that of the new one.
         Process supervisor = launch(folder, mainClass, arguments);
         SupervisorState ready = awaitReady(folder, supervisor, console);
-        notices(folder, PerNodeSettings.IGNORED).forEach(console::line);
+        notices(folder, ClusterRun.WARNING).forEach(console::line);
         stored.awaitAndReport(folder, ready, console);
     }
 

@@ -24,6 +24,9 @@ public final class ClusterRun {
     /** Words of the line that a node prints when it has joined its cluster and listens. */
     public static final String NODE_IS_UP = ") is up at ";
 
+    /** Begins the lines that a start in the background passes on from the supervisor's log. */
+    static final String WARNING = "  Warning: ";
+
     /** Time for the processes of jobs to end after their nodes have ended. */
     private static final Duration JOBS_GRACE = Duration.ofSeconds(6);
 
@@ -65,6 +68,8 @@ public final class ClusterRun {
         List<NodePlan> plans =
                 new ClusterPlanner(folder, base).plan(request.nodes(), request.keepers(), request.cpusPerNode());
         PerNodeSettings.warnings(base, plans.getFirst()).forEach(console::line);
+        var lastOverrides = new LastOverrides(folder);
+        lastOverrides.warning(request.overrides()).ifPresent(console::line);
         if (base.tls().on()) MissingCertificates.make(folder, base, plans);
         Supervisor supervisor = new Supervisor(RestartBudget.NONE, System::nanoTime, line -> console.line("  " + line));
         for (NodePlan plan : plans) {
@@ -84,6 +89,7 @@ public final class ClusterRun {
             SupervisorState ready = state(Phase.READY, folder, plans, supervisor.pids(), supervisor);
             ready.write(folder);
             folder.rememberSize(plans.size());
+            lastOverrides.save(request.overrides());
             // On another thread, because this one must restart nodes meanwhile.
             Thread.ofPlatform().daemon().name("report").start(() -> stored.awaitAndReport(folder, ready, console));
             watch(folder, plans, supervisor);

@@ -22,7 +22,7 @@ final class PerNodeSettings {
             "control.pekko-port",
             "control.raft-port");
 
-    static final String IGNORED = "  Warning: `cluster up` ignores ";
+    static final String IGNORED = ClusterRun.WARNING + "`cluster up` ignores ";
 
     private PerNodeSettings() {}
 
@@ -38,11 +38,13 @@ final class PerNodeSettings {
         if (differs(base.control().raftPort(), first.ports().raft())) keys.add("control.raft-port");
         return keys.stream()
                 .map(key -> IGNORED + key + ", because "
-                        + (key.endsWith("port")
-                                ? "a cluster keeps the ports of its first start"
-                                : "it chooses that itself")
+                        + (isPort(key) ? "a cluster keeps the ports of its first start" : "it chooses that itself")
                         + ". Remove the setting from cluster.conf or from the environment.")
                 .toList();
+    }
+
+    static boolean isPort(String key) {
+        return KEYS.contains(key) && key.endsWith("port");
     }
 
     private static boolean differs(int wantedPort, int port) {

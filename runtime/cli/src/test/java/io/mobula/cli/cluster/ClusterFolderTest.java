@@ -1,6 +1,7 @@
 package io.mobula.cli.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,17 @@ class ClusterFolderTest {
         assertEquals(OptionalInt.of(2), folder.size(), "a folder in which no size was written down");
         folder.rememberSize(1);
         assertEquals(OptionalInt.of(1), folder.size());
+    }
+
+    @Test
+    void aStartNamesTheSettingsThatOnlyTheLastOneHad() throws IOException {
+        var last = new LastOverrides(new ClusterFolder(dir));
+        assertEquals(Optional.empty(), last.warning(List.of()));
+        last.save(List.of("mobula.api.require-token = always", "api.port=7000", "node.port=7001"));
+        assertFalse(Files.readString(dir.resolve("last-overrides")).contains("always"));
+        String warning = last.warning(List.of("api.port=7002")).orElseThrow();
+        assertTrue(warning.contains("--set for api.require-token. "), warning);
+        assertEquals(Optional.empty(), last.warning(List.of("api.require-token=auto", "api.port=7000")));
     }
 
     @Test
