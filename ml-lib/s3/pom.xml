@@ -90,6 +90,13 @@
       <artifactId>mobula-runtime</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-triggers</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

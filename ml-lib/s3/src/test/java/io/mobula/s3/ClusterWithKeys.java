@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.trigger.files.SeaweedServer;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

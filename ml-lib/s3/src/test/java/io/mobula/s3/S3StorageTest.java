@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.mobula.trigger.files.SeaweedServer;
 import io.mobula.workflow.spi.RemoteStorage;
 import io.mobula.workflow.spi.RemoteStorage.Entry;
 import java.io.IOException;

@@ -14,6 +14,7 @@ import io.mobula.data.DataTable;
 import io.mobula.data.IfExists;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
+import io.mobula.trigger.files.SeaweedServer;
 import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.AssetLocation;
 import io.mobula.workflow.Cache;

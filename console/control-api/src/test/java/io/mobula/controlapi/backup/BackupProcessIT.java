@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
@@ -26,6 +27,7 @@ import io.mobula.core.directory.ActorRecord;
 import io.mobula.journal.KeptFiles;
 import io.mobula.node.NodeDaemon;
 import io.mobula.runstorage.ClusterRunStorage;
+import io.mobula.trigger.files.SeaweedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,6 +149,44 @@ class BackupProcessIT {
                 assertEquals("manta rays", session.secrets().read("key").reveal());
                 assertEquals(Optional.empty(), BackupRecords.of(session).schedule());
             }
+    }
+
+    @Test
+    void aBackupInS3IsListedReadAndDeleted(@TempDir Path data) throws Exception {
+        Optional<Path> program = SeaweedServer.program();
+        assumeTrue(program.isPresent(), "This test needs SeaweedFS: put weed on the PATH, or set -Dtests.weed=FILE");
+        SeaweedServer server = SeaweedServer.start(program.get(), data);
+        var place = new LocationArgument(
+                "s3://backups/of the night", Optional.of(server.endpoint().toString()), Optional.empty());
+        try (BackupStore store = place.folder()
+                .open(name ->
+                        name.equals(LocationArgument.KEY) ? SeaweedServer.SECRET_KEY : SeaweedServer.ACCESS_KEY)) {
+            awaitWritable(store);
+            String name = new BackupWriter(mobula, place.folder(), store)
+                    .write(BackupName.Kind.MANUAL, LiveBackup.IfLost.FAIL)
+                    .name()
+                    .file();
+            assertEquals(Set.of(name), store.backups().keySet());
+            try (BackupArchive archive = store.open(name)) {
+                assertTrue(archive.manifest().isOfToken(TOKEN));
+            }
+            store.delete(name);
+            assertEquals(Set.of(), store.backups().keySet());
+        } finally {
+            server.stop();
+        }
+    }
+
+    /** The first write that the server accepts also creates the bucket. */
+    private static void awaitWritable(BackupStore store) throws IOException, InterruptedException {
+        for (long endNanos = System.nanoTime() + Duration.ofMinutes(1).toNanos(); ; Thread.sleep(200)) {
+            try {
+                store.write("ready", out -> out.write(1));
+                return;
+            } catch (IOException starting) {
+                if (System.nanoTime() > endNanos) throw starting;
+            }
+        }
     }
 
     /** A class of its own, because the node loads the class of each lambda. */

@@ -1,4 +1,4 @@
-package io.mobula.s3;
+package io.mobula.trigger.files;
 
 import java.io.File;
 import java.io.IOException;
@@ -14,14 +14,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** A SeaweedFS process that serves S3 on the loopback address. */
-record SeaweedServer(Process process, URI endpoint, Path log) {
-    static final String ACCESS_KEY = "test-access-key";
-    static final String SECRET_KEY = "test-secret-key";
+public record SeaweedServer(Process process, URI endpoint, Path log) {
+    public static final String ACCESS_KEY = "test-access-key";
+    public static final String SECRET_KEY = "test-secret-key";
 
     private static final String HOST = "127.0.0.1";
 
     /** The program that the property {@code tests.weed} names, or else {@code weed} on the path. */
-    static Optional<Path> program() {
+    public static Optional<Path> program() {
         return Optional.ofNullable(System.getProperty("tests.weed"))
                 .map(Path::of)
                 .or(() -> Arrays.stream(Objects.requireNonNullElse(System.getenv("PATH"), "")
@@ -32,7 +32,7 @@ record SeaweedServer(Process process, URI endpoint, Path log) {
     }
 
     /** Returns before the server answers. */
-    static SeaweedServer start(Path program, Path folder) throws IOException {
+    public static SeaweedServer start(Path program, Path folder) throws IOException {
         Path users = Files.writeString(folder.resolve("users.json"), """
                 {"identities": [{"name": "test", "actions": ["Admin", "Read", "Write", "List"],
                   "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}
@@ -63,7 +63,7 @@ record SeaweedServer(Process process, URI endpoint, Path log) {
                 process, URI.create("http://" + HOST + ":" + ports.getFirst().getLocalPort()), log);
     }
 
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }
 }
