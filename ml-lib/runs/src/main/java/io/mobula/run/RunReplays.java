@@ -50,9 +50,9 @@ public record RunReplays(RunClient client) {
         return switch (command) {
             case RunCommand.Send sent ->
                 Optional.of(new RunCommand.Send(sent.name(), run + "/" + sent.id(), sent.payload(), sent.isJson()));
-            case RunCommand.Define _, RunCommand.Restart _, RunCommand.Mark _ -> Optional.of(command);
-            case RunCommand.Start _, RunCommand.CopiedFrom _, RunCommand.SkipPause _, RunCommand.Control _ ->
-                Optional.empty();
+            case RunCommand.Define _, RunCommand.Restart _, RunCommand.Mark _, RunCommand.CopiedFrom _ ->
+                Optional.of(command);
+            case RunCommand.Start _, RunCommand.SkipPause _, RunCommand.Control _ -> Optional.empty();
         };
     }
 

@@ -45,7 +45,7 @@ public final class LiveRun {
     final RunHistory history;
     final Replay replay;
     final StepMarks marks;
-    final ValueDigests digests = new ValueDigests();
+    final ValueDigests digests;
     final RunWriter writer;
     final Optional<RunTrace> trace;
     final SignalInbox signals;
@@ -85,6 +85,7 @@ public final class LiveRun {
         if (commands.origin().isPresent() && !services.hooks().isDryRun())
             new CopiedEvents(store, services.storage()).finish(id);
         this.marks = new StepMarks(commands);
+        this.digests = new ValueDigests(id, commands.ofType(RunCommand.CopiedFrom.class));
         this.start = commands.start();
         this.definition = commands.definition();
         this.restarts = commands.restarts();

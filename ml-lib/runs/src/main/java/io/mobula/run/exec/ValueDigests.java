@@ -9,6 +9,7 @@ import io.mobula.api.error.ValueException;
 import io.mobula.api.spi.ValueDigest;
 import io.mobula.run.cache.ArgumentDigests;
 import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import java.util.Collections;
@@ -22,11 +23,13 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the short digests by which a replay recognises the arguments of steps. Each execution may make new refs and
- * handles, so a ref counts by its value, and an actor by its name.
+ * handles, so a ref counts by its value, and an actor by its name. The id of a replay counts as that of the first run,
+ * so that copied steps which have read the id keep their results.
  *
  * <p>Thread safety: any thread.
  */
@@ -38,6 +41,16 @@ final class ValueDigests {
 
     /** The keys are saved values and refs. */
     private final Map<Object, Digest> remembered = Collections.synchronizedMap(new WeakHashMap<>(2));
+
+    /** The ids of a replay and of the runs that it was copied from, beginning with the first. Empty for other runs. */
+    private final List<String> replayIds;
+
+    ValueDigests(String run, List<RunCommand.CopiedFrom> origins) {
+        replayIds = origins.isEmpty()
+                ? List.of()
+                : Stream.concat(origins.stream().map(RunCommand.CopiedFrom::run), Stream.of(run))
+                        .toList();
+    }
 
     /** Waits for the refs in the value. */
     Digest of(@Nullable Object value, Values values) {
@@ -66,6 +79,7 @@ final class ValueDigests {
             sets.putAll(inside.sets());
             return new Object[] {"ref", inside.contents()};
         }
+        if (part instanceof String text && replayIds.contains(text)) return replayIds.getFirst();
         return part instanceof ActorHandle<?> actor ? new Object[] {"actor", actor.name()} : part;
     }
 
