@@ -72,7 +72,7 @@ public final class GraphLoop<T extends @Nullable Object> extends GraphPolicies<G
                             boolean isFirst = scope.path()
                                     .equals(StepPaths.item(call.scope().path(), 0));
                             if (!isFirst && !pause.isZero())
-                                LocalSteps.sleep(scope, StepPaths.entry(scope.path(), "pause"), pause);
+                                LocalSteps.sleep(scope, StepPaths.pause(scope.path()), pause);
                             return call.run(scope, round, List.of(carried)).orElse(carried);
                         })));
     }

@@ -10,6 +10,8 @@ import io.mobula.api.Mobula;
 import io.mobula.api.Outcome;
 import io.mobula.api.Retry;
 import io.mobula.api.Task;
+import io.mobula.run.RunClient;
+import io.mobula.run.view.RunNotes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,9 +105,13 @@ class MarkedStepsTest {
         assertNull(run.result());
         assertEquals(
                 3, steps(run).stream().filter(step -> step.contains("SKIPPED")).count());
+        var notes = new RunNotes(RunClient.of(mobula));
+        String mark = "Step load marked as skipped: a holiday";
+        assertEquals(List.of(mark), notes.interventions(run.id()));
         trace.note("fixed");
         run.retryFrom(from);
         assertEquals(14, run.result());
+        assertEquals(List.of(mark + " (taken back by a retry)"), notes.interventions(run.id()));
     }
 
     @Test

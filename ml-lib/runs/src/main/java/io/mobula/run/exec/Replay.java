@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether the code of a run fits its history. A comparison, an upgrade and a continued run all use this check.
@@ -28,7 +30,7 @@ public final class Replay {
     private static final String CODE = StepPaths.entry("", "code");
     /** The entry with the first generation whose retry has begun with other code than the run. */
     private static final String EDITED = StepPaths.entry("", "edited");
-    /** The entry with the changes of code that the latest retry has accepted. */
+    /** The entry with the changes of code that the latest retry has accepted. Each line has a change and one of its steps. */
     private static final String ACCEPTED = StepPaths.entry("", "accepted");
 
     /**
@@ -37,16 +39,16 @@ public final class Replay {
      * @param stop why the run must not continue
      * @param reordered the scopes in which new steps come before recorded ones, which were all reached later
      * @param passedMarks the marks of changes that the run has passed with older code
-     * @param acceptedCode the changes of code that a retry accepts
+     * @param acceptedCode the changes of code that a retry accepts, each with one of its steps
      * @param isBold see {@link RunHooks#isBold}
      */
     public record Findings(
             Optional<Failure> stop,
             Set<String> reordered,
             Set<String> passedMarks,
-            Set<String> acceptedCode,
+            Map<String, String> acceptedCode,
             boolean isBold) {
-        public static final Findings NONE = new Findings(Optional.empty(), Set.of(), Set.of(), Set.of(), false);
+        public static final Findings NONE = new Findings(Optional.empty(), Set.of(), Set.of(), Map.of(), false);
     }
 
     /** Replays the run without effects. */
@@ -65,7 +67,7 @@ public final class Replay {
     /** The changes of code that the retry before this execution has accepted. */
     private final Set<String> knownEdits = new TreeSet<>();
 
-    private final Set<String> acceptedCode = new TreeSet<>();
+    private final Map<String, String> acceptedCode = new TreeMap<>();
     private final Set<String> reordered = ConcurrentHashMap.newKeySet();
     private final Set<String> passedMarks = ConcurrentHashMap.newKeySet();
     private final Map<String, Boolean> marks = new ConcurrentHashMap<>();
@@ -89,11 +91,30 @@ public final class Replay {
                 .take(EDITED)
                 .map(entry -> Integer.valueOf(entry.began().step().detail()));
         Optional<RunEvent.Began> latest = run.history.take(ACCEPTED).map(StepHistory::began);
-        latest.ifPresent(
-                entry -> knownEdits.addAll(entry.step().detail().lines().toList()));
+        latest.ifPresent(entry -> knownEdits.addAll(readAccepted(entry).keySet()));
         Optional<RunEvent.Began> accepted = latest.filter(entry -> entry.generation() == run.generation);
-        if (accepted.isPresent()) acceptedCode.addAll(knownEdits);
+        accepted.ifPresent(entry -> acceptedCode.putAll(readAccepted(entry)));
         this.startsRetry = run.generation > 0 && accepted.isEmpty();
+    }
+
+    private static Map<String, String> readAccepted(RunEvent.Began entry) {
+        return entry.step()
+                .detail()
+                .lines()
+                .map(line -> line.split(" ", 2))
+                .collect(Collectors.toMap(words -> words[0], words -> words.length > 1 ? words[1] : ""));
+    }
+
+    /** The steps whose code has changed and whose results the latest retry has kept, without the numbers of items. */
+    public static List<String> changedSteps(List<StepHistory> history) {
+        return history.stream()
+                .filter(entry -> entry.path().equals(ACCEPTED))
+                .flatMap(entry -> readAccepted(entry.began()).values().stream())
+                .filter(path -> !path.isEmpty())
+                .map(StepPaths::label)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Checks the code against the history, and ends the run if it does not fit. Call it before the first step. */
@@ -167,7 +188,7 @@ public final class Replay {
                         .filter(why -> why.reason() == Failure.Reason.CANCELLED)
                         .isEmpty();
         if (!hasOutcome || !difference.hasOtherCode() || run.hooks().keepsResultsOfChangedCode()) return true;
-        if (isBeforeRetry && accepts(scope, difference.codeChange())) return true;
+        if (isBeforeRetry && accepts(scope, difference.codeChange(), step.path())) return true;
         throw stop(step.path(), "its code has changed since it " + (step.hasSucceeded() ? "succeeded" : "failed"));
     }
 
@@ -179,14 +200,17 @@ public final class Replay {
                 .anyMatch(step -> StepPaths.selects(step, path));
     }
 
-    private synchronized boolean accepts(Scope scope, String change) {
-        if (startsRetry && !acceptedCode.contains(change)) accept(scope, Set.of(change));
-        return acceptedCode.contains(change);
+    private synchronized boolean accepts(Scope scope, String change, String path) {
+        if (startsRetry && !acceptedCode.containsKey(change)) accept(scope, Map.of(change, path));
+        return acceptedCode.containsKey(change);
     }
 
-    private synchronized void accept(Scope scope, Set<String> changes) {
-        acceptedCode.addAll(changes);
-        LocalSteps.remember(scope, ACCEPTED, String.join("\n", acceptedCode));
+    private synchronized void accept(Scope scope, Map<String, String> changes) {
+        acceptedCode.putAll(changes);
+        String lines = acceptedCode.entrySet().stream()
+                .map(change -> change.getKey() + " " + change.getValue())
+                .collect(Collectors.joining("\n"));
+        LocalSteps.remember(scope, ACCEPTED, lines);
     }
 
     /**
@@ -281,7 +305,7 @@ public final class Replay {
                         .map(step -> failure.filter(why -> !why.thrown().types().isEmpty()
                                         && (why.step().isEmpty() || run.isHalted()))
                                 .orElse(step)));
-        return new Findings(stop, Set.copyOf(reordered), Set.copyOf(passedMarks), Set.copyOf(acceptedCode), isBold);
+        return new Findings(stop, Set.copyOf(reordered), Set.copyOf(passedMarks), Map.copyOf(acceptedCode), isBold);
     }
 
     /** Ends the run without undoing anything. Returns the error that ends the calling thread. */

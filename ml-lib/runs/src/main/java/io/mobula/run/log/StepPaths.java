@@ -3,6 +3,7 @@ package io.mobula.run.log;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.PrintableText;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -55,6 +56,16 @@ public final class StepPaths {
 
     public static String undo(String path) {
         return path + "!undo";
+    }
+
+    /** The pause before this round of a loop. */
+    public static String pause(String round) {
+        return entry(round, "pause");
+    }
+
+    /** The loop whose {@link #pause} this is; empty for other paths. */
+    public static Optional<String> pausedLoop(String path) {
+        return path.endsWith(pause("]")) ? Optional.of(path.substring(0, path.lastIndexOf('['))) : Optional.empty();
     }
 
     /** The entry that describes the payload for which a step waits. */

@@ -6,6 +6,7 @@ import io.mobula.run.RunClient;
 import io.mobula.run.SavedName;
 import io.mobula.run.UnsavedRuns;
 import io.mobula.run.exec.LocalSteps;
+import io.mobula.run.exec.Replay;
 import io.mobula.run.log.Commands;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunCommand;
@@ -14,6 +15,7 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
+import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Values;
@@ -26,12 +28,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The notes about a run that need more of its journal than its summary. */
 public record RunNotes(RunClient client) {
     /** A note does not read the steps of runs with more records. */
     private static final int MOST_RECORDS = 200;
+
+    private static final int MAX_PAUSED_LOOPS = 5;
 
     public String of(RunView run) {
         String id = run.summary().id();
@@ -123,8 +130,51 @@ public record RunNotes(RunClient client) {
         for (RunCommand.Mark mark : commands.ofType(RunCommand.Mark.class))
             lines.add("Step " + mark.steps().getFirst()
                     + (mark.steps().size() > 1 ? " and " + (mark.steps().size() - 1) + " more" : "") + " "
-                    + mark.detail());
+                    + mark.detail() + (isTakenBack(id, mark, commands.all()) ? " (taken back by a retry)" : ""));
         return lines;
+    }
+
+    private boolean isTakenBack(String id, RunCommand.Mark mark, List<RunCommand> commands) {
+        return commands.stream()
+                        .skip(commands.indexOf(mark))
+                        .anyMatch(later -> later instanceof RunCommand.Restart retry
+                                && !retry.from().isEmpty())
+                && client.store().stepsInOrder(id).stream()
+                        .filter(step -> mark.steps().contains(StepPaths.inFirstAttempt(step.path())))
+                        .noneMatch(step -> step.began().step().detail().equals(mark.detail()));
+    }
+
+    /** Names the steps whose results a retry has kept, although their code has changed. */
+    public Optional<String> changedSteps(String id) {
+        if (client.store().commands(id).restarts().isEmpty()) return Optional.empty();
+        List<String> steps = Replay.changedSteps(client.store().stepsInOrder(id));
+        if (steps.isEmpty()) return Optional.empty();
+        return Optional.of(
+                steps.size() == 1
+                        ? "Step %s has changed, and keeps the result of its earlier version. To run it again, retry with --from %1$s"
+                                .formatted(steps.getFirst())
+                        : "These steps have changed, and keep the results of their earlier versions: %s. To run one again, retry with --from STEP"
+                                .formatted(String.join(", ", steps)));
+    }
+
+    /** Says what a loop has printed last, if it waits for its next round or was stopped there, as by a timeout. */
+    public List<String> pausedLoops(String id) {
+        Set<String> loops = client.store().stepsInOrder(id).stream()
+                .filter(step -> !step.hasSucceeded())
+                .flatMap(step -> StepPaths.pausedLoop(step.path()).stream())
+                .limit(MAX_PAUSED_LOOPS)
+                .collect(Collectors.toSet());
+        if (loops.isEmpty()) return List.of();
+        var lastLines = new TreeMap<String, String>();
+        client.store().events(id, 0, event -> {
+            if (event instanceof RunEvent.Printed printed)
+                for (String loop : loops)
+                    if (StepPaths.isWithin(printed.path(), loop))
+                        printed.text().lines().forEach(line -> lastLines.put(loop, line));
+        });
+        return lastLines.entrySet().stream()
+                .map(last -> "The last look of step " + last.getKey() + ": " + last.getValue())
+                .toList();
     }
 
     /** The subject of a mark in the audit log. The step comes last, because the log cuts long subjects. */

@@ -97,6 +97,24 @@ class ContinuedRunsTest extends FileTests {
     }
 
     @Test
+    void aRetryNamesTheChangedStepsWhoseResultsItKeeps() {
+        String text = """
+                name: job
+                vars: {rate: %d}
+                steps:
+                  a: {command: [echo, "${{ vars.rate }}"]}
+                  b: {assert: "${{ vars.rate == 20 }}", after: a}
+                """;
+        write("w.yaml", text.formatted(10));
+        run(1);
+        write("w.yaml", text.formatted(20));
+        String kept = "Step a has changed, and keeps the result of its earlier version";
+        assertContains(kept, run(0, "--retry", "job-1").err());
+        assertContains(kept, runs("show", "job-1"));
+        assertFalse(run(0, "--retry", "job-1", "--from", "a").err().contains(kept));
+    }
+
+    @Test
     void anInterruptedRunContinuesByItsIdAndMarksEarlierLines() throws Exception {
         interruptRun();
         String command = "`mobula workflow run w.yaml --continue job-1 --local`";

@@ -154,9 +154,11 @@ record RunReports(Mobula mobula, Workflows workflows, RunClient client, Console 
         Optional<RunSummary> summary = client.store().find(run.id()).map(RunStore.Stored::summary);
         if (!status.state().hasEnded() && steps.stream().anyMatch(step -> step.state() == StepStatus.State.WAITING))
             summary.flatMap(hints(run)::signal).ifPresent(hint -> console.print("  " + hint));
+        notes().pausedLoops(run.id()).forEach(line -> console.print("  " + line));
         notes().cause(run.id()).ifPresent(cause -> console.print("  " + cause));
         notes().interventions(run.id()).forEach(line -> console.print("  " + line));
         notes().retries(run.id()).ifPresent(retries -> console.print("  " + retries));
+        notes().changedSteps(run.id()).ifPresent(changed -> console.print("  " + changed));
         progress(run).summary().forEach(line -> console.print("  " + line));
         notes().sweepPointer(run.id()).ifPresent(pointer -> console.print("  " + pointer));
         notes().version(run.id()).ifPresent(version -> console.print("  " + version));

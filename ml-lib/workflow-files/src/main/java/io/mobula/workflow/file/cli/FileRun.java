@@ -9,6 +9,7 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Values;
 import io.mobula.run.view.RunHints;
+import io.mobula.run.view.RunNotes;
 import io.mobula.run.view.Words;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Workflow;
@@ -227,6 +228,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
             return 1;
         }
         console.warn("Run " + run.id() + " has succeeded.");
+        new RunNotes(client()).changedSteps(run.id()).ifPresent(changed -> console.warn(changed + "."));
         return printer.print(result);
     }
 
