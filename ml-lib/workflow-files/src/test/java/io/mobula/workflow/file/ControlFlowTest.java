@@ -166,6 +166,44 @@ class ControlFlowTest extends RunningFileTests {
         assertEquals("0", json(file + "    default: {load: {value: 0}}", Map.of("x", "02")));
     }
 
+    @Test
+    void aCaseMaySpellTrueAndNullInEachWayOfYaml() {
+        String file = """
+                name: job
+                inputs: {x: {type: any, default: null}}
+                steps:
+                  pick:
+                    switch: ${{ input.x }}
+                    cases: {True: {a: {value: 1}}, NULL: {a: {value: 2}}}
+                    default: {a: {value: 3}}
+                """;
+        assertEquals("1", json(file, Map.of("x", true)));
+        assertEquals("2", json(file, Map.of()));
+        assertEquals("3", json(file, Map.of("x", "true")));
+    }
+
+    @Test
+    void anAssertionWithoutAMessageNamesWhatItCompares() {
+        String file = "{name: job, steps: {rows: {value: 0}, a: {assert: '${{ steps.rows > 10 }}'}}}";
+        assertContains("it compares the number 0 with the number 10", failure(start(file, Map.of())));
+    }
+
+    @Test
+    void replaysKeepTheStepsThatHaveReadTheIdOfTheirRun() {
+        Run<Object> first = start("""
+                name: job
+                steps:
+                  a: {value: "${{ run.id }}"}
+                  b: {value: "${{ steps.a }} ${{ run.id }}"}
+                  c: {value: ["${{ run.id }}", "${{ steps.b }}"]}
+                  d: {value: "${{ steps.c }} ${{ run.id }}"}
+                """, Map.of());
+        var _ = first.result(LIMIT);
+        Run<Object> second = first.replayFrom("c");
+        assertEquals("[\"job-2\",\"job-1 job-1\"] job-2", second.result(LIMIT));
+        assertEquals("[\"job-2\",\"job-1 job-1\"] job-3", second.replayFrom("d").result(LIMIT));
+    }
+
     private Run<Object> extract(String time, boolean succeeds) {
         return Workflows.on(mobula())
                 .scheduledFor(Instant.parse(time))

@@ -42,7 +42,9 @@ public record SwitchRecipe(Expression value, List<String> cases, boolean hasDefa
                         .isPresent();
             case List<?> _, Map<?, ?> _ ->
                 throw new IllegalArgumentException("\"switch\" needs a single value, not " + Data.describe(value));
-            case null, default -> key.equals(String.valueOf(value));
+            case null -> key.equalsIgnoreCase("null") || key.equals("~");
+            case Boolean flag -> key.equalsIgnoreCase(flag.toString());
+            default -> key.equals(value.toString());
         };
     }
 

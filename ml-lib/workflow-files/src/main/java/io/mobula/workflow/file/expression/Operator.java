@@ -35,6 +35,13 @@ public enum Operator {
         this.symbol = symbol;
     }
 
+    public boolean isComparison() {
+        return switch (this) {
+            case EQUAL, UNEQUAL, LESS, AT_MOST, MORE, AT_LEAST -> true;
+            case OR, AND, NOT, FALLBACK -> false;
+        };
+    }
+
     /**
      * Throws {@link IllegalArgumentException} if the operands cannot fit.
      *
