@@ -81,6 +81,9 @@ record GroupReader(FileContext file) {
             names.declare(STEPS + name, step.shape());
             if (stepNode.isMapping() && stepNode.has("when")) names.markConditional(STEPS + name);
         }
+        fields.forEach((name, field) -> {
+            if (names.isOnlyAwaited(STEPS + name)) new Slips(file.problems()).inUnreadStep(field);
+        });
         List<String> last = order.last();
         return new Members(steps, last.size() == 1 ? names.resolve(STEPS + last.getFirst()) : Checked.literal(null));
     }

@@ -109,11 +109,17 @@ record KindReader(FileContext file, ValueReader values) {
     private Expression code(YamlNode node) {
         if (node.isMapping()) {
             node.allow(List.of("file"));
-            return new Expression.Literal(codeFile(node.get("file")));
+            return literalCode(node.get("file"), codeFile(node.get("file")));
         }
+        if (!node.text().contains("${{")) return literalCode(node, node.text());
         Expression code = values.text(node);
         if (ValueReader.isConstant(code) || code.equals(ValueReader.UNKNOWN.expression())) return code;
         throw node.mistake(node.text().indexOf("${{"), "a value cannot be part of code. Pass it as a parameter");
+    }
+
+    private Expression literalCode(YamlNode place, String code) {
+        new Slips(file.problems()).inCode(place, code);
+        return new Expression.Literal(code);
     }
 
     /** A checkout on Windows gives the same text. */

@@ -16,6 +16,7 @@ import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -60,6 +61,36 @@ record Slips(Problems problems) {
             problems.warn(node.mistake(found.start(), quote(found.group()) + " stays text. " + advice(found.group())));
         inExpression(node, value);
         if (value instanceof Expression.Text) value.parts().forEach(part -> refuseNull(node, part));
+    }
+
+    /** Checks code, which can have no expressions. */
+    void inCode(YamlNode place, String code) {
+        for (Matcher found = PLACEHOLDER.matcher(code); found.find(); )
+            problems.warn(place.mistake(quote(found.group())
+                    + " stays text in this code. Pass the value as a parameter, in SQL as :name with \"with\""));
+    }
+
+    /** For a step that others come after, without reading its result. */
+    void inUnreadStep(YamlNode.Field step) {
+        if (givesApproval(step.value()))
+            problems.warn(step.key()
+                    .mistake("no step reads the answer, so the steps after this one run also if it is false (Reject)."
+                            + " Give them when: ${{ steps." + step.key().text() + " }}"));
+    }
+
+    /** Whether the step waits for true or false, or is a block of only such a step. */
+    private static boolean givesApproval(YamlNode step) {
+        if (!step.isMapping()) return false;
+        Optional<YamlNode> inner = step.find("steps")
+                .filter(steps -> steps.isMapping() && steps.fields().size() == 1);
+        if (inner.isPresent())
+            return Stream.of("for-each", "until", "result").noneMatch(step::has)
+                    && givesApproval(inner.get().fields().getFirst().value());
+        return step.find("signal")
+                .filter(YamlNode::isMapping)
+                .flatMap(signal -> signal.find("type"))
+                .filter(type -> type.isSingle() && type.text().equals("boolean"))
+                .isPresent();
     }
 
     private static String advice(String placeholder) {

@@ -185,7 +185,9 @@ record StepReader(FileContext file, VisibleNames names) {
         StepKind kind = file.reader().classes().kinds().byKey().get(main);
         return kind == null
                 ? (main.equals(Verb.HTTP.key()) && key.equals("secrets"))
-                        || (main.equals(Verb.START.key()) && key.equals("input"))
+                        || (main.equals(Verb.START.key())
+                                && List.of("input", "every").contains(key))
+                        || (main.equals(Verb.WAIT_FOR.key()) && key.equals("every"))
                 : kind.schema().parts.stream().anyMatch(part -> part.key.equals(key));
     }
 
@@ -194,11 +196,7 @@ record StepReader(FileContext file, VisibleNames names) {
         var after = new TreeSet<String>();
         producers.forEach(step -> after.add(VisibleNames.STEPS + step));
         problems.eachItem(
-                node,
-                "after",
-                step -> after.add(step.checked(() -> names.resolve(VisibleNames.STEPS + step.text())
-                        .expression()
-                        .title())));
+                node, "after", step -> after.add(step.checked(() -> names.await(VisibleNames.STEPS + step.text()))));
         var start = new StepOptions.Start(
                 List.copyOf(after),
                 problems.read(node, "join", rule -> rule.constant(Join.class)).orElse(Join.ALL_SUCCEEDED),
@@ -236,8 +234,7 @@ record StepReader(FileContext file, VisibleNames names) {
 
     private static Step assertion(YamlNode node, StepOptions options, ValueReader values) {
         YamlNode condition = node.get("assert");
-        Expression message =
-                node.find("message").map(values::text).orElse(new Expression.Literal("The assertion does not hold"));
+        Expression message = node.find("message").map(values::text).orElse(AssertRecipe.DEFAULT_MESSAGE);
         var recipe = new AssertRecipe(values.data(condition, Shape.Kind.BOOLEAN).expression(), message);
         return task(options, condition, recipe, Shape.BOOLEAN);
     }

@@ -52,6 +52,8 @@ final class VisibleNames implements Names {
 
     /** The names declared here that an expression has read. */
     private final Set<String> read = new HashSet<>();
+    /** The steps declared here that another step names in {@code after}. */
+    private final Set<String> awaited = new HashSet<>();
     /** The steps here that have a condition. */
     private final Set<String> conditional = new HashSet<>();
 
@@ -122,9 +124,22 @@ final class VisibleNames implements Names {
         return read.contains(name);
     }
 
-    private void markRead(String name) {
-        if (own.containsKey(name)) read.add(name);
-        else outer.ifPresent(names -> names.markRead(name));
+    /** Notes that a step comes after this one, and returns the name. */
+    String await(String step) {
+        declaring(step)
+                .orElseThrow(() -> new IllegalArgumentException(unknown(step)))
+                .awaited
+                .add(step);
+        return step;
+    }
+
+    /** Whether steps come after this one, and no expression reads its result. */
+    boolean isOnlyAwaited(String step) {
+        return awaited.contains(step) && !read.contains(step);
+    }
+
+    private Optional<VisibleNames> declaring(String name) {
+        return own.containsKey(name) ? Optional.of(this) : outer.flatMap(names -> names.declaring(name));
     }
 
     void markConditional(String step) {
@@ -143,7 +158,7 @@ final class VisibleNames implements Names {
     @Override
     public Checked resolve(String name) {
         file.used.add(name);
-        markRead(name);
+        declaring(name).ifPresent(names -> names.read.add(name));
         file.usedChars += file.variableChars.getOrDefault(name, 0);
         if (file.usedChars > MOST_VARIABLE_CHARS && file.variableChars.containsKey(name))
             throw new IllegalArgumentException(

@@ -64,6 +64,13 @@ class SlipsTest extends FileTests {
             {command: [echo, "${ input.day }"]} → Write ${{ input.day }}
             {http: "http://a/b", pool: p, pool-key: "{{inputs.parameters.x}}"} → write its first sign as ${{ '{' }}
             {value: "$(params.day)"} → stays text
+            {sql: {database: {url-in-secret: db}, run: "select '{{ ds }}'"}} → in SQL as :name with "with"
+            {sql: {database: {url-in-secret: db}, run: {file: day.sql}}} → "{{ ds }}" stays text in this code
+            {steps: {ok: {signal: {type: boolean}}, pay: {command: ls, after: ok}}} → Give them when: ${{ steps.ok }}
+            {steps: {r: {steps: {ok: {signal: {type: boolean}}}}, pay: {command: ls, after: r}}} → run also if it is false
+            {steps: {ok: {signal: {type: boolean}}, pay: {command: ls, after: ok, when: "${{ steps.ok }}"}}} → -
+            {steps: {go: {signal: go}, pay: {command: ls, after: go}}} → -
+            {wait-for: b, every: 3s} → ✗ Indent it below "wait-for"
             {value: "${{ '{' }}{ ds }} $${{ ds }} ${HOME} ${item}"} → -
             {command: [docker, ps, --format, "{{.ID}} {{json .}}{{end}}"]} → -
             {command: [echo, "${{ vars.none }}", "${{ input.day }}"]} → ✗ vars.none has no value
@@ -104,6 +111,7 @@ class SlipsTest extends FileTests {
             """)
     void aStepIsChecked(String step, String expected) {
         write("inner.yaml", "name: inner\ninputs: {note: {type: text, default: null}}\nsteps: {a: {sleep: 1s}}");
+        write("day.sql", "select '{{ ds }}'");
         write("dump.sh", "cat a | gzip\n");
         assertLint(expected, HEAD + "vars: {none: }\nsteps:\n  a: " + step);
     }
