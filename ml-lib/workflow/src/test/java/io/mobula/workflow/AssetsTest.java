@@ -142,6 +142,27 @@ class AssetsTest {
     }
 
     @Test
+    void aStepThatReadsAnAssetKeepsTheVersionThatItsRunPassesOn() {
+        Trace trace = Trace.in(folder);
+        Workflow<String, Long> daily = Workflow.define("daily", String.class, (w, day) -> {
+            var orders = w.task("load").produces("orders").run(() -> day.get());
+            return w.task("sum").cache(DAY).reads("orders").produces("sum").run(() -> trace.note(orders.get()));
+        });
+        Run<Long> monday = workflows.start(daily, "monday");
+        monday.result();
+        workflows.start(daily, "tuesday").result();
+        assertEquals("", stale());
+        monday.replayFrom("sum").result();
+        assertEquals("sum INPUT_CHANGED orders", stale());
+
+        // The replay may have read Tuesday's orders too, so its result is not reused for Monday's.
+        Run<Long> again = workflows.start(daily, "monday");
+        again.result();
+        assertEquals(StepStatus.State.SUCCEEDED, again.steps().getLast().state());
+        assertEquals("", stale());
+    }
+
+    @Test
     void aFailedBlockingCheckStopsItsRunAndOtherWorkflows() {
         assertFails(
                 WorkflowException.Code.ASSET_CHECK_FAILED,

@@ -5,6 +5,7 @@ import io.mobula.run.asset.AssetReader;
 import io.mobula.run.asset.Staleness;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.log.Failure;
+import io.mobula.run.log.RecordWriter;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;
@@ -34,6 +35,9 @@ final class AssetInputs {
     /** For each partitioned input of the latest attempt that this decider has begun, the version of each key. */
     private final Map<String, Map<String, String>> keys = new TreeMap<>();
 
+    /** The newest version of each input that the task declares, if an earlier step has passed on another one. */
+    private final Map<String, String> newer = new TreeMap<>();
+
     /** @param recorded the result of {@link #takeEntries} */
     AssetInputs(Scope scope, TaskAssets declared, Optional<String> recorded) {
         this.scope = scope;
@@ -59,6 +63,12 @@ final class AssetInputs {
 
     Map<String, String> versions() {
         return versions;
+    }
+
+    /** The body may read the newest version of a declared input itself, so a cached result depends on that too. */
+    void addTo(RecordWriter cacheKey) {
+        cacheKey.map(versions, RecordWriter::text);
+        if (!newer.isEmpty()) cacheKey.map(newer, RecordWriter::text);
     }
 
     /** The mappings of the inputs that do not have the default one. */
@@ -108,7 +118,8 @@ final class AssetInputs {
                 readEarlier.addAll(assets.versions(source).keySet());
             else readEarlier.removeAll(assets.versions(source).keySet());
         }
-        declared.reads().forEach(asset -> found.put(asset, ""));
+        declared.reads().forEach(asset -> found.putIfAbsent(asset, ""));
+        newer.clear();
         for (Map.Entry<String, String> input : found.entrySet()) {
             Optional<Failure> refusal = resolve(input, readEarlier.contains(input.getKey()), reader);
             if (refusal.isPresent()) return refusal;
@@ -144,7 +155,7 @@ final class AssetInputs {
      * Sets the version of one input.
      *
      * @param input has the version that an earlier step of the run has made or read, if any
-     * @param isReadEarlier whether that step has read it, and so with the same mapping
+     * @param isReadEarlier whether that step has read it
      */
     private Optional<Failure> resolve(Map.Entry<String, String> input, boolean isReadEarlier, AssetReader reader) {
         String asset = input.getKey();
@@ -155,11 +166,18 @@ final class AssetInputs {
                     + "', which has no partitions by time. Remove the mapping, or make the asset first"));
         List<String> addresses = reader.mapped(asset, mapping, partition);
         boolean isOneToOne = Staleness.isOneToOne(addresses, partition);
-        boolean isSeen = (set.isEmpty() && !mapping.equals(InputMapping.BY_PATH))
-                ? !declared.reads().contains(asset)
-                : !input.getValue().isEmpty() && (isOneToOne || isReadEarlier);
-        if (!isSeen)
-            input.setValue(Staleness.version(addresses, partition, reader).orElse(""));
+        boolean isDeclared = declared.reads().contains(asset);
+        String passed = input.getValue();
+        boolean isSeen;
+        if (set.isEmpty() && !mapping.equals(InputMapping.BY_PATH)) isSeen = !passed.isEmpty() || !isDeclared;
+        // A task that declares the input may read other partitions than the earlier step has read.
+        else if (isDeclared && isReadEarlier) isSeen = isOneToOne && hasVersion(addresses.getFirst(), passed);
+        else isSeen = !passed.isEmpty() && (isOneToOne || isReadEarlier);
+        if (isDeclared || !isSeen) {
+            String newest = Staleness.version(addresses, partition, reader).orElse("");
+            if (!isSeen) input.setValue(newest);
+            else if (!newest.equals(passed)) newer.put(asset, newest);
+        }
         // Otherwise a step that updates an asset could never make or repair it.
         boolean isUpdate =
                 declared.produces().stream().anyMatch(output -> Staleness.isUpdate(output.name(), asset, mapping));
@@ -175,6 +193,10 @@ final class AssetInputs {
         }
         if (set.isPresent()) keys.put(asset, byKey);
         return Optional.empty();
+    }
+
+    private boolean hasVersion(String address, String version) {
+        return assets.store.versions(address).stream().anyMatch(made -> made.version().equals(version));
     }
 
     private Failure missing(String address) {

@@ -56,8 +56,8 @@ final class AssetOutputs {
     void addTo(RecordWriter cacheKey) {
         inputs.partition().ifPresent(own -> StoredPartition.write(cacheKey, own));
         if (declared.isEmpty()) return;
-        cacheKey.map(inputs.versions(), RecordWriter::text)
-                .list(
+        inputs.addTo(cacheKey);
+        cacheKey.list(
                         declared.produces(),
                         (out, asset) -> out.text(asset.name())
                                 .text(asset.code())
