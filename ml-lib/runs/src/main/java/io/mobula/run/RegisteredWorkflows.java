@@ -130,7 +130,7 @@ public record RegisteredWorkflows(RunClient client) {
         while (true) {
             Optional<String> known = key.flatMap(text -> client.findKey(workflow, text));
             if (known.isPresent()) {
-                checkSameInput(known.get(), key.get(), json, values);
+                checkSameInput(known.get(), key.get(), json);
                 checkSameSlice(known.get(), key.get(), slice);
                 return new Started(known.get(), false);
             }
@@ -247,16 +247,18 @@ public record RegisteredWorkflows(RunClient client) {
     }
 
     /** The input of a run that a program has started cannot be compared without its classes, and counts as the same. */
-    private void checkSameInput(String run, String key, String json, Values values) {
-        for (RunCommand.Start start : client.store().commands(run).ofType(RunCommand.Start.class)) {
-            if (!start.isJson()) return;
-            String stored = (String) Objects.requireNonNull(values.load(start.input()));
-            if (!JsonInput.areSame(stored, json))
-                throw new Refusal(
-                        "Run %s has the key '%s' and another input. Use another key, or delete that run"
-                                .formatted(run, PrintableText.of(key)),
-                        false);
-        }
+    public boolean hasInput(String run, String json) {
+        return client.store().commands(run).ofType(RunCommand.Start.class).stream()
+                .filter(RunCommand.Start::isJson)
+                .allMatch(start -> JsonInput.areSame((String) Objects.requireNonNull(values().load(start.input())), json));
+    }
+
+    private void checkSameInput(String run, String key, String json) {
+        if (!hasInput(run, json))
+            throw new Refusal(
+                    "Run %s has the key '%s' and another input. Use another key, or delete that run"
+                            .formatted(run, PrintableText.of(key)),
+                    false);
     }
 
     private void checkSameSlice(String run, String key, StoredSlice slice) {

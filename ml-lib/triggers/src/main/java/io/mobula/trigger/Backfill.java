@@ -27,7 +27,10 @@ public final class Backfill {
     private static final int MOST_PARTITION_CHARS = 80;
     private static final int MOST_CONCURRENCY = 256;
 
-    /** The times or partitions that get a run. One whose latest run is under way never gets a second. */
+    /**
+     * The times or partitions that get a run. With each choice, one whose run is under way is included: the backfill counts the
+     * end of that run or, if it has another input, starts its own afterwards. {@link #ALL} does that also for another version.
+     */
     public enum Only {
         /** All, also those that have succeeded before. */
         ALL,

@@ -1,10 +1,20 @@
 package io.mobula.trigger;
 
 import static io.mobula.trigger.TriggerRig.ECHO;
+import static io.mobula.trigger.TriggerRig.WAITS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.run.duty.Wake;
+import io.mobula.run.duty.Worker;
+import io.mobula.trigger.exec.BackfillWorker;
+import io.mobula.trigger.log.BackfillItems;
+import io.mobula.trigger.log.BackfillPlan;
+import io.mobula.trigger.log.BackfillStore;
+import io.mobula.workflow.Run;
+import io.mobula.workflow.RunStatus;
+import io.mobula.workflow.Workflow;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
@@ -14,10 +24,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Timeout(120)
 class BackfillRangesTest {
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+    private static final Workflow<String, String> WAITS_IN =
+            Workflow.durable("waits", String.class, (w, region) -> w.signal(TriggerRig.GO) ? region : "");
 
     private TriggerRig rig;
 
@@ -81,5 +95,65 @@ class BackfillRangesTest {
                                             .zone(BERLIN)));
                     assertTrue(refusal.toString().contains(why), refusal::toString);
                 });
+    }
+
+    /** Stores a backfill of one partition, which does nothing until {@link #work} is called. */
+    private String add(String input, Backfill.Only only) {
+        var plan = new BackfillPlan("waits", input, new BackfillItems.Partitions(List.of("a")), 1, only, 1);
+        String id = new BackfillStore(rig.client.storage().journal()).add(plan, rig.clock.get());
+        rig.clock.incrementAndGet();
+        return id;
+    }
+
+    private BackfillStatus work(String id) {
+        Worker worker = BackfillWorker.DUTY.workers().apply(rig.client, id);
+        while (worker.work().equals(Wake.AT_ONCE)) {}
+        return Backfills.on(rig.program).status(id);
+    }
+
+    @Test
+    void aRunWithTheSameInputCountsAsTheBackfillsOwn() {
+        work(add("null", Backfill.Only.ALL));
+        assertEquals(1, Backfills.on(rig.program).preview(Backfill.ofPartitions("waits", List.of("a"))).runs());
+        String early = add("{}", Backfill.Only.ALL);
+        String late = add("null", Backfill.Only.MISSING);
+        assertEquals(List.of("waits-1"), work(early).running());
+        rig.end("waits-1", RunStatus.State.FAILED);
+        assertEquals(BackfillStatus.State.FAILED, work(early).state());
+        assertEquals(BackfillStatus.State.FAILED, work(late).state());
+
+        rig.workflows.find("waits-1").orElseThrow().retryFrom("go");
+        assertEquals(List.of("waits-1"), work(add("null", Backfill.Only.FAILED)).running());
+        assertEquals(1, rig.runs(WAITS).size());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anotherInputRunsAfterTheRunThatIsUnderWay(Backfill.Only only) {
+        rig.workflows.register(WAITS_IN);
+        work(add("\"eu\"", Backfill.Only.ALL));
+        String id = add("\"us\"", only);
+        assertTrue(work(id).note().contains("waits for the end of run waits-1"));
+        assertEquals("eu", finish("waits-1"));
+        assertEquals(List.of("waits-2"), work(id).running());
+        assertEquals("us", finish("waits-2"));
+        assertEquals(1, work(id).succeeded());
+    }
+
+    @Test
+    void newCodeRunsAfterTheRunThatIsUnderWay() {
+        work(add("null", Backfill.Only.ALL));
+        rig.workflows.register(WAITS_IN);
+        assertEquals(List.of("waits-1"), work(add("null", Backfill.Only.MISSING)).running());
+        String id = add("null", Backfill.Only.ALL);
+        assertEquals(List.of(), work(id).running());
+        finish("waits-1");
+        assertEquals(List.of("waits-2"), work(id).running());
+    }
+
+    private Object finish(String id) {
+        Run<?> run = rig.workflows.find(id).orElseThrow();
+        run.send(TriggerRig.GO, true);
+        return run.result();
     }
 }

@@ -123,12 +123,12 @@ public record RunFeed(Journal journal) {
         return new Page(inOrder(all), summaries.upTo(), summaries.streams(), dropped);
     }
 
-    /** The state of a run's first end, also if it was retried or deleted since. Empty if the feed has none. */
-    public Optional<RunSummary.State> firstEnd(String id) {
+    /** The state of a run's last end, also if it was deleted since. Empty if the feed has none. */
+    public Optional<RunSummary.State> lastEnd(String id) {
         return entries(id)
                 .map(entry -> entry.run().state())
                 .filter(RunSummary.State::hasEnded)
-                .findFirst();
+                .reduce((_, later) -> later);
     }
 
     /** The ends of a run that the feed has, the oldest first. */

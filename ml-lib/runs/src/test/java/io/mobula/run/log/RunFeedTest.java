@@ -105,7 +105,7 @@ class RunFeedTest {
         store.commit(start);
         store.delete(store.find("job-1").orElseThrow());
         assertEquals(List.of("job-1 SUCCEEDED", "job-1 deleted"), after(0));
-        assertEquals(Optional.of(State.SUCCEEDED), feed.firstEnd("job-1"));
+        assertEquals(Optional.of(State.SUCCEEDED), feed.lastEnd("job-1"));
         assertEquals(77, feed.start("job-1").orElseThrow().scheduledForMillis());
     }
 

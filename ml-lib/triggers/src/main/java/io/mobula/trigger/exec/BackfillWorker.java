@@ -13,6 +13,7 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Streams;
+import io.mobula.trigger.Backfill;
 import io.mobula.trigger.BackfillStatus;
 import io.mobula.trigger.log.BackfillItems;
 import io.mobula.trigger.log.BackfillPlan;
@@ -28,7 +29,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Starts the runs of one backfill, each in a transaction with the backfill's progress, and counts their ends. */
+/**
+ * Starts the runs of one backfill, each in a transaction with the backfill's progress, and counts their ends.
+ *
+ * <p>An item whose run had not ended when the backfill began is never left out. If that run does the same work, the backfill
+ * counts it as its own. Otherwise the item gets another run after its end.
+ */
 public final class BackfillWorker implements Worker {
     public static final Duty DUTY = new Duty(BackfillStore.KIND, BackfillWorker::new);
 
@@ -43,7 +49,7 @@ public final class BackfillWorker implements Worker {
     private final BackfillStore store;
     private final RunStore runs;
     /** For each run under way: completes when the run may have changed since it was read. */
-    private final Map<String, CompletableFuture<Void>> watches = new HashMap<>();
+    private final Map<String, CompletableFuture<?>> watches = new HashMap<>();
 
     private @Nullable BackfillPlan cachedPlan;
 
@@ -72,8 +78,12 @@ public final class BackfillWorker implements Worker {
         Optional<BackfillItems.Item> next =
                 isHopeless ? Optional.empty() : plan.items().after(progress.position());
         if (next.isPresent() && progress.running().size() < plan.concurrency())
-            return startNext(backfill, plan, progress);
+            return tryNext(backfill, plan, progress);
         if (next.isEmpty() && progress.running().isEmpty()) progress = end(progress, plan);
+        return storeOrWait(backfill, progress);
+    }
+
+    private Wake storeOrWait(StoredBackfill backfill, BackfillProgress progress) {
         if (progress.equals(backfill.progress()))
             return Wake.NEVER.orOn(CompletableFuture.anyOf(watches.values().toArray(CompletableFuture<?>[]::new)));
         store.update(backfill, progress);
@@ -87,39 +97,87 @@ public final class BackfillWorker implements Worker {
         for (String run : before.running()) {
             if (watches.containsKey(run)) continue;
             Optional<RunStore.Stored> stored = runs.find(run);
-            RunSummary.State state = new RunFeed(runs.journal())
-                    .firstEnd(run)
-                    .or(() -> stored.map(found -> EarlierRuns.state(client, found)))
+            RunSummary.State state = stored.map(found -> EarlierRuns.state(client, found))
+                    .or(() -> new RunFeed(runs.journal()).lastEnd(run))
                     .orElse(RunSummary.State.CANCELLED);
             if (state.hasEnded()) progress = progress.finished(run, state);
-            else
-                watches.put(
-                        run,
-                        runs.journal()
-                                .changed(
-                                        Streams.RUN.of(run),
-                                        stored.orElseThrow().version()));
+            else watch(stored.orElseThrow());
         }
         return progress;
+    }
+
+    /** A run does not change when it stops with its embedded program. */
+    private void watch(RunStore.Stored run) {
+        RunSummary summary = run.summary();
+        CompletableFuture<Void> change = runs.journal().changed(Streams.RUN.of(summary.id()), run.version());
+        watches.put(
+                summary.id(),
+                client.storage().isEmbedded()
+                        ? CompletableFuture.anyOf(change, client.storage().whenEnded(summary.program()))
+                        : change);
+    }
+
+    private Wake tryNext(StoredBackfill backfill, BackfillPlan plan, BackfillProgress progress) {
+        try {
+            return startNext(backfill, plan, progress);
+        } catch (RegisteredWorkflows.Refusal
+                | ActorException
+                | ObjectLostException
+                | ObjectStoreFullException obstacle) {
+            BackfillProgress waiting = progress.withNote(Worker.describe(obstacle));
+            if (!waiting.equals(backfill.progress())) store.update(backfill, waiting);
+            return Wake.NEVER.orAt(client.now() + RETRY_MILLIS);
+        }
     }
 
     private Wake startNext(StoredBackfill backfill, BackfillPlan plan, BackfillProgress from) {
         BackfillProgress progress = from;
         for (int i = 0; i < MOST_LEFT_OUT_AT_ONCE; i++) {
-            Optional<BackfillItems.Item> item = plan.items().after(progress.position());
-            if (item.isEmpty()) break;
-            EarlierRuns.Latest latest =
-                    EarlierRuns.latest(client, plan.workflow(), item.get().key());
-            if (plan.needsRun(latest.state()))
-                return start(
-                        backfill,
-                        progress,
-                        item.get(),
-                        run(plan, item.get(), latest.nextKey(item.get().key())));
-            progress = progress.leftOut(item.get());
+            BackfillItems.Item item = plan.items().after(progress.position()).orElse(null);
+            if (item == null) break;
+            EarlierRuns.Latest latest = EarlierRuns.latest(client, plan.workflow(), item.key());
+            Optional<RunSummary.State> state = latest.run().map(run -> EarlierRuns.state(client, run));
+            if (state.isPresent() && !state.get().hasEnded())
+                return shareOrAwait(backfill, plan, progress, item, latest.run().orElseThrow());
+            if (!plan.needsRun(state)) {
+                Optional<RunSummary> recent = latest.run()
+                        .map(RunStore.Stored::summary)
+                        .filter(run -> run.changedMillis() > backfill.facts().startedMillis());
+                if (recent.isEmpty()) {
+                    progress = progress.leftOut(item);
+                    continue;
+                }
+                if (doesSameWork(recent.get(), plan))
+                    return storeOrWait(backfill, progress.started(item, recent.get().id()));
+            }
+            return start(backfill, progress, item, run(plan, item, latest.nextKey(item.key())));
         }
         store.update(backfill, progress);
         return Wake.AT_ONCE;
+    }
+
+    private Wake shareOrAwait(
+            StoredBackfill backfill,
+            BackfillPlan plan,
+            BackfillProgress progress,
+            BackfillItems.Item item,
+            RunStore.Stored underWay) {
+        RunSummary run = underWay.summary();
+        if (run.state() != RunSummary.State.CANCELLING && doesSameWork(run, plan))
+            return storeOrWait(backfill, progress.started(item, run.id()));
+        watch(underWay);
+        return storeOrWait(
+                backfill,
+                progress.withNote("It waits for the end of run " + run.id()
+                        + ", which has another input or version, or is being cancelled"));
+    }
+
+    /** Only a backfill that repeats successful runs asks for the newest code. */
+    private boolean doesSameWork(RunSummary run, BackfillPlan plan) {
+        var workflows = new RegisteredWorkflows(client);
+        return workflows.hasInput(run.id(), plan.inputJson())
+                && (plan.only() != Backfill.Only.ALL
+                        || run.version().equals(workflows.require(plan.workflow()).number()));
     }
 
     private RegisteredWorkflows.CausedRun run(BackfillPlan plan, BackfillItems.Item item, String key) {
@@ -134,18 +192,9 @@ public final class BackfillWorker implements Worker {
             BackfillProgress progress,
             BackfillItems.Item item,
             RegisteredWorkflows.CausedRun run) {
-        try {
-            var _ = new RegisteredWorkflows(client)
-                    .tryStart(run, started -> backfill.write(progress.started(item, started)));
-            return Wake.AT_ONCE;
-        } catch (RegisteredWorkflows.Refusal
-                | ActorException
-                | ObjectLostException
-                | ObjectStoreFullException obstacle) {
-            BackfillProgress waiting = progress.withNote(Worker.describe(obstacle));
-            if (!waiting.equals(backfill.progress())) store.update(backfill, waiting);
-            return Wake.NEVER.orAt(client.now() + RETRY_MILLIS);
-        }
+        var _ = new RegisteredWorkflows(client)
+                .tryStart(run, started -> backfill.write(progress.started(item, started)));
+        return Wake.AT_ONCE;
     }
 
     private BackfillProgress end(BackfillProgress progress, BackfillPlan plan) {
@@ -156,6 +205,6 @@ public final class BackfillWorker implements Worker {
                 (isCutShort ? "It has stopped, because its first runs have all failed. " : "") + "`mobula runs list "
                         + plan.workflow()
                         + " --state failed" + client.storage().project().asOption()
-                        + "` lists the failed runs. To repeat only those, start it again with --missing --failed");
+                        + "` lists the runs that are still failed. To repeat only those, start it again with --missing --failed");
     }
 }

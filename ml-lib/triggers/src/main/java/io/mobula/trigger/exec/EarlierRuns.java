@@ -22,7 +22,7 @@ public final class EarlierRuns {
      *
      * @param number 0 if it has had none
      */
-    record Latest(int number, Optional<RunSummary.State> state) {
+    record Latest(int number, Optional<RunStore.Stored> run) {
         String nextKey(String itemKey) {
             return new RepeatedKey(itemKey, number + 1).toString();
         }
@@ -39,10 +39,10 @@ public final class EarlierRuns {
         return latest == null
                 ? new Latest(0, Optional.empty())
                 : new Latest(
-                        latest.getKey().number(), runs.find(latest.getValue()).map(run -> state(client, run)));
+                        latest.getKey().number(), runs.find(latest.getValue()));
     }
 
-    /** The items that would get a run now. It reads each run once, and nothing for an item without one. */
+    /** The items that need a run now. It reads each run once, and nothing for an item without one. */
     public static Stream<BackfillItems.Item> needed(RunClient client, BackfillPlan plan) {
         var ids = new HashMap<String, NumberedRun>();
         client.store()

@@ -65,11 +65,11 @@ public record BackfillPlan(
         };
     }
 
-    /** Whether an item gets a run, given the state of its latest one. */
+    /** Whether an item needs a run, given the state of its latest one. One that is under way may serve as that run. */
     public boolean needsRun(Optional<RunSummary.State> latest) {
         if (latest.isEmpty()) return only != Backfill.Only.FAILED;
         return switch (latest.get()) {
-            case RUNNING, PAUSED, CANCELLING -> false;
+            case RUNNING, PAUSED, CANCELLING -> true;
             case SUCCEEDED -> only == Backfill.Only.ALL;
             case FAILED, CANCELLED -> only != Backfill.Only.MISSING;
         };
