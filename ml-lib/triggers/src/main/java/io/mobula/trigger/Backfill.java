@@ -92,7 +92,12 @@ public final class Backfill {
                 : of(name, range);
     }
 
-    /** One run for each of up to 10,000 partitions. It reads its own with {@code w.cause().partition()}. */
+    /**
+     * One run for each of up to 10,000 partitions. It reads its own with {@code w.cause().partition()}. If that is a period of
+     * one of the workflow's assets, the run is scheduled for its start.
+     *
+     * @param workflow a workflow, or a trigger with a schedule. The runs get the input of that trigger, or of the workflow's schedules
+     */
     public static Backfill ofPartitions(String workflow, List<String> partitions) {
         if (partitions.isEmpty() || partitions.size() > MOST_PARTITIONS)
             throw new IllegalArgumentException(

@@ -171,8 +171,7 @@ public final class Backfills {
     /** Present if partitions decide what is missing, and not runs. */
     private Optional<BackfillRefresh> refresh(Backfill.Settings settings) {
         if (settings.only() == Backfill.Only.ALL || settings.only() == Backfill.Only.FAILED) return Optional.empty();
-        Optional<TriggerDefinition> trigger =
-                settings.range() instanceof Backfill.Dates ? schedule(settings.target()) : Optional.empty();
+        Optional<TriggerDefinition> trigger = schedule(settings);
         String workflow = trigger.map(TriggerDefinition::workflow).orElse(settings.target());
         List<String> keys = settings.range() instanceof Backfill.Partitions given ? given.names() : List.of();
         List<String> assets = BackfillRefresh.assets(client, workflow, keys);
@@ -200,8 +199,7 @@ public final class Backfills {
     }
 
     private BackfillPlan plan(Backfill.Settings settings) {
-        Optional<TriggerDefinition> trigger =
-                settings.range() instanceof Backfill.Dates ? schedule(settings.target()) : Optional.empty();
+        Optional<TriggerDefinition> trigger = schedule(settings);
         String workflow = trigger.map(TriggerDefinition::workflow).orElse(settings.target());
         var registered = new RegisteredWorkflows(client);
         if (trigger.isEmpty()
@@ -230,8 +228,13 @@ public final class Backfills {
         return new BackfillPlan(workflow, input, items, total, settings.only(), settings.concurrency());
     }
 
-    /** The trigger with this name, or else the only schedule of the workflow with this name. */
-    private Optional<TriggerDefinition> schedule(String name) {
+    /**
+     * The trigger with the given name, or else the only schedule of the workflow with that name. Partitions need only its
+     * input, so for them a workflow comes first, and may have several schedules with the same input.
+     */
+    private Optional<TriggerDefinition> schedule(Backfill.Settings settings) {
+        String name = settings.target();
+        boolean hasDates = settings.range() instanceof Backfill.Dates;
         List<TriggerDefinition> schedules = new TriggerStore(client.storage().journal())
                 .list().stream()
                         .map(StoredTrigger::definition)
@@ -240,13 +243,17 @@ public final class Backfills {
         Optional<TriggerDefinition> named = schedules.stream()
                 .filter(trigger -> trigger.name().equals(name))
                 .findFirst();
-        if (named.isPresent()) return named;
+        if (named.isPresent() && (hasDates || new RegisteredWorkflows(client).find(name).isEmpty())) return named;
         List<TriggerDefinition> ofWorkflow = schedules.stream()
                 .filter(trigger -> trigger.workflow().equals(name))
                 .toList();
-        if (ofWorkflow.size() > 1)
-            throw new IllegalArgumentException("Workflow %s has %d schedules. Name the trigger instead, such as %s"
-                    .formatted(name, ofWorkflow.size(), ofWorkflow.getFirst().name()));
+        boolean isAmbiguous = hasDates
+                ? ofWorkflow.size() > 1
+                : settings.inputJson().isEmpty()
+                        && ofWorkflow.stream().map(TriggerDefinition::inputJson).distinct().count() > 1;
+        if (isAmbiguous)
+            throw new IllegalArgumentException("Workflow %s has %d schedules%s. Name the trigger instead, such as %s"
+                    .formatted(name, ofWorkflow.size(), hasDates ? "" : " with different inputs", ofWorkflow.getFirst().name()));
         return ofWorkflow.stream().findFirst();
     }
 

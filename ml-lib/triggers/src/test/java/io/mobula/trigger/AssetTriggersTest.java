@@ -17,6 +17,7 @@ import io.mobula.workflow.Workflow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Queue;
@@ -152,6 +153,28 @@ class AssetTriggersTest {
 
         backfills.await(backfills.start(all), _ -> {});
         assertEquals(List.of("02-26", "02-27", "02-28"), taken());
+    }
+
+    @Test
+    void aBackfillOfAPartitionHasItsDateAndTheInputOfTheSchedule() throws InterruptedException {
+        ZoneId tokyo = ZoneId.of("Asia/Tokyo");
+        Workflow<String, String> copy = Workflow.define("copy", String.class, (w, database) -> {
+            var time = w.scheduledFor();
+            var cause = w.cause();
+            return w.task("day")
+                    .produces(Asset.named("copies").partitions(Partitions.days(FIRST, tokyo)))
+                    .run(() -> time.get().atZone(cause.get().zone().orElseThrow()).toLocalDateTime() + " " + database.get());
+        });
+        rig.triggers.set(Trigger.cron("nights", "0 3 * * *", tokyo), copy, "prod");
+        Backfills backfills = Backfills.on(rig.program);
+        backfills.await(backfills.start(Backfill.ofPartitions("copy", List.of("2026-02-27"))), _ -> {});
+        assertEquals("2026-02-27T00:00 prod", rig.workflows.find("copy-1").orElseThrow().result());
+
+        rig.triggers.set(Trigger.cron("noons", "0 12 * * *", tokyo), copy, "test");
+        assertThrows(IllegalArgumentException.class, () -> backfills.start(Backfill.ofPartitions("copy", List.of("2026-02-28"))));
+        Backfill missing = Backfill.ofPartitions("noons", List.of("2026-02-28")).only(Backfill.Only.MISSING);
+        backfills.await(backfills.start(missing), _ -> {});
+        assertEquals("2026-02-28T00:00 test", rig.workflows.find("copy-2").orElseThrow().result());
     }
 
     @Test

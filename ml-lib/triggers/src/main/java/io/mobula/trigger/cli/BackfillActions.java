@@ -58,7 +58,7 @@ record BackfillActions(Console console) {
             @Option(
                             names = "--input",
                             paramLabel = "JSON",
-                            description = "The input of all runs. Default: the trigger's.")
+                            description = "The input of all runs. Default: that of the schedule.")
                     Optional<String> input,
             @Option(
                             names = "--zone",

@@ -5,6 +5,7 @@ import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
+import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.duty.Duty;
 import io.mobula.run.duty.Wake;
 import io.mobula.run.duty.Worker;
@@ -13,6 +14,8 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Streams;
+import io.mobula.run.partition.Periods;
+import io.mobula.run.partition.StoredPartition;
 import io.mobula.trigger.Backfill;
 import io.mobula.trigger.BackfillStatus;
 import io.mobula.trigger.log.BackfillItems;
@@ -21,12 +24,14 @@ import io.mobula.trigger.log.BackfillProgress;
 import io.mobula.trigger.log.BackfillStore;
 import io.mobula.trigger.log.StoredBackfill;
 import io.mobula.workflow.Cause;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -181,10 +186,23 @@ public final class BackfillWorker implements Worker {
     }
 
     private RegisteredWorkflows.CausedRun run(BackfillPlan plan, BackfillItems.Item item, String key) {
+        Optional<StoredPartition.Span> period = period(plan.workflow(), item);
         var cause = new StoredCause(Cause.Kind.BACKFILL.name(), id, List.of(), Map.of("partition", item.partition()))
-                .in(plan.items().zoneOfRuns());
-        return new RegisteredWorkflows.CausedRun(
-                plan.workflow(), key, plan.inputJson(), item.timeMillis().orElseGet(client::now), cause);
+                .in(period.map(span -> ZoneId.of(span.zone())).or(plan.items()::zoneOfRuns));
+        long scheduledMillis = period.map(StoredPartition.Span::startMillis)
+                .orElseGet(() -> item.timeMillis().orElseGet(client::now));
+        return new RegisteredWorkflows.CausedRun(plan.workflow(), key, plan.inputJson(), scheduledMillis, cause);
+    }
+
+    /** Present if the item names a partition by time of one of the workflow's assets. */
+    private Optional<StoredPartition.Span> period(String workflow, BackfillItems.Item item) {
+        if (item.partition().isEmpty()) return Optional.empty();
+        return new RecipeStore(client.storage().journal())
+                .of(workflow).stream()
+                        .flatMap(recipe -> recipe.partitions().stream())
+                        .flatMap(set -> set instanceof Periods periods ? periods.find(item.partition()).stream() : Stream.empty())
+                        .flatMap(partition -> partition.span().stream())
+                        .findFirst();
     }
 
     private Wake start(

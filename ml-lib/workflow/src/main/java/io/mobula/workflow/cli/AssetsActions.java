@@ -200,11 +200,12 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
                     List<String> keys,
             @Option(names = "--concurrency", paramLabel = "N", description = "Runs at once. Default: 8.")
                     Optional<String> concurrency,
-            @Option(names = "--input", paramLabel = "JSON", description = "The input of the asset's workflow.")
+            @Option(names = "--input", paramLabel = "JSON", description = "The input of the asset's workflow. Default: none, also if it has a trigger.")
                     Optional<String> input,
             @Option(names = "--dry-run", description = "Only show what would be made.") boolean isDryRun) {
-        Refresh refresh = new RefreshOptions(from, to, keys, concurrency, input).refresh(name);
-        return RefreshOptions.run(console, console.connect("assets"), refresh, isDryRun);
+        var options = new RefreshOptions(from, to, keys, concurrency, input);
+        Refresh refresh = options.refresh(name);
+        return options.run(console, console.connect("assets"), refresh, isDryRun);
     }
 
     @Command(name = "refreshes", description = "List the refreshes, or show or cancel one.")
