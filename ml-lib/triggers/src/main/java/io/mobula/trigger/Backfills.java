@@ -224,8 +224,24 @@ public final class Backfills {
                     total == 0
                             ? "No time of the schedule within these dates has passed. Choose earlier dates"
                             : "The backfill would have more than a million runs. Choose fewer dates");
+        if (trigger.isEmpty() && !zone.equals(ZoneOffset.UTC)) checkSameDates(items, workflow, zone);
         registered.checkInput(workflow, input);
         return new BackfillPlan(workflow, input, items, total, settings.only(), settings.concurrency());
+    }
+
+    /** A file that names a zone reads the time of a run there, where a midnight of another zone may be on another day. */
+    private static void checkSameDates(BackfillItems items, String workflow, ZoneId ofFile) {
+        ZoneId given = items.zoneOfRuns().orElse(ofFile);
+        if (given.equals(ofFile)) return;
+        items.stream().forEach(item -> {
+            Instant time = Instant.ofEpochMilli(item.timeMillis().orElseThrow());
+            LocalDate wanted = LocalDate.ofInstant(time, given);
+            LocalDate read = LocalDate.ofInstant(time, ofFile);
+            if (!read.equals(wanted))
+                throw new IllegalArgumentException(
+                        "Workflow %s reads its dates in %s, so the run for %s in %s would have the date %s. Leave out the zone"
+                                .formatted(workflow, ofFile, wanted, given, read));
+        });
     }
 
     /**

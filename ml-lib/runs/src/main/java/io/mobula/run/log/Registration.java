@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param inputType the Java type of the input, with its type arguments
  * @param exampleInput JSON text that shows the form of the input
  * @param assetCode the version of the code for each step and asset that it produces
- * @param zone the zone in which the workflow reads dates
+ * @param zone the zone in which the workflow reads dates. It is {@link ZoneOffset#UTC} if the workflow has none, which differs
+ *     from the zone with the name {@code UTC}
  * @param version empty if an earlier release has registered the workflow
  */
 public record Registration(

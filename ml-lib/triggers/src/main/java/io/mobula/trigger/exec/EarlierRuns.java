@@ -52,12 +52,7 @@ public final class EarlierRuns {
         var states = new HashMap<String, RunSummary.State>();
         for (RunStore.Stored run : client.store().listOf(plan.workflow()))
             states.put(run.summary().id(), state(client, run));
-        BackfillItems items = plan.items();
-        return Stream.iterate(
-                        items.after(items.start()),
-                        Optional::isPresent,
-                        item -> items.after(item.orElseThrow().position()))
-                .map(Optional::orElseThrow)
+        return plan.items().stream()
                 .filter(item ->
                         plan.needsRun(Optional.ofNullable(ids.get(item.key())).map(run -> states.get(run.id()))));
     }

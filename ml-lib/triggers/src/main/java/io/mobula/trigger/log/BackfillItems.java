@@ -9,6 +9,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** The times or partitions of a backfill. A position is the time or the index of the latest item that is handled. */
 public sealed interface BackfillItems {
@@ -24,6 +25,11 @@ public sealed interface BackfillItems {
     long start();
 
     Optional<Item> after(long position);
+
+    default Stream<Item> stream() {
+        return Stream.iterate(after(start()), Optional::isPresent, item -> after(item.orElseThrow().position()))
+                .map(Optional::orElseThrow);
+    }
 
     /** The number of items, but at most the limit. */
     int count(int limit);

@@ -100,6 +100,16 @@ class FileTimesTest extends FileTests {
     }
 
     @Test
+    void aZoneThatWouldGiveTheFileAnotherDateIsRefused() throws InterruptedException {
+        apply("job", "zone: UTC");
+        Backfill day = Backfill.ofDates("job", DAY, DAY);
+        var refused = assertThrows(IllegalArgumentException.class, () -> fill(day.zone(ZoneId.of("Europe/Berlin"))));
+        assertContains("would have the date 2025-03-01", refused.getMessage());
+        fill(day.zone(ZoneId.of("America/New_York")));
+        assertContains("03-02 ", result("job-1"));
+    }
+
+    @Test
     void aRunByHandHasTheZoneOfTheFileOrOfItsTime() {
         String nights = "triggers: {t: {cron: 30 0 * * *, zone: Europe/Berlin}}\n" + PRINTS_DAY;
         assertEquals("03-01 2026-03-01T00:30:00+01:00", run(nights, "null", "2026-02-28T23:30:00Z"));
