@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param items its times or partitions in words
  * @param total the number of those
- * @param failed the number of its runs that have failed or were cancelled
+ * @param failed the number of its runs that have failed or were cancelled. A later retry does not change it
  * @param leftOut the number of items that needed no run
  * @param running the ids of its runs that are under way
  * @param note why it waits or has stopped; may be empty

@@ -166,6 +166,8 @@ class EmbeddedTriggersTest {
         String first = run(command, "start daily --from 2024-01-01 --to 2024-03-31");
         assertContains("2 succeeded, 1 failed", first);
         assertContains("exit 1", first);
+        assertContains("Later retries", first);
+        assertContains("Later retries", run(command, "list"));
         assertEquals(Instant.parse("2024-03-01T06:00:00Z"), awaitRun("daily-3").result());
         String again = "start months --from 2024-01-01 --to 2024-05-31 --input \"never\"";
         assertContains("5 of 5 need", run(command, again + " --dry-run"));

@@ -205,7 +205,7 @@ components:
         started: { type: string, format: date-time }
         total: { type: integer }
         succeeded: { type: integer }
-        failed: { type: integer }
+        failed: { type: integer, description: The runs that have failed or were cancelled. A later retry does not change it. }
         leftOut: { type: integer, description: The items that needed no run. }
         running: { type: array, items: { type: string } }
         note: { type: string }

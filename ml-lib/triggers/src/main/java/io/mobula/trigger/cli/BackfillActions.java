@@ -9,6 +9,7 @@ import io.mobula.run.view.Words;
 import io.mobula.trigger.Backfill;
 import io.mobula.trigger.BackfillStatus;
 import io.mobula.trigger.Backfills;
+import io.mobula.trigger.log.StoredBackfill;
 import io.mobula.yaml.ZoneNames;
 import java.time.Duration;
 import java.util.Arrays;
@@ -123,6 +124,7 @@ record BackfillActions(Console console) {
                                     one.done() + " of " + one.total(),
                                     Integer.toString(one.failed())))
                             .toList());
+        if (!json && all.stream().anyMatch(one -> one.failed() > 0)) console.print(StoredBackfill.FIXED_COUNTS + ".");
     }
 
     @Command(name = "show", description = "Show how far a backfill is.")

@@ -12,6 +12,8 @@ import java.util.List;
 
 /** The header of a backfill's stream, as it was read from the journal. */
 public record StoredBackfill(String id, Facts facts, BackfillProgress progress, long version) {
+    public static final String FIXED_COUNTS = "Later retries of failed runs change neither the state nor the counts";
+
     /** The few facts of the {@link BackfillPlan} that a list shows. */
     public record Facts(String workflow, String items, int total, long startedMillis) {}
 
@@ -49,6 +51,11 @@ public record StoredBackfill(String id, Facts facts, BackfillProgress progress, 
                 counts.failed(),
                 counts.leftOut(),
                 hasEnded() ? List.of() : progress.running(),
-                progress.note());
+                note());
+    }
+
+    private String note() {
+        if (!hasEnded() || progress.counts().failed() == 0) return progress.note();
+        return progress.note().isEmpty() ? FIXED_COUNTS : FIXED_COUNTS + ". " + progress.note();
     }
 }
