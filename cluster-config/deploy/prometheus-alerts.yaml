@@ -3,6 +3,7 @@ groups:
   - name: mobula-pipelines
     rules:
       # Copy this rule for each workflow that must succeed regularly, or delete it. The time is 0 before the first success.
+      # The success of a run for an old date, such as a backfill, does not move it.
       - alert: MobulaNightlyHasNotSucceeded
         expr: |
           time() - max without (instance) (mobula_workflow_last_success_timestamp_seconds{project="default", workflow="nightly"}) > 26 * 3600

@@ -28,9 +28,9 @@ import java.util.Map;
 /** The handlers of one project, with their caches. */
 record ProjectApi(Backend backend, ClusterReads cluster, RunOperations runs, Map<String, Handler> handlers) {
     /** No constructor of a group may call the cluster: the server also starts while it is down. */
-    static ProjectApi of(ClusterReads cluster) {
+    static ProjectApi of(ClusterReads cluster, long countsFromMillis) {
         Backend backend = cluster.backend();
-        var runs = new RunOperations(backend);
+        var runs = new RunOperations(backend, countsFromMillis);
         return new ProjectApi(
                 backend,
                 cluster,

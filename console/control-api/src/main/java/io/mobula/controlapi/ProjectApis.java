@@ -29,6 +29,7 @@ final class ProjectApis implements PerProject<ProjectApi>, Operations {
 
     private final ClusterReads whole;
     private final Backend server;
+    private final long startedMillis = System.currentTimeMillis();
     /** Needs no look at the journal, so it also shows the nodes while the journal has no leader. */
     private final ProjectApi ofDefault;
 
@@ -37,7 +38,7 @@ final class ProjectApis implements PerProject<ProjectApi>, Operations {
     ProjectApis(ClusterReads whole) {
         this.whole = whole;
         this.server = whole.backend();
-        this.ofDefault = ProjectApi.of(whole.of(new ProjectBackend(server, ProjectName.DEFAULT)));
+        this.ofDefault = ProjectApi.of(whole.of(new ProjectBackend(server, ProjectName.DEFAULT)), startedMillis);
     }
 
     @Override
@@ -63,7 +64,10 @@ final class ProjectApis implements PerProject<ProjectApi>, Operations {
         Entry known = others.get(project);
         ProjectApi kept = known == null || known.version < version ? null : known.api.get();
         if (kept != null) return kept;
-        ProjectApi api = ProjectApi.of(whole.of(known == null ? new ProjectBackend(server, project) : known.backend));
+        // Counters that were dropped begin at 0, because Prometheus takes any lower value for an increase from 0.
+        ProjectApi api = known == null
+                ? ProjectApi.of(whole.of(new ProjectBackend(server, project)), startedMillis)
+                : ProjectApi.of(whole.of(known.backend), System.currentTimeMillis());
         others.put(project, new Entry(version, api.backend(), new SoftReference<>(api)));
         return api;
     }

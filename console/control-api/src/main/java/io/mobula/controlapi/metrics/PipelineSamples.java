@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,7 +34,7 @@ record PipelineSamples(long nowMillis) {
     record AssetState(String name, String state, long madeMillis) {}
 
     /** A registered workflow has its series before its first run, so that an alert can see that it has never succeeded. */
-    List<Sample> ofWorkflows(List<String> registered, Map<String, WorkflowEnds> ends, List<RunSummary> newestFirst) {
+    List<Sample> ofWorkflows(List<String> registered, Map<String, WorkflowEnds> ends, List<RunSummary> newestFirst, ToLongFunction<RunSummary> durationMillis) {
         Map<String, List<RunSummary>> runs = newestFirst.stream()
                 .collect(Collectors.groupingBy(
                         run -> run.identity().workflow(), LinkedHashMap::new, Collectors.toList()));
@@ -44,25 +45,24 @@ record PipelineSamples(long nowMillis) {
                 "workflows",
                 names,
                 name -> ofWorkflow(
-                        name, ends.getOrDefault(name, WorkflowEnds.NONE), runs.getOrDefault(name, List.of())));
+                        name, ends.getOrDefault(name, WorkflowEnds.NONE), runs.getOrDefault(name, List.of()), durationMillis));
     }
 
-    private List<Sample> ofWorkflow(String name, WorkflowEnds ends, List<RunSummary> newestFirst) {
+    private List<Sample> ofWorkflow(String name, WorkflowEnds ends, List<RunSummary> newestFirst, ToLongFunction<RunSummary> durationMillis) {
         String[] labels = {"workflow", name};
         List<RunSummary> active =
                 newestFirst.stream().filter(run -> !run.state().hasEnded()).toList();
-        long successMillis = ends.latestMillis().getOrDefault(State.SUCCEEDED, 0L);
         var samples = new ArrayList<>(List.of(
-                Metric.LAST_SUCCESS.of(seconds(successMillis), labels),
-                Metric.LAST_FAILURE.of(seconds(ends.latestMillis().getOrDefault(State.FAILED, 0L)), labels),
+                Metric.LAST_SUCCESS.of(seconds(ends.successMillis()), labels),
+                Metric.LAST_FAILURE.of(seconds(ends.failureMillis()), labels),
                 Metric.ACTIVE_RUNS.of(active.size(), labels),
                 Metric.OLDEST_RUN.of(
                         longestSince(active.stream().map(run -> run.identity().startedMillis())), labels)));
         newestFirst.stream()
-                .filter(run -> run.state() == State.SUCCEEDED && run.changedMillis() <= successMillis)
+                .filter(run -> run.state() == State.SUCCEEDED && run.changedMillis() == ends.successMillis())
                 .findFirst()
                 .ifPresent(run -> samples.add(Metric.LAST_DURATION.of(
-                        seconds(run.changedMillis() - run.identity().startedMillis()), labels)));
+                        seconds(durationMillis.applyAsLong(run)), labels)));
         for (State state : ENDS)
             samples.add(Metric.WORKFLOW_ENDS.of(
                     ends.counts().getOrDefault(state, 0L).doubleValue(), "workflow", name, "state", Words.of(state)));

@@ -46,7 +46,7 @@ public record ProjectFigures(Backend backend, RunOperations runs) {
         List<String> registered = new RegisteredWorkflows(client())
                 .list().stream().map(Registration::workflow).toList();
         var samples = new ArrayList<>(Samples.ofRuns(runs.countByState(), ends.values()));
-        samples.addAll(now().ofWorkflows(registered, ends, runs.summaries()));
+        samples.addAll(now().ofWorkflows(registered, ends, runs.summaries(), runs::durationMillis));
         return samples;
     }
 

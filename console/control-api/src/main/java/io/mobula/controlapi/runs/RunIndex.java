@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The summaries of all runs, the newest first. Each request continues to read the feed. Thread safety: any thread. */
@@ -40,23 +39,19 @@ final class RunIndex {
 
     private final RunFeed feed;
     private final int mostRuns;
-    private final Predicate<RunSummary> isChosenSlice;
     /** The rows by the ids of their runs; null for a run beyond the limit. */
     private final Map<String, @Nullable Row> byId = new HashMap<>();
 
     private final NavigableSet<Row> newestFirst = new TreeSet<>(NEWEST_FIRST);
-    private final Map<String, WorkflowEnds> ends = new HashMap<>();
     /** A copy of {@link #newestFirst} for readers; null after a change. */
     private @Nullable List<Row> rows;
 
-    private boolean isLoaded;
     private long unreportedDeletions;
     private long cursor = Journal.ABSENT;
 
-    RunIndex(Journal journal, int mostRuns, Predicate<RunSummary> isChosenSlice) {
+    RunIndex(Journal journal, int mostRuns) {
         this.feed = new RunFeed(journal);
         this.mostRuns = mostRuns;
-        this.isChosenSlice = isChosenSlice;
     }
 
     /** The runs as they are now. */
@@ -64,11 +59,6 @@ final class RunIndex {
         update();
         if (rows == null) rows = List.copyOf(newestFirst);
         return rows;
-    }
-
-    synchronized Map<String, WorkflowEnds> endsByWorkflow() {
-        update();
-        return Map.copyOf(ends);
     }
 
     synchronized long unreportedDeletions() {
@@ -81,9 +71,7 @@ final class RunIndex {
             remove(event.run().id());
             if (!event.isDeletion()) add(event.run());
         }
-        WorkflowEnds.add(ends, page, isLoaded, isChosenSlice);
         cursor = page.cursor();
-        isLoaded = true;
         if (byId.size() > page.storedRuns()) removeUnreported();
     }
 

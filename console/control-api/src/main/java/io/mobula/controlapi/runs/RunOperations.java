@@ -27,9 +27,12 @@ import org.jspecify.annotations.Nullable;
 /** The operations of {@code runs.yaml}. */
 public final class RunOperations implements Operations {
     private final Backend backend;
+    private final long countsFromMillis;
     private @Nullable RunReader reader;
 
-    public RunOperations(Backend backend) {
+    /** @param countsFromMillis the time from which ends are counted */
+    public RunOperations(Backend backend, long countsFromMillis) {
+        this.countsFromMillis = countsFromMillis;
         this.backend = backend;
     }
 
@@ -146,6 +149,11 @@ public final class RunOperations implements Operations {
         return reader().endsByWorkflow();
     }
 
+    /** The duration of an ended run, without the time between a failure and a retry. */
+    public long durationMillis(RunSummary run) {
+        return reader().durationMillis(run);
+    }
+
     /** All runs, the newest first. */
     public List<RunSummary> summaries() {
         return reader().all().stream().map(RunIndex.Row::summary).toList();
@@ -155,7 +163,7 @@ public final class RunOperations implements Operations {
         Mobula session = backend.session();
         RunReader current;
         synchronized (this) {
-            if (reader == null || !reader.isOf(session)) reader = new RunReader(session);
+            if (reader == null || !reader.isOf(session)) reader = new RunReader(session, reader == null ? countsFromMillis : System.currentTimeMillis());
             current = reader;
         }
         current.watchLostRuns();

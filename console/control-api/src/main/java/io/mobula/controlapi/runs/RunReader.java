@@ -8,9 +8,11 @@ import io.mobula.run.LostRuns;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.log.RunCodec;
+import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
 import io.mobula.run.view.RunView;
 import io.mobula.workflow.Run;
@@ -33,6 +35,9 @@ final class RunReader {
 
     private static final int MOST_INDEXED_STEPS = 250_000;
 
+    /** More than the workflows that have metrics, each of which needs one duration. */
+    private static final int MAX_KNOWN_DURATIONS = 4_000;
+
     /** The shortest wait for a change, so that changes which concern no follower cost few reads. */
     private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -43,22 +48,25 @@ final class RunReader {
     private final RunClient client;
     private final RunStore store;
     private final RunIndex index;
+    private final EndIndex ends;
     private final RunDates dates;
     private final RunGrid grid = new RunGrid();
+    private final RecentValues<RunSummary, Long> durations = new RecentValues<>(MAX_KNOWN_DURATIONS);
     /** Guarded by itself. */
     private final LinkedHashMap<String, RunSteps> steps = new LinkedHashMap<>(16, 0.75f, true);
 
     private final ProgressVersions progressVersions = new ProgressVersions();
     private volatile boolean watchesLostRuns;
 
-    RunReader(Mobula session) {
+    RunReader(Mobula session, long countsFromMillis) {
         this.session = session;
         this.workflows = Workflows.on(session);
         this.client = RunClient.of(session);
         this.store = new RunStore(client.storage().journal().monotonic());
-        this.index = new RunIndex(
+        this.index = new RunIndex(client.storage().journal(), RunIndex.MOST_RUNS);
+        this.ends = new EndIndex(
                 client.storage().journal(),
-                RunIndex.MOST_RUNS,
+                countsFromMillis,
                 run -> StoredSlice.isChosenFor(run.id(), client.storage()));
         this.dates = new RunDates(store, client.storage());
     }
@@ -111,7 +119,16 @@ final class RunReader {
     }
 
     Map<String, WorkflowEnds> endsByWorkflow() {
-        return index.endsByWorkflow();
+        return ends.current();
+    }
+
+    /** The duration of an ended run. After a retry it is the time of its steps, as in the grid. */
+    long durationMillis(RunSummary run) {
+        long millis = durations.get(run).orElseGet(() -> store.commands(run.id()).ofType(RunCommand.Restart.class).isEmpty()
+                ? run.changedMillis() - run.identity().startedMillis()
+                : grid.cells(this, RunView.of(run, client)).activeMillis());
+        durations.put(run, millis);
+        return millis;
     }
 
     /** The number of runs that were deleted without an entry in the feed, as far as {@link #all} has noticed. */

@@ -163,7 +163,7 @@ class MetricsTest {
         var running = new RunSummary(new RunSummary.Identity("nightly", 2, "", 50_000), "p", State.RUNNING, 50_000, "");
         var succeeded =
                 new RunSummary(new RunSummary.Identity("nightly", 1, "", 1_000), "p", State.SUCCEEDED, 4_000, "");
-        var ends = new WorkflowEnds(Map.of(State.FAILED, 2L), Map.of(State.SUCCEEDED, 4_000L));
+        var ends = new WorkflowEnds(Map.of(State.FAILED, 2L), 4_000, 0);
         var trigger = new TriggerStatus(
                 Trigger.every("t", Duration.ofDays(1)),
                 "nightly",
@@ -174,7 +174,7 @@ class MetricsTest {
                 "",
                 List.of());
         return Stream.of(
-                        at.ofWorkflows(List.of("new"), Map.of("nightly", ends), List.of(running, succeeded)),
+                        at.ofWorkflows(List.of("new"), Map.of("nightly", ends), List.of(running, succeeded), _ -> 3_000),
                         at.ofTriggers(List.of(new PipelineSamples.TriggerTimes(trigger, 0, Optional.of(45_000L)))),
                         at.ofPools(List.of(
                                 new PoolView("db", Optional.of(new PoolShares.Size(3, Duration.ZERO)), List.of()))),

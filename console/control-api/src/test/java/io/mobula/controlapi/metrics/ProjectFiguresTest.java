@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.controlapi.ApiFixture;
+import io.mobula.run.RunClient;
+import io.mobula.run.exec.RunHooks;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
 import io.mobula.workflow.Pool;
+import io.mobula.workflow.Run;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.Slice;
 import io.mobula.workflow.Workflow;
@@ -14,6 +17,7 @@ import io.mobula.workflow.Workflows;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.DoublePredicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -61,6 +65,22 @@ class ProjectFiguresTest {
             await(api, "workflow_last_success_timestamp_seconds.*nightly", time -> time == 0);
             workflows.start(NIGHTLY, null).result();
             await(api, "workflow_last_success_timestamp_seconds.*nightly", time -> time > 0);
+        }
+    }
+
+    @Test
+    void aRetriedRunCountsWithEachEndAndWithoutItsIdleTime(@TempDir Path folder) throws InterruptedException {
+        try (ApiFixture api = ApiFixture.embedded(folder)) {
+            var now = new AtomicReference<>(Instant.now());
+            var _ = Workflows.on(api.session());
+            var _ = RunClient.takeControl(api.session(), now::get, RunHooks.NONE);
+            Run<Integer> run = Workflows.on(api.session()).start(NIGHTLY, null);
+            run.result();
+            now.updateAndGet(time -> time.plus(Duration.ofHours(5)));
+            run.retryFrom("load");
+            run.result();
+            await(api, "workflow_runs_ended_total.*succeeded.*nightly", ends -> ends == 2);
+            await(api, "workflow_last_success_duration_seconds.*nightly", seconds -> seconds == 0);
         }
     }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.mobula.api.spi.Transaction;
 import io.mobula.journal.FolderJournal;
-import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
@@ -13,7 +12,6 @@ import io.mobula.run.log.Streams;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +32,7 @@ class RunIndexTest {
     void theIndexFollowsStartsChangesAndDeletions() {
         try (var journal = FolderJournal.open(folder)) {
             var store = new RunStore(journal);
-            var index = new RunIndex(journal, RunIndex.MOST_RUNS, _ -> false);
+            var index = new RunIndex(journal, RunIndex.MOST_RUNS);
             var random = new Random(1);
             for (int round = 0; round < 8; round++) {
                 var change = new Transaction();
@@ -58,57 +56,16 @@ class RunIndexTest {
     }
 
     @Test
-    void eachEndAfterTheFirstReadIsCounted() {
-        try (var journal = FolderJournal.open(folder)) {
-            var store = new RunStore(journal);
-            var index = new RunIndex(journal, RunIndex.MOST_RUNS, _ -> false);
-            for (State state : List.of(State.FAILED, State.RUNNING, State.FAILED, State.RUNNING, State.SUCCEEDED)) {
-                var change = new Transaction();
-                RunStore.setSummary(change, run(1, state));
-                if (store.commit(change).orElseThrow() == 1)
-                    assertEquals(1, listed(index).size());
-            }
-            store.delete(store.find("job-1").orElseThrow());
-            assertEquals(
-                    Map.of(State.SUCCEEDED, 1L, State.FAILED, 1L),
-                    index.endsByWorkflow().get("job").counts());
-            assertEquals(List.of(), listed(index));
-        }
-    }
-
-    @Test
     void aboveItsLimitTheIndexListsTheNewestRuns() {
         try (var journal = FolderJournal.open(folder)) {
             var store = new RunStore(journal);
-            var index = new RunIndex(journal, 2, _ -> false);
+            var index = new RunIndex(journal, 2);
             var change = new Transaction();
             for (int number = 8; number <= 11; number++) RunStore.setSummary(change, run(number, State.FAILED));
             store.commit(change);
             assertEquals(List.of(run(11, State.FAILED), run(10, State.FAILED)), listed(index));
             store.commit(new Transaction().delete("run/job-8").delete("run/job-11"));
             assertEquals(List.of(run(10, State.FAILED)), listed(index));
-        }
-    }
-
-    @Test
-    void theLastSuccessOutlivesItsRunItsEntryInTheFeedAndTheServer() {
-        try (var journal = FolderJournal.open(folder)) {
-            var store = new RunStore(journal);
-            for (int number = 1; number <= 6; number++) {
-                var change = new Transaction();
-                RunStore.setSummary(
-                        change,
-                        run(number, State.RUNNING).in(number <= 2 ? State.SUCCEEDED : State.FAILED, 100L * number));
-                store.commit(change);
-                store.delete(store.find("job-" + number).orElseThrow());
-            }
-            new RunFeed(journal).trim(2);
-            assertEquals(
-                    Map.of(State.SUCCEEDED, 200L, State.FAILED, 600L),
-                    new RunIndex(journal, 9, _ -> false)
-                            .endsByWorkflow()
-                            .get("job")
-                            .latestMillis());
         }
     }
 }
