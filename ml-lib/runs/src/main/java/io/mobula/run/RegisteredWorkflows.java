@@ -250,7 +250,8 @@ public record RegisteredWorkflows(RunClient client) {
     public boolean hasInput(String run, String json) {
         return client.store().commands(run).ofType(RunCommand.Start.class).stream()
                 .filter(RunCommand.Start::isJson)
-                .allMatch(start -> JsonInput.areSame((String) Objects.requireNonNull(values().load(start.input())), json));
+                .allMatch(start ->
+                        JsonInput.areSame((String) Objects.requireNonNull(values().load(start.input())), json));
     }
 
     private void checkSameInput(String run, String key, String json) {

@@ -259,17 +259,26 @@ public final class Backfills {
         Optional<TriggerDefinition> named = schedules.stream()
                 .filter(trigger -> trigger.name().equals(name))
                 .findFirst();
-        if (named.isPresent() && (hasDates || new RegisteredWorkflows(client).find(name).isEmpty())) return named;
+        if (named.isPresent()
+                && (hasDates || new RegisteredWorkflows(client).find(name).isEmpty())) return named;
         List<TriggerDefinition> ofWorkflow = schedules.stream()
                 .filter(trigger -> trigger.workflow().equals(name))
                 .toList();
         boolean isAmbiguous = hasDates
                 ? ofWorkflow.size() > 1
                 : settings.inputJson().isEmpty()
-                        && ofWorkflow.stream().map(TriggerDefinition::inputJson).distinct().count() > 1;
+                        && ofWorkflow.stream()
+                                        .map(TriggerDefinition::inputJson)
+                                        .distinct()
+                                        .count()
+                                > 1;
         if (isAmbiguous)
             throw new IllegalArgumentException("Workflow %s has %d schedules%s. Name the trigger instead, such as %s"
-                    .formatted(name, ofWorkflow.size(), hasDates ? "" : " with different inputs", ofWorkflow.getFirst().name()));
+                    .formatted(
+                            name,
+                            ofWorkflow.size(),
+                            hasDates ? "" : " with different inputs",
+                            ofWorkflow.getFirst().name()));
         return ofWorkflow.stream().findFirst();
     }
 

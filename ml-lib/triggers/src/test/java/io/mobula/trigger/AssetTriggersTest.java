@@ -163,18 +163,26 @@ class AssetTriggersTest {
             var cause = w.cause();
             return w.task("day")
                     .produces(Asset.named("copies").partitions(Partitions.days(FIRST, tokyo)))
-                    .run(() -> time.get().atZone(cause.get().zone().orElseThrow()).toLocalDateTime() + " " + database.get());
+                    .run(() ->
+                            time.get().atZone(cause.get().zone().orElseThrow()).toLocalDateTime() + " "
+                                    + database.get());
         });
         rig.triggers.set(Trigger.cron("nights", "0 3 * * *", tokyo), copy, "prod");
         Backfills backfills = Backfills.on(rig.program);
         backfills.await(backfills.start(Backfill.ofPartitions("copy", List.of("2026-02-27"))), _ -> {});
-        assertEquals("2026-02-27T00:00 prod", rig.workflows.find("copy-1").orElseThrow().result());
+        assertEquals(
+                "2026-02-27T00:00 prod",
+                rig.workflows.find("copy-1").orElseThrow().result());
 
         rig.triggers.set(Trigger.cron("noons", "0 12 * * *", tokyo), copy, "test");
-        assertThrows(IllegalArgumentException.class, () -> backfills.start(Backfill.ofPartitions("copy", List.of("2026-02-28"))));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> backfills.start(Backfill.ofPartitions("copy", List.of("2026-02-28"))));
         Backfill missing = Backfill.ofPartitions("noons", List.of("2026-02-28")).only(Backfill.Only.MISSING);
         backfills.await(backfills.start(missing), _ -> {});
-        assertEquals("2026-02-28T00:00 test", rig.workflows.find("copy-2").orElseThrow().result());
+        assertEquals(
+                "2026-02-28T00:00 test",
+                rig.workflows.find("copy-2").orElseThrow().result());
     }
 
     @Test

@@ -114,7 +114,11 @@ class BackfillRangesTest {
     @Test
     void aRunWithTheSameInputCountsAsTheBackfillsOwn() {
         work(add("null", Backfill.Only.ALL));
-        assertEquals(1, Backfills.on(rig.program).preview(Backfill.ofPartitions("waits", List.of("a"))).runs());
+        assertEquals(
+                1,
+                Backfills.on(rig.program)
+                        .preview(Backfill.ofPartitions("waits", List.of("a")))
+                        .runs());
         String early = add("{}", Backfill.Only.ALL);
         String late = add("null", Backfill.Only.MISSING);
         assertEquals(List.of("waits-1"), work(early).running());
@@ -144,7 +148,8 @@ class BackfillRangesTest {
     void newCodeRunsAfterTheRunThatIsUnderWay() {
         work(add("null", Backfill.Only.ALL));
         rig.workflows.register(WAITS_IN);
-        assertEquals(List.of("waits-1"), work(add("null", Backfill.Only.MISSING)).running());
+        assertEquals(
+                List.of("waits-1"), work(add("null", Backfill.Only.MISSING)).running());
         String id = add("null", Backfill.Only.ALL);
         assertEquals(List.of(), work(id).running());
         finish("waits-1");

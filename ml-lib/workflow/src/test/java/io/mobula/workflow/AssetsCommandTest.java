@@ -1,6 +1,7 @@
 package io.mobula.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -141,6 +142,17 @@ class AssetsCommandTest {
         assertContains("regional[south] has version 7", assets("record regional --partition south --version 7"));
         assets("check regional complete failed --partition south");
         assertContains("south|blocked|7", assets("partitions regional"));
+    }
+
+    @Test
+    void aRefreshSaysThatItGivesNoInput() {
+        Workflows.on(mobula)
+                .register(Workflow.define(
+                        "copy",
+                        String.class,
+                        (w, database) -> w.task("copy").produces("copy").run(() -> "of " + database.get())));
+        assertContains("Workflow copy gets no input", assets("refresh copy --dry-run"));
+        assertFalse(assets("refresh copy --input \"prod\"").contains("no input"));
     }
 
     @Test

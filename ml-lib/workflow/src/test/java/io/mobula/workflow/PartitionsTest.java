@@ -104,10 +104,15 @@ class PartitionsTest {
         Asset prices = Asset.named("prices").partitions(DAYS);
         Workflow<Void, Integer> offers = Workflow.define("offers", Void.class, (w, _) -> {
             var fetched = w.task("fetch").reads("prices").run(() -> 1);
-            return w.task("write").reads("prices").produces(Asset.named("offers").partitions(DAYS)).run(() -> fetched.get());
+            return w.task("write")
+                    .reads("prices")
+                    .produces(Asset.named("offers").partitions(DAYS))
+                    .run(() -> fetched.get());
         });
         assets.record(prices, FIRST.toString(), out -> out.version("1"));
-        Run<Integer> run = Workflows.on(mobula).scheduledFor(FIRST.atStartOfDay(BERLIN).toInstant()).start(offers, null);
+        Run<Integer> run = Workflows.on(mobula)
+                .scheduledFor(FIRST.atStartOfDay(BERLIN).toInstant())
+                .start(offers, null);
         run.result();
         assertEquals(List.of(FIRST.toString()), keys("offers", PartitionStatus.State.FRESH));
         assets.record(prices, FIRST.toString(), out -> out.version("2"));

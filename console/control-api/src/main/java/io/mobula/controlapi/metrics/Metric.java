@@ -43,9 +43,13 @@ enum Metric {
     ERROR_RATE("deployment.error.rate", Kind.GAUGE, "Recent failed requests per second of a deployment"),
     LATENCY("deployment.latency", Kind.SECONDS, "Recent latency of a deployment's slowest replica"),
     DISK_FREE("node.disk.free", Kind.BYTES, "Free space of the file system with a node's data"),
-    LAST_SUCCESS("workflow.last.success.timestamp", Kind.SECONDS, "End of the latest success that was not for an old date, or 0"),
+    LAST_SUCCESS(
+            "workflow.last.success.timestamp",
+            Kind.SECONDS,
+            "End of the latest success that was not for an old date, or 0"),
     LAST_FAILURE("workflow.last.failure.timestamp", Kind.SECONDS, "End of the latest run that has failed, or 0"),
-    LAST_DURATION("workflow.last.success.duration", Kind.SECONDS, "Duration of the last success, while its run is kept"),
+    LAST_DURATION(
+            "workflow.last.success.duration", Kind.SECONDS, "Duration of the last success, while its run is kept"),
     WORKFLOW_ENDS("workflow.runs.ended", Kind.COUNTER, "Ends of a workflow's runs"),
     ACTIVE_RUNS("workflow.active.runs", Kind.GAUGE, "Runs of a workflow that have not ended"),
     OLDEST_RUN("workflow.oldest.run.age", Kind.SECONDS, "Age of the oldest run that has not ended"),

@@ -34,7 +34,11 @@ record PipelineSamples(long nowMillis) {
     record AssetState(String name, String state, long madeMillis) {}
 
     /** A registered workflow has its series before its first run, so that an alert can see that it has never succeeded. */
-    List<Sample> ofWorkflows(List<String> registered, Map<String, WorkflowEnds> ends, List<RunSummary> newestFirst, ToLongFunction<RunSummary> durationMillis) {
+    List<Sample> ofWorkflows(
+            List<String> registered,
+            Map<String, WorkflowEnds> ends,
+            List<RunSummary> newestFirst,
+            ToLongFunction<RunSummary> durationMillis) {
         Map<String, List<RunSummary>> runs = newestFirst.stream()
                 .collect(Collectors.groupingBy(
                         run -> run.identity().workflow(), LinkedHashMap::new, Collectors.toList()));
@@ -45,10 +49,14 @@ record PipelineSamples(long nowMillis) {
                 "workflows",
                 names,
                 name -> ofWorkflow(
-                        name, ends.getOrDefault(name, WorkflowEnds.NONE), runs.getOrDefault(name, List.of()), durationMillis));
+                        name,
+                        ends.getOrDefault(name, WorkflowEnds.NONE),
+                        runs.getOrDefault(name, List.of()),
+                        durationMillis));
     }
 
-    private List<Sample> ofWorkflow(String name, WorkflowEnds ends, List<RunSummary> newestFirst, ToLongFunction<RunSummary> durationMillis) {
+    private List<Sample> ofWorkflow(
+            String name, WorkflowEnds ends, List<RunSummary> newestFirst, ToLongFunction<RunSummary> durationMillis) {
         String[] labels = {"workflow", name};
         List<RunSummary> active =
                 newestFirst.stream().filter(run -> !run.state().hasEnded()).toList();
@@ -61,8 +69,8 @@ record PipelineSamples(long nowMillis) {
         newestFirst.stream()
                 .filter(run -> run.state() == State.SUCCEEDED && run.changedMillis() == ends.successMillis())
                 .findFirst()
-                .ifPresent(run -> samples.add(Metric.LAST_DURATION.of(
-                        seconds(durationMillis.applyAsLong(run)), labels)));
+                .ifPresent(
+                        run -> samples.add(Metric.LAST_DURATION.of(seconds(durationMillis.applyAsLong(run)), labels)));
         for (State state : ENDS)
             samples.add(Metric.WORKFLOW_ENDS.of(
                     ends.counts().getOrDefault(state, 0L).doubleValue(), "workflow", name, "state", Words.of(state)));

@@ -63,7 +63,9 @@ final class EndIndex {
         ends.forEach((workflow, its) -> its.forEach(totalsOf(workflow)::add));
         for (RunFeed.Event event : page.events())
             if (event.isEnd() && event.run().changedMillis() >= countsFromMillis)
-                totalsOf(event.run().identity().workflow()).counts.merge(event.run().state(), 1L, Long::sum);
+                totalsOf(event.run().identity().workflow())
+                        .counts
+                        .merge(event.run().state(), 1L, Long::sum);
         cursor = page.cursor();
         var all = new HashMap<String, WorkflowEnds>();
         totals.forEach((workflow, its) ->
@@ -97,7 +99,10 @@ final class EndIndex {
         return ends;
     }
 
-    /** Reads scheduled times only back to a success within a day of its own, which no earlier end can outdate. */
+    /**
+     * Each scheduled time costs a read. A success that ended less than a day after its scheduled time always counts, so the
+     * times of the runs before it are not read.
+     */
     private List<End> newest(List<RunSummary> oldestFirst) {
         var ends = new ArrayList<End>();
         boolean isSettled = false;

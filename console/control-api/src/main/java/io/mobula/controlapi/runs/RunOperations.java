@@ -163,7 +163,8 @@ public final class RunOperations implements Operations {
         Mobula session = backend.session();
         RunReader current;
         synchronized (this) {
-            if (reader == null || !reader.isOf(session)) reader = new RunReader(session, reader == null ? countsFromMillis : System.currentTimeMillis());
+            if (reader == null || !reader.isOf(session))
+                reader = new RunReader(session, reader == null ? countsFromMillis : System.currentTimeMillis());
             current = reader;
         }
         current.watchLostRuns();

@@ -124,9 +124,13 @@ final class RunReader {
 
     /** The duration of an ended run. After a retry it is the time of its steps, as in the grid. */
     long durationMillis(RunSummary run) {
-        long millis = durations.get(run).orElseGet(() -> store.commands(run.id()).ofType(RunCommand.Restart.class).isEmpty()
-                ? run.changedMillis() - run.identity().startedMillis()
-                : grid.cells(this, RunView.of(run, client)).activeMillis());
+        long millis = durations
+                .get(run)
+                .orElseGet(() -> store.commands(run.id())
+                                .ofType(RunCommand.Restart.class)
+                                .isEmpty()
+                        ? run.changedMillis() - run.identity().startedMillis()
+                        : grid.cells(this, RunView.of(run, client)).activeMillis());
         durations.put(run, millis);
         return millis;
     }

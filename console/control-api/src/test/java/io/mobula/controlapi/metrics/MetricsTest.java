@@ -174,7 +174,8 @@ class MetricsTest {
                 "",
                 List.of());
         return Stream.of(
-                        at.ofWorkflows(List.of("new"), Map.of("nightly", ends), List.of(running, succeeded), _ -> 3_000),
+                        at.ofWorkflows(
+                                List.of("new"), Map.of("nightly", ends), List.of(running, succeeded), _ -> 3_000),
                         at.ofTriggers(List.of(new PipelineSamples.TriggerTimes(trigger, 0, Optional.of(45_000L)))),
                         at.ofPools(List.of(
                                 new PoolView("db", Optional.of(new PoolShares.Size(3, Duration.ZERO)), List.of()))),

@@ -44,7 +44,8 @@ class EndIndexTest {
     }
 
     private void end(int number, long scheduled, State state, long ended) {
-        var run = new RunSummary(new RunSummary.Identity("job", number, "", ended * HOUR), "p", state, ended * HOUR, "");
+        var run =
+                new RunSummary(new RunSummary.Identity("job", number, "", ended * HOUR), "p", state, ended * HOUR, "");
         var change = new Transaction();
         RunStore.setSummary(change, run);
         var start = new RunCommand.Start(Value.NOTHING, scheduled * HOUR, "", Optional.empty(), Value.NOTHING);
@@ -72,7 +73,9 @@ class EndIndexTest {
         assertEquals(Map.of(State.FAILED, 1L), index.current().get("job").counts());
         end(1, 1, State.SUCCEEDED, 4);
         delete(1);
-        assertEquals(Map.of(State.SUCCEEDED, 1L, State.FAILED, 1L), index.current().get("job").counts());
+        assertEquals(
+                Map.of(State.SUCCEEDED, 1L, State.FAILED, 1L),
+                index.current().get("job").counts());
     }
 
     @Test

@@ -196,7 +196,8 @@ final class AssetInputs {
     }
 
     private boolean hasVersion(String address, String version) {
-        return assets.store.versions(address).stream().anyMatch(made -> made.version().equals(version));
+        return assets.store.versions(address).stream()
+                .anyMatch(made -> made.version().equals(version));
     }
 
     private Failure missing(String address) {

@@ -58,10 +58,10 @@ final class AssetOutputs {
         if (declared.isEmpty()) return;
         inputs.addTo(cacheKey);
         cacheKey.list(
-                        declared.produces(),
-                        (out, asset) -> out.text(asset.name())
-                                .text(asset.code())
-                                .optional(asset.maxAge().map(Duration::toMillis), RecordWriter::number));
+                declared.produces(),
+                (out, asset) -> out.text(asset.name())
+                        .text(asset.code())
+                        .optional(asset.maxAge().map(Duration::toMillis), RecordWriter::number));
     }
 
     /**

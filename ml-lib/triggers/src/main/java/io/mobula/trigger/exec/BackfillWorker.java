@@ -153,7 +153,8 @@ public final class BackfillWorker implements Worker {
                     continue;
                 }
                 if (doesSameWork(recent.get(), plan))
-                    return storeOrWait(backfill, progress.started(item, recent.get().id()));
+                    return storeOrWait(
+                            backfill, progress.started(item, recent.get().id()));
             }
             return start(backfill, progress, item, run(plan, item, latest.nextKey(item.key())));
         }
@@ -182,7 +183,8 @@ public final class BackfillWorker implements Worker {
         var workflows = new RegisteredWorkflows(client);
         return workflows.hasInput(run.id(), plan.inputJson())
                 && (plan.only() != Backfill.Only.ALL
-                        || run.version().equals(workflows.require(plan.workflow()).number()));
+                        || run.version()
+                                .equals(workflows.require(plan.workflow()).number()));
     }
 
     private RegisteredWorkflows.CausedRun run(BackfillPlan plan, BackfillItems.Item item, String key) {
@@ -200,7 +202,9 @@ public final class BackfillWorker implements Worker {
         return new RecipeStore(client.storage().journal())
                 .of(workflow).stream()
                         .flatMap(recipe -> recipe.partitions().stream())
-                        .flatMap(set -> set instanceof Periods periods ? periods.find(item.partition()).stream() : Stream.empty())
+                        .flatMap(set -> set instanceof Periods periods
+                                ? periods.find(item.partition()).stream()
+                                : Stream.empty())
                         .flatMap(partition -> partition.span().stream())
                         .findFirst();
     }

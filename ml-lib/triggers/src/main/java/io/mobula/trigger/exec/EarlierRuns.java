@@ -38,8 +38,7 @@ public final class EarlierRuns {
                 RepeatedKey.runs(runs, workflow, itemKey).lastEntry();
         return latest == null
                 ? new Latest(0, Optional.empty())
-                : new Latest(
-                        latest.getKey().number(), runs.find(latest.getValue()));
+                : new Latest(latest.getKey().number(), runs.find(latest.getValue()));
     }
 
     /** The items that need a run now. It reads each run once, and nothing for an item without one. */

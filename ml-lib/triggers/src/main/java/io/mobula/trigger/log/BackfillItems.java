@@ -27,7 +27,10 @@ public sealed interface BackfillItems {
     Optional<Item> after(long position);
 
     default Stream<Item> stream() {
-        return Stream.iterate(after(start()), Optional::isPresent, item -> after(item.orElseThrow().position()))
+        return Stream.iterate(
+                        after(start()),
+                        Optional::isPresent,
+                        item -> after(item.orElseThrow().position()))
                 .map(Optional::orElseThrow);
     }
 

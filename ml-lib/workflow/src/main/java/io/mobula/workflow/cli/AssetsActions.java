@@ -200,7 +200,10 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
                     List<String> keys,
             @Option(names = "--concurrency", paramLabel = "N", description = "Runs at once. Default: 8.")
                     Optional<String> concurrency,
-            @Option(names = "--input", paramLabel = "JSON", description = "The input of the asset's workflow. Default: none, also if it has a trigger.")
+            @Option(
+                            names = "--input",
+                            paramLabel = "JSON",
+                            description = "The input of the asset's workflow. Default: none, also if it has a trigger.")
                     Optional<String> input,
             @Option(names = "--dry-run", description = "Only show what would be made.") boolean isDryRun) {
         var options = new RefreshOptions(from, to, keys, concurrency, input);
