@@ -13,10 +13,15 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Lists the cluster's events. */
 public record EventOperations(ClusterReads reads) implements Operations {
     private static final List<String> SEVERITIES = List.of("INFO", "WARNING", "ERROR");
+    /** Each command, such as {@code mobula runs}, is a job whose start and end are events. */
+    private static final Pattern COMMAND_BEGAN = Pattern.compile("job mobula \\S+ began: ");
 
     private record ClusterEvent(Instant time, String severity, String source, String subject, String text) {
         static ClusterEvent of(Event event) {
@@ -40,9 +45,15 @@ public record EventOperations(ClusterReads reads) implements Operations {
         boolean withInternal = Boolean.parseBoolean(request.query("internal").orElseThrow());
         var search = new TextSearch(request);
         EventCache.Events known = reads.events();
+        Set<String> commands = known.ofCluster().stream()
+                .filter(event ->
+                        !withInternal && COMMAND_BEGAN.matcher(event.text()).lookingAt())
+                .map(Event::subject)
+                .collect(Collectors.toSet());
         List<Event> matching = known.ofCluster().stream()
                 .filter(event -> event.epochMillis() >= since && SEVERITIES.indexOf(event.severity()) >= severity)
                 .filter(event -> withInternal || !InternalActors.isRoutine(event))
+                .filter(event -> !(event.severity().equals("INFO") && commands.contains(event.subject())))
                 .filter(event ->
                         search.test(event.text()) || search.test(event.subject()) || search.test(event.source()))
                 .toList();

@@ -361,7 +361,7 @@ paths:
       parameters:
         - name: internal
           in: query
-          description: With false, events of the severity INFO about Mobula's own actors are left out.
+          description: With false, events of the severity INFO about Mobula's own actors and commands are left out.
           schema: { type: boolean, default: true }
         - name: severity
           in: query
