@@ -12,7 +12,7 @@ final class ErrorLines {
 
     /** The text before the first line of a failed command's standard error. */
     private static final Pattern COMMAND_PREFIX =
-            Pattern.compile("^java\\.io\\.IOException: \\S+ ended with exit code \\d+\\. ");
+            Pattern.compile("^(?:java\\.io\\.IOException: )?\\S+ ended with exit code \\d+\\. ");
 
     private ErrorLines() {}
 

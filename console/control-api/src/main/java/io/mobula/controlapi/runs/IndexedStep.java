@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 
 /**
  * A step without its result, its stack traces and its output. Those are read from the journal's records when needed.
+ * Only the answer of an approval is kept.
  *
  * @param name the path without numbers
  * @param attempts the latest ones, also those before a retry of the run; never empty
@@ -104,9 +105,11 @@ record IndexedStep(
             }
             default -> {}
         }
+        boolean isAnswer =
+                event instanceof RunEvent.Succeeded end && Approvals.mayBeAnswer(history.kind(), end.value());
         return new IndexedStep(
                 name,
-                history.after(withoutValues(event, path())),
+                history.after(isAnswer ? event : withoutValues(event, path())),
                 List.copyOf(all),
                 new Records(records.first(), record),
                 bytes,
@@ -120,7 +123,7 @@ record IndexedStep(
                 new RunEvent.Running(path, running.node().intern(), running.atMillis());
             case RunEvent.Succeeded end -> new RunEvent.Succeeded(path, Value.NOTHING, end.cached(), end.atMillis());
             case RunEvent.Failed end -> {
-                String message = ErrorLines.abridge(end.failure().message());
+                String message = ErrorLines.abridge(OwnFailures.message(end.failure()));
                 yield new RunEvent.Failed(
                         path, new Failure(path, end.failure().reason(), message), end.retryAtMillis(), end.atMillis());
             }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The schema {@code RunProgress}: the counts of a run's steps, what they wait for, and their first failure. */
@@ -44,6 +45,7 @@ record Progress(
     record OfName(
             String name,
             Map<String, Integer> states,
+            Optional<Map<String, Integer>> answers,
             int expected,
             OptionalLong meanMillis,
             OptionalLong remainingMillis) {}
@@ -88,17 +90,24 @@ record Progress(
         long succeededMillis;
     }
 
-    static Progress of(StepSnapshot run, Optional<FailureJson> firstFailure, long nowMillis) {
+    static Progress of(
+            StepSnapshot run,
+            Function<List<Row>, Optional<Map<String, Integer>>> answers,
+            Optional<FailureJson> firstFailure,
+            long nowMillis) {
         Map<String, Map<State, Integer>> byName = run.statesByName();
         var states = new EnumMap<State, Integer>(State.class);
         byName.values().forEach(counts -> counts.forEach((state, count) -> states.merge(state, count, Integer::sum)));
         Map<String, Times> times = times(run);
+        Map<String, List<Row>> signals = run.rows().stream()
+                .filter(row -> row.step().history().kind() == StepKind.SIGNAL)
+                .collect(Collectors.groupingBy(row -> row.step().name()));
         List<OfName> names = byName.entrySet().stream()
                 .limit(MOST_NAMES)
                 .map(entry -> ofName(
                         run,
-                        entry.getKey(),
-                        entry.getValue(),
+                        answers.apply(signals.getOrDefault(entry.getKey(), List.of())),
+                        entry,
                         times.getOrDefault(entry.getKey(), new Times()),
                         nowMillis))
                 .toList();
@@ -158,7 +167,12 @@ record Progress(
     }
 
     private static OfName ofName(
-            StepSnapshot run, String name, Map<State, Integer> states, Times times, long nowMillis) {
+            StepSnapshot run,
+            Optional<Map<String, Integer>> answers,
+            Map.Entry<String, Map<State, Integer>> named,
+            Times times,
+            long nowMillis) {
+        Map<State, Integer> states = named.getValue();
         RunSummary.State state = run.facts().run().state();
         int expected = Math.max(sum(states), state == RunSummary.State.SUCCEEDED ? 0 : items(run, times.firstPath));
         int left = expected
@@ -168,8 +182,9 @@ record Progress(
                         .sum();
         boolean canEstimate = state == RunSummary.State.RUNNING && left > 0 && times.ended >= LEAST_SAMPLES;
         return new OfName(
-                name,
+                named.getKey(),
                 Texts.byWord(states),
+                answers,
                 expected,
                 times.succeeded == 0 ? OptionalLong.empty() : OptionalLong.of(times.succeededMillis / times.succeeded),
                 canEstimate

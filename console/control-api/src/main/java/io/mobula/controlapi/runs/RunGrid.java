@@ -9,11 +9,16 @@ import io.mobula.run.view.StepView;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /** Makes the grid of a workflow: a column for each run, with a cell for each name of a step. Thread safety: any thread. */
 final class RunGrid {
@@ -37,12 +42,13 @@ final class RunGrid {
     record Cell(
             String name,
             Map<String, Integer> states,
+            Optional<Map<String, Integer>> answers,
             Optional<String> path,
             int attempts,
             OptionalLong durationMillis,
             Optional<String> error) {}
 
-    record Cells(List<Cell> cells, int nameCount, long activeMillis) {}
+    record Cells(List<Cell> cells, int nameCount, long idleMillis) {}
 
     /** @param steps empty if the request had no time left to read them */
     record Column(RunLists.RunJson run, Optional<Cells> steps) {}
@@ -81,12 +87,12 @@ final class RunGrid {
     }
 
     Cells cells(RunReader reader, RunView run) {
-        Cells cells = ofEndedRuns.get(run.summary()).orElseGet(() -> count(reader.steps(run)));
+        Cells cells = ofEndedRuns.get(run.summary()).orElseGet(() -> count(reader.steps(run), reader.approvals()));
         if (run.summary().state().hasEnded()) ofEndedRuns.put(run.summary(), cells);
         return cells;
     }
 
-    private static Cells count(StepSnapshot run) {
+    private static Cells count(StepSnapshot run, Approvals approvals) {
         Map<String, List<StepSnapshot.Row>> rows = run.rows().stream()
                 .collect(Collectors.groupingBy(row -> row.step().name()));
         Map<String, Map<StepView.State, Integer>> states = run.statesByName();
@@ -96,25 +102,47 @@ final class RunGrid {
         return new Cells(
                 states.entrySet().stream()
                         .limit(MAX_NAMES)
-                        .map(name -> cell(name.getKey(), name.getValue(), rows.getOrDefault(name.getKey(), List.of())))
+                        .map(name -> cell(
+                                name.getKey(),
+                                name.getValue(),
+                                rows.getOrDefault(name.getKey(), List.of()),
+                                approvals,
+                                run.summary().identity().startedMillis()))
                         .toList(),
                 states.size(),
-                activeMillis(run));
+                idleMillis(run));
     }
 
-    /** Leaves out the time between a failure and a retry, which may be days and would dwarf all other runs. */
-    private static long activeMillis(StepSnapshot run) {
-        Map<Integer, List<StepView>> byRetry = run.rows().stream()
-                .filter(row -> row.view().state().hasEnded())
-                .collect(Collectors.groupingBy(
-                        row -> row.step().history().began().generation(),
-                        Collectors.mapping(StepSnapshot.Row::view, Collectors.toList())));
-        return byRetry.values().stream()
-                .mapToLong(steps -> duration(steps).orElse(0))
+    /** The time between the ends of the run and its retries, which may be days and would dwarf all other runs. */
+    private static long idleMillis(StepSnapshot run) {
+        if (run.facts().generation() == 0) return 0;
+        long started = run.summary().identity().startedMillis();
+        var timesByRetry = new TreeMap<Integer, LongSummaryStatistics>();
+        IntFunction<LongSummaryStatistics> timesOf =
+                retry -> timesByRetry.computeIfAbsent(retry, _ -> new LongSummaryStatistics());
+        Stream.concat(run.discarded().stream(), run.rows().stream().map(StepSnapshot.Row::step))
+                .flatMap(step -> step.attempts().stream())
+                .forEach(attempt -> {
+                    LongSummaryStatistics times = timesOf.apply(attempt.began().generation());
+                    times.accept(attempt.began().atMillis());
+                    if (attempt.hasEnded()) times.accept(attempt.endedMillis());
+                });
+        if (timesOf.apply(0).getCount() == 0) timesOf.apply(0).accept(started);
+        timesOf.apply(run.facts().generation()).accept(run.summary().changedMillis());
+        return timesByRetry.values().stream()
+                .filter(times -> times.getMax() >= started) // a replay has copies of earlier steps
+                .gather(Gatherers.windowSliding(2))
+                .mapToLong(pair ->
+                        Math.max(0, pair.getLast().getMin() - pair.getFirst().getMax()))
                 .sum();
     }
 
-    private static Cell cell(String name, Map<StepView.State, Integer> states, List<StepSnapshot.Row> rows) {
+    private static Cell cell(
+            String name,
+            Map<StepView.State, Integer> states,
+            List<StepSnapshot.Row> rows,
+            Approvals approvals,
+            long startedMillis) {
         Optional<StepSnapshot.Row> shown = rows.stream()
                 .filter(row -> rows.size() == 1 || row.view().state() == StepView.State.FAILED)
                 .findFirst();
@@ -122,13 +150,20 @@ final class RunGrid {
         return new Cell(
                 name,
                 Texts.byWord(states),
+                approvals.count(rows),
                 shown.map(row -> row.view().path()),
                 rows.stream()
-                        .mapToInt(row -> row.step().attempts().size())
-                        .max()
-                        .orElse(1),
+                        .mapToInt(row -> ownAttempts(row.step(), startedMillis))
+                        .reduce(1, Math::max),
                 duration(steps),
                 shown.flatMap(StepSnapshot.Row::error));
+    }
+
+    /** Leaves out the attempts that a replay has copied. */
+    private static int ownAttempts(IndexedStep step, long startedMillis) {
+        return (int) step.attempts().stream()
+                .filter(attempt -> attempt.began().atMillis() >= startedMillis)
+                .count();
     }
 
     private static OptionalLong duration(List<StepView> steps) {

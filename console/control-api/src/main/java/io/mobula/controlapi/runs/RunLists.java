@@ -44,6 +44,7 @@ final class RunLists {
             Optional<Integer> version,
             Optional<String> key,
             Optional<OffsetDateTime> date,
+            Optional<RunCauses.Starter> startedBy,
             Optional<String> error,
             Optional<String> parent,
             String state,
@@ -64,7 +65,7 @@ final class RunLists {
             Optional<Origin> replayOf,
             List<Mark> marks) {}
 
-    record Origin(String run, String from, boolean exists) {}
+    record Origin(String run, String from, int copiedExecutions, boolean exists) {}
 
     record Mark(List<String> steps, String as, String reason, Instant time) {}
 
@@ -145,9 +146,10 @@ final class RunLists {
         String note = run.isOrphaned() ? new RunNotes(reader.client()).of(run) : run.note(reader.client());
         Optional<Ending> ending =
                 summary.state() == State.FAILED ? reader.store().ending(id) : Optional.empty();
+        int retries = commands.ownRestarts().size();
         return new Details(
                 json(run, note),
-                commands.restarts().size(),
+                retries,
                 commands.ofType(RunCommand.Start.class).stream()
                         .findFirst()
                         .map(start -> Instant.ofEpochMilli(start.scheduledForMillis())),
@@ -167,6 +169,7 @@ final class RunLists {
                         .map(origin -> new Origin(
                                 origin.run(),
                                 origin.step(),
+                                commands.restarts().size() - retries,
                                 reader.store().find(origin.run()).isPresent())),
                 commands.ofType(RunCommand.Mark.class).stream()
                         .map(mark -> new Mark(
@@ -235,8 +238,9 @@ final class RunLists {
                 summary.identity().workflow(),
                 summary.version(),
                 Texts.unlessEmpty(run.key()),
-                reader.dates().of(summary),
-                Texts.unlessEmpty(run.state() == State.FAILED ? ErrorLines.ofRun(note) : ""),
+                reader.causes().date(summary),
+                reader.causes().starter(summary),
+                Texts.unlessEmpty(run.state() == State.FAILED ? reader.errors().of(summary, note) : ""),
                 AttachedRuns.parent(summary),
                 Texts.word(run.state()),
                 Instant.ofEpochMilli(started),

@@ -41,7 +41,7 @@ record RunLogs(RunReader reader) {
             return new Entry(
                     step,
                     kind,
-                    text,
+                    OwnFailures.plainMessage(event).orElse(text),
                     millis.stream().mapToObj(Instant::ofEpochMilli).findFirst());
         }
     }

@@ -8,7 +8,6 @@ import io.mobula.run.LostRuns;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.log.RunCodec;
-import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
@@ -49,7 +48,8 @@ final class RunReader {
     private final RunStore store;
     private final RunIndex index;
     private final EndIndex ends;
-    private final RunDates dates;
+    private final RunCauses causes;
+    private final RunErrors errors;
     private final RunGrid grid = new RunGrid();
     private final RecentValues<RunSummary, Long> durations = new RecentValues<>(MAX_KNOWN_DURATIONS);
     /** Guarded by itself. */
@@ -68,7 +68,8 @@ final class RunReader {
                 client.storage().journal(),
                 countsFromMillis,
                 run -> StoredSlice.isChosenFor(run.id(), client.storage()));
-        this.dates = new RunDates(store, client.storage());
+        this.causes = new RunCauses(store, client.storage());
+        this.errors = new RunErrors(store);
     }
 
     /** Begins to end lost runs, once there is a journal. */
@@ -122,17 +123,18 @@ final class RunReader {
         return ends.current();
     }
 
-    /** The duration of an ended run. After a retry it is the time of its steps, as in the grid. */
+    /** The duration of an ended run, without the time until its retries. */
     long durationMillis(RunSummary run) {
-        long millis = durations
-                .get(run)
-                .orElseGet(() -> store.commands(run.id())
-                                .ofType(RunCommand.Restart.class)
-                                .isEmpty()
-                        ? run.changedMillis() - run.identity().startedMillis()
-                        : grid.cells(this, RunView.of(run, client)).activeMillis());
+        long millis = durations.get(run).orElseGet(() -> run.changedMillis() - run.identity().startedMillis() - idleMillis(run));
         durations.put(run, millis);
         return millis;
+    }
+
+    /** Reads the steps only of a run that was retried. */
+    private long idleMillis(RunSummary run) {
+        return store.commands(run.id()).restarts().isEmpty()
+                ? 0
+                : grid.cells(this, RunView.of(run, client)).idleMillis();
     }
 
     /** The number of runs that were deleted without an entry in the feed, as far as {@link #all} has noticed. */
@@ -140,8 +142,16 @@ final class RunReader {
         return index.unreportedDeletions();
     }
 
-    RunDates dates() {
-        return dates;
+    RunCauses causes() {
+        return causes;
+    }
+
+    RunErrors errors() {
+        return errors;
+    }
+
+    Approvals approvals() {
+        return new Approvals(client.storage());
     }
 
     RunGrid grid() {

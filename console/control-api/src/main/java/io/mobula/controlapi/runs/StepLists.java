@@ -36,6 +36,7 @@ record StepLists(RunReader reader, StepSnapshot run) {
             String name,
             String kind,
             String state,
+            Optional<String> answer,
             int attempts,
             OptionalInt attemptLimit,
             Instant startedAt,
@@ -87,7 +88,8 @@ record StepLists(RunReader reader, StepSnapshot run) {
     Progress progress() {
         Optional<FailureJson> first = Progress.firstFailed(run)
                 .flatMap(row -> failure(row.step().attempts().getLast()));
-        return Progress.of(run, first, reader.client().now());
+        return Progress.of(
+                run, reader.approvals()::count, first, reader.client().now());
     }
 
     Details details(String path) {
@@ -159,6 +161,7 @@ record StepLists(RunReader reader, StepSnapshot run) {
                 row.step().name(),
                 Texts.word(history.kind()),
                 Texts.word(step.state()),
+                reader.approvals().answer(row),
                 step.attempts(),
                 row.step().attemptLimit(),
                 Instant.ofEpochMilli(step.startedMillis()),

@@ -125,22 +125,23 @@ components:
         steps: { $ref: "#/components/schemas/GridCells" }
     GridCells:
       type: object
-      required: [cells, nameCount, activeMillis]
+      required: [cells, nameCount, idleMillis]
       properties:
         cells:
           type: array
           description: The first 200 names, in the order in which they began.
           items: { $ref: "#/components/schemas/GridCell" }
         nameCount: { type: integer }
-        activeMillis: { type: integer, format: int64, description: "From the first to the last ended step, without the time between an end of the run and its retry." }
+        idleMillis: { type: integer, format: int64, description: The part of the run's `durationMillis` between its ends and its retries. }
     GridCell:
       type: object
       required: [name, states, attempts]
       properties:
         name: { type: string }
         states: { $ref: "runs.yaml#/components/schemas/StepCounts" }
+        answers: { $ref: "runs.yaml#/components/schemas/AnswerCounts" }
         path: { type: string, description: "The first step that has failed, or the only one." }
-        attempts: { type: integer, description: "The most attempts of one step, also before retries of the run. At most 100." }
+        attempts: { type: integer, description: "The most attempts of one step, also before retries of the run, but not before a replay. From 1 to 100." }
         durationMillis: { type: integer, format: int64, description: "From the first start to the last end, once all have ended." }
         error: { type: string, description: The last line of the error of the step in `path`. }
     GridColumnPage:

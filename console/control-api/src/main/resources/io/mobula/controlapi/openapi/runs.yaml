@@ -573,6 +573,13 @@ components:
         version: { type: integer, description: The version of the workflow that the run has now. Absent if its code was not registered. }
         key: { type: string }
         date: { type: string, format: date-time, description: "The time for which a schedule or a backfill has started the run, with the offset of its zone." }
+        startedBy:
+          type: object
+          description: The trigger, the backfill or the other run that has started the run. A replay has that of its original.
+          required: [kind, name]
+          properties:
+            kind: { type: string, enum: [trigger, backfill, run] }
+            name: { type: string }
         error: { type: string, description: "For a failed run, the step and the last line of its error." }
         parent: { type: string, description: The run whose step has started this sweep or training run. }
         state: { $ref: "#/components/schemas/RunState" }
@@ -665,11 +672,12 @@ components:
           items: { type: string, enum: [signal, pause, resume, cancel, kill, retry, retryFrom, retryLatest, delete] }
         replayOf:
           type: object
-          description: The run and the step from which this run was replayed. That counts as one of its retries.
-          required: [run, from, exists]
+          description: The run and the step from which this run was replayed.
+          required: [run, from, copiedExecutions, exists]
           properties:
             run: { type: string }
             from: { type: string }
+            copiedExecutions: { type: integer, description: "The executions of that run, with its retries. In timelines and attempts, `retry` counts on from this number." }
             exists: { type: boolean, description: False once that run is deleted. }
         marks:
           type: array
@@ -704,6 +712,7 @@ components:
         step: { type: string, description: Absent if the code between the steps has failed. }
         reason: { type: string, enum: [threw, timedOut, lost, unknown, cancelled, codeChanged] }
         message: { type: string }
+        plainMessage: { type: string, description: "The message without the class of the exception, if Mobula's own code has reported the failure, such as an exit code." }
         lastLine: { type: string, description: The last line of the message that is not indented. }
         stack: { type: string }
     StepState:
@@ -717,6 +726,7 @@ components:
         name: { type: string, description: "The path without the numbers of items, uses and attempts." }
         kind: { type: string, enum: [task, undo, sleep, signal, limit, pool, skipped] }
         state: { $ref: "#/components/schemas/StepState" }
+        answer: { type: string, enum: [approved, rejected], description: For a step that has taken the signal true or false. }
         attempts: { type: integer }
         attemptLimit: { type: integer, description: "The most attempts that its retry rule allows, once one has failed." }
         startedAt: { type: string, format: date-time }
@@ -773,6 +783,12 @@ components:
       type: object
       description: The number of steps in each state. States without steps are left out.
       additionalProperties: { type: integer }
+    AnswerCounts:
+      type: object
+      description: The number of succeeded steps that have taken the signal true or false. Absent if there is none.
+      properties:
+        approved: { type: integer }
+        rejected: { type: integer }
     RunProgress:
       type: object
       required: [steps, states, names, nameCount, waits, provisional]
@@ -798,6 +814,7 @@ components:
       properties:
         name: { type: string }
         states: { $ref: "#/components/schemas/StepCounts" }
+        answers: { $ref: "#/components/schemas/AnswerCounts" }
         expected: { type: integer, description: "The number of items of the map around it, or else of the steps so far." }
         meanMillis: { type: integer, format: int64, description: "The mean time of its succeeded steps, waits included." }
         remainingMillis: { type: integer, format: int64, description: An estimate from the rate at which its steps have ended. }

@@ -3,7 +3,9 @@ package io.mobula.controlapi.runs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.Retry;
 import io.mobula.controlapi.ApiFixture;
 import io.mobula.credential.Role;
 import io.mobula.notification.Channel;
@@ -101,6 +103,7 @@ class PipelineViewsTest {
         JsonNode march = grid("daily", "");
         assertEquals(31, march.get("items").size());
         assertEquals("2025-03-31T00:00:00+09:00", march.at("/items/0/run/date").asString());
+        assertEquals("backfill", march.at("/items/0/run/startedBy/kind").asString());
         assertEquals(List.of("one"), texts(march.at("/items/30/steps/cells"), "/name"));
         JsonNode rest = grid("daily", "?cursor=" + march.get("nextCursor").asString());
         assertEquals(
@@ -147,7 +150,76 @@ class PipelineViewsTest {
                 grid("loud", "").at("/items/0/steps/cells/0/states/succeeded").asInt());
         JsonNode retried = get("runs/loud-1/cells");
         assertEquals(2, retried.at("/cells/0/attempts").asInt());
-        assertEquals(retried.at("/cells/0/durationMillis"), retried.get("activeMillis"));
+        JsonNode attempts = get("runs/loud-1/step?path=load").get("attempts");
+        Duration untilRetry = Duration.between(
+                Instant.parse(attempts.at("/0/endedAt").asString()),
+                Instant.parse(attempts.at("/1/queuedAt").asString()));
+        assertEquals(untilRetry.toMillis(), retried.get("idleMillis").asLong());
+    }
+
+    @Test
+    void aReplayIsNoRetry() throws Exception {
+        register("{name: again, steps: {one: {command: ['true']}}}");
+        var _ = api.post("/api/v1/workflows/again/runs", Map.of()).ok();
+        workflows.find("again-1").orElseThrow().result(LIMIT);
+        var _ = api.post("/api/v1/runs/again-1/replay", Map.of("from", "one")).ok();
+        workflows.find("again-2").orElseThrow().result(LIMIT);
+
+        JsonNode replay = get("runs/again-2");
+        assertEquals(0, replay.get("retries").asInt());
+        assertEquals(1, replay.at("/replayOf/copiedExecutions").asInt());
+        JsonNode cells = get("runs/again-2/cells");
+        assertEquals(0, cells.get("idleMillis").asInt());
+        assertEquals(1, cells.at("/cells/0/attempts").asInt());
+    }
+
+    @Test
+    void aRunNamesTheRunWhoseStepHasStartedIt() throws Exception {
+        register("{name: inner, steps: {one: {value: 1}}}");
+        register("{name: outer, steps: {one: {start: inner}}}");
+        assertFalse(api.post("/api/v1/workflows/outer/runs", Map.of()).ok().has("startedBy"));
+
+        JsonNode starter =
+                await("runs?workflow=inner", page -> page.get("items").has(0)).at("/items/0/startedBy");
+        assertEquals("{\"kind\":\"run\",\"name\":\"outer-1\"}", starter.toString());
+    }
+
+    @Test
+    void onlyTheExceptionsOfUsersShowTheirClasses() throws Exception {
+        register("{name: silent, steps: {one: {command: ['false'], retry: 0}}}");
+        register("{name: absent, steps: {one: {command: [no-such-program], retry: 0}}}");
+        register("{name: unsure, steps: {one: {assert: '${{ run.id == null }}'}}}");
+        register("{name: nowhere, steps: {one: {start: unregistered}}}");
+        for (String name : List.of("silent", "absent", "unsure", "nowhere")) {
+            var _ = api.post("/api/v1/workflows/" + name + "/runs", Map.of()).ok();
+            String run = "runs/" + name + "-1";
+            JsonNode failure = await(run, details -> details.has("failure")).get("failure");
+            String plain = failure.get("plainMessage").asString();
+            assertTrue(failure.get("stack").asString().contains("Exception: " + plain));
+            for (JsonNode shown : List.of(
+                    failure.get("lastLine"),
+                    get("runs?workflow=" + name).at("/items/0/error"),
+                    get(run + "/steps").required("items"),
+                    get(run + "/logs").required("entries")))
+                assertFalse(shown.toString().contains("Exception"), shown::toString);
+        }
+        assertEquals(
+                "step one: false ended with exit code 1.",
+                get("runs/silent-1").at("/run/error").asString());
+
+        var _ = workflows.start(
+                Workflow.durable(
+                        "coded",
+                        String.class,
+                        (w, _) -> w.task("one").retry(Retry.none()).run(() -> {
+                            throw new IllegalStateException("no rows");
+                        })),
+                "");
+        JsonNode coded = await("runs/coded-1", details -> details.has("failure"));
+        assertFalse(coded.get("failure").has("plainMessage"));
+        assertEquals(
+                "step one: java.lang.IllegalStateException: no rows",
+                coded.at("/run/error").asString());
     }
 
     @Test
@@ -187,7 +259,7 @@ class PipelineViewsTest {
     }
 
     @Test
-    void aLateAnswerDoesNotApproveTheNextQuestion() throws InterruptedException {
+    void aLateAnswerDoesNotApproveTheNextQuestionAndBothAnswersAreShown() throws InterruptedException {
         var approve = Signal.of("approve", Boolean.class);
         var run = workflows.start(
                 Workflow.durable("twice", String.class, (w, _) -> List.of(w.signal(approve), w.signal(approve))), "");
@@ -204,6 +276,12 @@ class PipelineViewsTest {
                 api.post("/api/v1/runs/twice-1/signal", answer).problem());
         run.send(approve, false);
         assertEquals(List.of(true, false), run.result(LIMIT));
+
+        assertEquals(
+                List.of("approved", "rejected"), texts(get("runs/twice-1/steps").get("items"), "/answer"));
+        String counts = "{\"approved\":1,\"rejected\":1}";
+        assertEquals(counts, get("runs/twice-1/progress").at("/names/0/answers").toString());
+        assertEquals(counts, get("runs/twice-1/cells").at("/cells/0/answers").toString());
     }
 
     @Test

@@ -127,7 +127,7 @@ class RunOperationsTest {
         run.delete();
         assertEquals("end", workflows.find("marked-2").orElseThrow().result(LIMIT));
         assertEquals(
-                "{\"run\":\"marked-1\",\"from\":\"last\",\"exists\":false}",
+                "{\"run\":\"marked-1\",\"from\":\"last\",\"copiedExecutions\":2,\"exists\":false}",
                 get("/marked-2").get("replayOf").toString());
         assertEquals(List.of("by <b>hand</b>"), column(get("/marked-2").get("marks"), "reason"));
         assertEquals(

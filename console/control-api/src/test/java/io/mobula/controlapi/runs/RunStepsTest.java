@@ -92,6 +92,10 @@ class RunStepsTest {
                 .toList();
     }
 
+    private static Progress progress(StepSnapshot run, long nowMillis) {
+        return Progress.of(run, _ -> Optional.empty(), Optional.empty(), nowMillis);
+    }
+
     @Test
     void newRecordsAreAddedAndAReplacedLogIsReadAgain() {
         write(began("a", 0, 1, 0));
@@ -110,9 +114,7 @@ class RunStepsTest {
         write(failed("b", OptionalLong.of(170), 150));
         assertEquals(
                 List.of("a brief 0-10", "b queued 10-30", "b running 30-50 failed", "b waiting 50-60"), spans(0, 160));
-        Progress.Wait wait = Progress.of(steps.current(RUNNING), Optional.empty(), 160)
-                .waits()
-                .getFirst();
+        Progress.Wait wait = progress(steps.current(RUNNING), 160).waits().getFirst();
         assertEquals(
                 "retry 170", wait.awaited() + " " + wait.dueAt().orElseThrow().toEpochMilli());
         write(began("b", 0, 2, 170), failed("b", OptionalLong.empty(), 180));
@@ -141,8 +143,13 @@ class RunStepsTest {
         StepSnapshot run = steps.current(RUNNING);
         assertEquals(
                 List.of(new Progress.OfName(
-                        "fit/train", Map.of("succeeded", 20), 100, OptionalLong.of(1_200), OptionalLong.of(4_800))),
-                Progress.of(run, Optional.empty(), 1_200).names());
+                        "fit/train",
+                        Map.of("succeeded", 20),
+                        Optional.empty(),
+                        100,
+                        OptionalLong.of(1_200),
+                        OptionalLong.of(4_800))),
+                progress(run, 1_200).names());
         Timeline.Json timeline = Timeline.of(run, 0, Optional.empty(), new Paging(9, Optional.empty()), 1_200);
         assertEquals(1, timeline.total());
         double[] running =
@@ -160,9 +167,7 @@ class RunStepsTest {
         StepSnapshot run = steps.current(RUNNING);
         assertEquals(
                 List.of(true, false),
-                List.of(
-                        Progress.of(run, Optional.empty(), 1_499).provisional(),
-                        Progress.of(run, Optional.empty(), 1_500).provisional()));
+                List.of(progress(run, 1_499).provisional(), progress(run, 1_500).provisional()));
         var paging = new Paging(9, Optional.empty());
         Timeline.Json timeline = Timeline.of(run, 0, Optional.empty(), paging, 600);
         assertEquals(Optional.of("tasks"), timeline.ongoing());
@@ -186,6 +191,6 @@ class RunStepsTest {
         assertEquals("open queued", states().getFirst());
         assertEquals(
                 Map.of("queued", 1, "succeeded", 50),
-                Progress.of(steps.current(RUNNING), Optional.empty(), 0).states());
+                progress(steps.current(RUNNING), 0).states());
     }
 }

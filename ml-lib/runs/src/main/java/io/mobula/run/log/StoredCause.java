@@ -70,13 +70,16 @@ public record StoredCause(String kind, String source, List<String> files, Map<St
         return values.load(saved) instanceof byte[] bytes ? read(new RecordReader(bytes)) : NONE;
     }
 
-    /** The details of the cause of a run; none if it has lost the files of a large cause. */
-    public static Map<String, String> detailsOf(RunCommand.Start start, RunStorage storage) {
+    /** The cause of a run; {@link #NONE} if it has lost the files of a large cause. */
+    public static StoredCause of(RunCommand.Start start, RunStorage storage) {
         try {
-            return load(start.cause(), new Values(storage, ClassLoader.getPlatformClassLoader()))
-                    .details();
+            return load(start.cause(), new Values(storage, ClassLoader.getPlatformClassLoader()));
         } catch (ObjectLostException lost) {
-            return Map.of();
+            return NONE;
         }
+    }
+
+    public static Map<String, String> detailsOf(RunCommand.Start start, RunStorage storage) {
+        return of(start, storage).details();
     }
 }
