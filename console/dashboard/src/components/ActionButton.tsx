@@ -44,6 +44,16 @@ export function ActionButton({
   const question = useRef<HTMLFormElement>(null);
   // The notice may cover the field that the user is in.
   useEffect(() => void question.current?.querySelector(':focus')?.scrollIntoView({ block: 'nearest' }), [failure]);
+  const wasUsed = useRef(false);
+  // An action often removes its own button. The keyboard then goes on in the page, and not before the navigation.
+  useEffect(
+    () => () =>
+      queueMicrotask(() => {
+        if (wasUsed.current && document.activeElement === document.body)
+          document.querySelector('main')?.focus({ preventScroll: true });
+      }),
+    [],
+  );
   const lack =
     scope === 'cluster'
       ? `This needs the role ${role} in the whole cluster.`
@@ -51,6 +61,8 @@ export function ActionButton({
   const obstacle = session.may(role, scope) ? disabledBecause : lack;
 
   async function run(form: FormData) {
+    if (busy) return;
+    wasUsed.current = true;
     setBusy(true);
     try {
       await action(form);
@@ -67,6 +79,7 @@ export function ActionButton({
   }
 
   function click() {
+    if (busy) return;
     setFailure(undefined);
     if (confirm) setAsking(true);
     else void run(new FormData());
@@ -84,7 +97,8 @@ export function ActionButton({
       <button
         type="button"
         className={classes}
-        disabled={busy || obstacle !== undefined}
+        disabled={obstacle !== undefined}
+        aria-disabled={busy || undefined}
         title={obstacle}
         onClick={click}
       >
@@ -100,7 +114,7 @@ export function ActionButton({
                 <button type="button" className="button" onClick={() => setAsking(false)}>
                   Back
                 </button>
-                <button className={danger ? 'button primary danger' : 'button primary'} disabled={busy}>
+                <button className={danger ? 'button primary danger' : 'button primary'} aria-disabled={busy}>
                   {label}
                 </button>
               </div>

@@ -1,3 +1,4 @@
+import { useLayoutEffect, useRef } from 'react';
 import { Icon } from './Icon';
 import { toast } from './toast';
 import './Code.css';
@@ -19,11 +20,22 @@ export function CopyButton({ text }: { text: string }) {
   );
 }
 
+interface CodeProps {
+  text: string;
+  maxHeight?: number;
+  /** Wraps long lines and shows the end first, where programs print the cause. */
+  isError?: boolean;
+}
+
 /** Preformatted text, such as a stack trace or JSON, that scrolls above `maxHeight` pixels. */
-export function Code({ text, maxHeight = 360 }: { text: string; maxHeight?: number }) {
+export function Code({ text, maxHeight = 360, isError }: CodeProps) {
+  const box = useRef<HTMLPreElement>(null);
+  useLayoutEffect(() => {
+    if (isError) box.current?.scrollTo({ top: box.current.scrollHeight });
+  }, [text, isError]);
   return (
     <div className="code">
-      <pre tabIndex={0} style={{ maxHeight }}>
+      <pre ref={box} className={isError ? 'wrap' : undefined} tabIndex={0} style={{ maxHeight }}>
         {text}
       </pre>
       <CopyButton text={text} />

@@ -8,6 +8,8 @@ import './Table.css';
 export interface Column<T> {
   header: string;
   cell: (row: T) => ReactNode;
+  /** Further lines of the cell, outside the link of the row. */
+  details?: (row: T) => ReactNode;
   /** Lets the user sort by this column, in the browser. */
   sortBy?: (row: T) => SortValue;
   /** Lets the user sort by this column on the server: its name for `serverSort`. */
@@ -16,7 +18,7 @@ export interface Column<T> {
   numeric?: boolean;
   /** Takes the free width and cuts longer text. Use it for names and messages. */
   grow?: boolean;
-  /** With `grow`: breaks longer text into lines. Not for tables with `maxHeight`. */
+  /** Breaks longer text into lines. Not for tables with `maxHeight`. */
   wrap?: boolean;
   /** Hides the column on a phone. */
   wideOnly?: boolean;
@@ -251,6 +253,7 @@ function Row<T>({ row, columns, link, onClick, selected, selection }: RowProps<T
             ) : (
               content
             )}
+            {column.details?.(row)}
           </td>
         );
       })}

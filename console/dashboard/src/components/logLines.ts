@@ -17,7 +17,7 @@ export const MAX_LINES = 20_000;
 export const MAX_LINE_LENGTH = 1000;
 
 // eslint-disable-next-line no-control-regex
-const TERMINAL_CODES = /\u001b\[[0-9;?]*[A-Za-z]|\r/g;
+export const TERMINAL_CODES = /\u001b\[[0-9;?]*[A-Za-z]|\r/g;
 
 /** Adds lines. It splits them at line breaks and at `MAX_LINE_LENGTH`, and removes the colour codes of terminals. */
 export function appendLines(buffer: LogBuffer, added: readonly (string | LogLine)[]): LogBuffer {

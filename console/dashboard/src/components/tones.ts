@@ -18,6 +18,7 @@ const states: Record<Exclude<Tone, 'idle'>, string[]> = {
     'created',
     'ok',
     'allowed',
+    'approved',
   ],
   busy: ['running', 'active', 'starting', 'deploying', 'updating', 'fetching'],
   warn: [
@@ -35,6 +36,7 @@ const states: Record<Exclude<Tone, 'idle'>, string[]> = {
     'suspect',
     'silent',
     'degraded',
+    'rejected',
     'warning',
     'warn',
   ],
