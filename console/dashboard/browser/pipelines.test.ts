@@ -22,7 +22,7 @@ notify:
   pager: {command: ["true"], on: failed}
 steps:
   load:
-    shell: echo connecting >&2; echo no such table >&2; exit ${exitCode}
+    shell: seq 30 >&2; echo connecting >&2; echo no such table >&2; exit ${exitCode}
     retry: {times: 0}
   review:
     after: load
@@ -52,6 +52,7 @@ describe('pipelines by keyboard', () => {
   const button = (name: string, within: Page | Locator = page) => within.getByRole('button', { name, exact: true });
   const shows = (text: string | RegExp, within = page.locator('main')) =>
     within.getByText(text).filter({ visible: true }).first().waitFor();
+  const focusIsInPage = () => page.locator('main:focus-within').waitFor();
   const succeeds = () => shows('Succeeded', page.locator('.page-header'));
 
   async function press(...keys: string[]) {
@@ -127,7 +128,10 @@ describe('pipelines by keyboard', () => {
   afterEach(async () => {
     assert.deepEqual(problems.splice(0), []);
     assert.equal(await page.locator('main img, dialog img').count(), 0);
-    assert.doesNotMatch(await page.locator('body').innerText(), /ProgramLoader|!when|[\da-f]{8}(-[\da-f]{4}){3}-/);
+    assert.doesNotMatch(
+      await page.locator('body').innerText(),
+      /ProgramLoader|IOException|!when|[\da-f]{8}(-[\da-f]{4}){3}-/,
+    );
   });
 
   after(async () => {
@@ -150,11 +154,18 @@ describe('pipelines by keyboard', () => {
     await shows('3 of 3 would run', dialog());
     await activate(button('Backfill', dialog()));
     await shows('3 of 3', page.getByRole('table', { name: 'Backfills' }));
+    await shows('To repeat the failed dates');
+    assert.doesNotMatch(await page.getByRole('table', { name: 'Backfills' }).innerText(), /cron|`/);
+    assert.match(await page.locator('.facts').innerText(), /^Paused\s+daily at 00:00/);
   });
 
   test('the grid leads to the error, the version and the timed log of a step', async () => {
     await openFirstSquare();
     await shows(/^no such table$/, dialog().getByRole('alert'));
+    const output = dialog().getByRole('alert').locator('pre');
+    assert.ok(
+      await output.evaluate((box) => box.scrollTop > 0 && box.scrollHeight - box.scrollTop - box.clientHeight < 1),
+    );
     await shows('v1', dialog().getByRole('table', { name: 'Attempts' }));
     await shows(/^\d\d:\d\d:\d\d connecting$/, dialog().getByRole('log'));
     assert.doesNotMatch(await dialog().innerText(), /io\.mobula/);
@@ -170,6 +181,7 @@ describe('pipelines by keyboard', () => {
     await confirm('Retry');
     for (const day of [2, 3]) await page.getByRole('row', { name: `Succeeded 2025-03-0${day} v2` }).waitFor();
     await page.getByRole('row', { name: 'Failed 2025-03-01 v1' }).waitFor();
+    await focusIsInPage();
   });
 
   test('two runs are compared, with the changes of their source', async () => {
@@ -178,13 +190,17 @@ describe('pipelines by keyboard', () => {
     await activate(page.getByRole('link', { name: 'Compare' }));
     await page.getByRole('row', { name: /^load Failed.*Succeeded/ }).waitFor();
     await shows(/^\+ +shell: .*exit 0$/);
+    await shows('the defaults of the workflow apply');
   });
 
   test('a failed step is replayed in a new run, and marked in the old one', async () => {
     await openFirstSquare();
     await confirm('Replay as a new run');
     await succeeds();
+    assert.doesNotMatch(await page.locator('.page-heading').innerText(), /retry/);
+    assert.deepEqual(await page.getByLabel('Execution').locator('option').allInnerTexts(), ['sales-1', 'Replay']);
     await activate(page.getByRole('link', { name: 'sales-1' }));
+    await shows('by backfill-1');
     await activate(button('load', page.getByRole('alert')));
     await activate(button('Mark'));
     await type('Reason, for the audit log', MARKUP);
@@ -213,6 +229,7 @@ describe('pipelines by keyboard', () => {
     await button('Reject').waitFor();
     await activate(button('Approve'));
     await succeeds();
+    await shows('Approved');
     await tabTo(page.getByRole('tab', { name: 'Timeline' }));
     await press('ArrowLeft');
     await shows('workflow.yaml');
@@ -279,15 +296,50 @@ describe('pipelines by keyboard', () => {
       .waitFor();
   });
 
-  test('the overview and the events leave out the actors of the engine', async () => {
+  test('a rejected approval shows its answer in the run and in the grid, and keeps the focus in the page', async () => {
+    await page.goto('/runs/survey-1');
+    await activate(button('Reject'));
+    await shows('Rejected', page.getByRole('table', { name: 'Progress by step' }));
+    await focusIsInPage();
+    await page.goto('/workflows/survey');
+    await page.getByRole('button', { name: /^survey-1 .* confirm rejected/ }).waitFor();
+  });
+
+  test('the buttons for selected runs stay in view', async () => {
+    await page.goto('/runs');
+    await loaded(page);
+    await page.setViewportSize({ width: 1280, height: 300 });
+    await press(...Array<string>(12).fill('j'), 'Space');
+    assert.ok(await button('Retry').evaluate((retry) => scrollY > 0 && retry.getBoundingClientRect().top >= 0));
+    await page.setViewportSize({ width: 1280, height: 800 });
+  });
+
+  test('a long name pushes no button out of view', async () => {
+    const triggers = '{early: {cron: "0 6 1 * *", start-paused: true}, late: {cron: "0 6 15 * *"}}';
+    cluster.apply(`{name: ${'very-long-'.repeat(6)}name, triggers: ${triggers}, steps: {one: {value: 1}}}`);
+    for (const list of ['/triggers', '/workflows']) {
+      await page.goto(list);
+      await shows('day 15 of the month');
+      assert.ok(await page.locator('.table-scroll').evaluate((table) => table.scrollWidth <= table.clientWidth));
+    }
+  });
+
+  test('the overview and the events leave out the actors of the engine, and commands', async () => {
     await press('g', 'o');
     await shows('Latest events');
     await loaded(page);
-    assert.doesNotMatch(await page.locator('main').innerText(), /StepHost|Decider/);
+    assert.doesNotMatch(await page.locator('main').innerText(), /StepHost|Decider|job mobula/);
     await activate(page.getByRole('link', { name: 'All events' }));
     assert.doesNotMatch(await page.getByRole('table', { name: 'Events' }).innerText(), /StepHost|Decider/);
     await tabTo(page.getByLabel("Show Mobula's own"));
     await press('Space');
     await shows('Decider');
+  });
+
+  test('a project without workflows links to the others', async () => {
+    cluster.mobula('project', 'create', 'empty');
+    await page.goto('/p/empty/workflows');
+    await activate(page.getByRole('link', { name: 'default', exact: true }));
+    await shows('survey');
   });
 });

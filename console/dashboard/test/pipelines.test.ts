@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { controlName, formJson, type Field } from '../src/pages/runs/formValue';
-import { formatRunDate } from '../src/pages/runs/run';
-import { describeSource } from '../src/pages/triggers/schedule';
-import { endedByTime, stepNames } from '../src/pages/workflows/grid';
+import { formatExecution, formatRunDate, outcomeOf } from '../src/pages/runs/run';
+import { describeSource, nextTrigger } from '../src/pages/triggers/schedule';
+import { endedByTime, slowestFirst, stepNames } from '../src/pages/workflows/grid';
 import { formatDateTime } from '../src/text/format';
 import { indentJson } from '../src/text/json';
 
@@ -55,16 +55,67 @@ test('the chart of durations shows the dates of the grid', () => {
   ]);
 });
 
-test('the date of a run stays in the zone of its schedule', () => {
+test('the date of a run stays in the zone of its schedule, and names one that differs from the browser', (context) => {
+  const zone = process.env.TZ;
+  context.after(() => (zone === undefined ? delete process.env.TZ : (process.env.TZ = zone)));
+  process.env.TZ = 'Europe/Berlin';
   assert.equal(formatRunDate('2026-03-01T00:00:00+09:00'), '2026-03-01');
-  assert.equal(formatRunDate('2026-03-01T10:00:00-08:00'), '2026-03-01 10:00');
-  assert.equal(formatRunDate('2026-03-01T00:00:30Z'), '2026-03-01 00:00:30');
+  assert.equal(formatRunDate('2026-03-01T10:00:00+01:00'), '2026-03-01 10:00');
+  assert.equal(formatRunDate('2026-03-01T10:00:00-08:00'), '2026-03-01 10:00 UTC-8');
+  assert.equal(formatRunDate('2026-03-01T10:00:00+05:30'), '2026-03-01 10:00 UTC+5:30');
+  assert.equal(formatRunDate('2026-03-01T00:00:30Z'), '2026-03-01 00:00:30 UTC');
+});
+
+test('approvals show their answers, unless other steps of their name need attention', () => {
+  assert.deepEqual(outcomeOf({ states: { succeeded: 1 }, answers: { rejected: 1 } }), {
+    state: 'rejected',
+    text: 'rejected',
+  });
+  const answers = { approved: 2, rejected: 1 };
+  assert.equal(outcomeOf({ states: { succeeded: 3 }, answers }).text, '1 rejected, 2 approved');
+  assert.equal(outcomeOf({ states: { succeeded: 3, waiting: 1 }, answers }).text, '1 of 4 waiting');
+});
+
+test('a replay counts only its own retries', () => {
+  const replayOf = { run: 'a-1', from: 'load', copiedExecutions: 2, exists: true };
+  assert.deepEqual(
+    [0, 1, 2, 3].map((number) => formatExecution({ replayOf }, number)),
+    ['a-1', 'a-1, execution 2', 'Replay', 'Retry 1'],
+  );
+  assert.equal(formatExecution({}, 1), 'Retry 1');
+});
+
+test('the chart prefers a step that is always slow to one that was slow once', () => {
+  const run = (durations: Record<string, number>) => ({
+    steps: {
+      idleMillis: 0,
+      nameCount: 2,
+      cells: Object.entries(durations).map(([name, durationMillis]) => ({
+        name,
+        durationMillis,
+        states: {},
+        attempts: 1,
+      })),
+    },
+  });
+  const runs = [run({ weekly: 90, load: 5 }), run({ weekly: 0, load: 4 }), run({ weekly: 0, load: 6 })];
+  assert.deepEqual(slowestFirst(['weekly', 'load'], runs), ['load', 'weekly']);
+});
+
+test('the next run of a workflow is that of the active trigger which fires first', () => {
+  const paused = { paused: true, nextTimes: [] };
+  const onEvent = { paused: false, nextTimes: [] };
+  const late = { paused: false, nextTimes: ['2026-03-15T00:00:00Z'] };
+  const early = { paused: false, nextTimes: ['2026-03-01T00:00:00Z'] };
+  assert.equal(nextTrigger([paused, onEvent, late, early]), early);
+  assert.equal(nextTrigger([paused, onEvent]), onEvent);
+  assert.equal(nextTrigger([paused]), paused);
 });
 
 test('a step that only some runs have keeps its place in the grid', () => {
   const run = (...names: string[]) => ({
     steps: {
-      activeMillis: 0,
+      idleMillis: 0,
       nameCount: names.length,
       cells: names.map((name) => ({ name, states: {}, attempts: 1 })),
     },

@@ -4,14 +4,14 @@ import { address, Link, path } from '../../app/router';
 import { useSession } from '../../app/session';
 import { Ago, Card, Code, Empty, Facts, Icon, Section, StateBadge, Table, type Column } from '../../components';
 import { formatDateTime, formatWord } from '../../text/format';
-import { hasEnded, runLink, type RunDetails } from './run';
+import { formatRunDate, hasEnded, runLink, type RunDetails } from './run';
 import { runColumns } from './RunTable';
 
 const auditColumns: Column<Schemas['AuditEntry']>[] = [
   { header: 'When', cell: (entry) => <Ago time={entry.time} /> },
   { header: 'Who', cell: (entry) => entry.user },
   { header: 'Request', cell: (entry) => formatWord(entry.operation), grow: true },
-  { header: 'Answer', cell: (entry) => <StateBadge state={entry.status < 400 ? 'done' : 'refused'} /> },
+  { header: 'Outcome', cell: (entry) => <StateBadge state={entry.status < 400 ? 'done' : 'refused'} /> },
 ];
 
 /** Where the run comes from, who has steered it, and the other runs of its workflow. */
@@ -39,8 +39,9 @@ export function About({ details }: { details: RunDetails }) {
 
             Started: formatDateTime(run.startedAt),
             Ended: hasEnded(run.state) && formatDateTime(run.since),
-            'Scheduled for':
-              run.date?.replace('T', ' ') ?? (details.scheduledFor && formatDateTime(details.scheduledFor)),
+            'Scheduled for': run.date
+              ? formatRunDate(run.date)
+              : details.scheduledFor && formatDateTime(details.scheduledFor),
             'Defined in': details.definedIn && <code className="wrap">{details.definedIn}</code>,
             Build: !run.version && build && <code>{build}</code>,
             'Registered build':

@@ -7,7 +7,7 @@ import { Card, Dialog, Empty, Facts, Loaded, Page, StateBadge, Table, toneOf, ty
 import { formatDateTime, formatDuration, plural } from '../../text/format';
 import { cellOf, stepNames } from '../workflows/grid';
 import { VersionDiff } from '../workflows/Versions';
-import { describeCounts, formatRunDate, formatStep, mostUrgent, runLink, stepsLink, type Run } from './run';
+import { formatRunDate, formatStep, outcomeOf, runLink, stepsLink, type Run } from './run';
 import { RunTime } from './RunTime';
 import { Value } from './Value';
 
@@ -83,8 +83,7 @@ function Steps({ sides }: { sides: Side[] }) {
     if (first === undefined || second === undefined) return undefined;
     return (second < first ? '−' : '+') + formatDuration(Math.abs(second - first));
   }
-  const differs = (name: string) =>
-    new Set(sides.map((side) => describeCounts(cellOf(side, name)?.states ?? {}))).size > 1;
+  const differs = (name: string) => new Set(sides.map((side) => outcomeOf(cellOf(side, name)).text)).size > 1;
   const isCut = sides.some(({ steps }) => steps.nameCount > steps.cells.length);
   return (
     <Card
@@ -116,10 +115,11 @@ function Steps({ sides }: { sides: Side[] }) {
 }
 
 function Outcome({ cell }: { cell?: Schemas['GridCell'] }) {
-  const { states = {}, attempts = 0 } = cell ?? {};
+  const { state = '', text } = outcomeOf(cell);
+  const attempts = cell?.attempts ?? 0;
   return (
     <>
-      <StateBadge state={describeCounts(states)} tone={toneOf(mostUrgent(states) ?? '')} />{' '}
+      <StateBadge state={text} tone={toneOf(state)} />{' '}
       {attempts > 1 && <span className="muted">{plural(attempts, 'attempt')}</span>}
     </>
   );
@@ -130,7 +130,7 @@ function Result({ side, name }: { side: Side; name: string }) {
   return (
     <Card title={side.run.id} hint={<Outcome cell={cell} />}>
       {cell?.error && <p className="wrap">{cell.error}</p>}
-      {cell?.path && toneOf(mostUrgent(cell.states) ?? '') === 'good' && (
+      {cell?.path && (cell.states.succeeded ?? cell.states.cached) && (
         <Value id={side.run.id} query={{ step: cell.path }} />
       )}
       <Link to={stepsLink(side.run, name)}>Open in the run</Link>

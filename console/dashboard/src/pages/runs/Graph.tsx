@@ -3,7 +3,7 @@ import type { Schemas } from '../../api/client';
 import { get, useGet } from '../../api/useGet';
 import { Empty, GraphCanvas, Section, toneOf } from '../../components';
 import { formatCount } from '../../text/format';
-import { describeCounts, mostUrgent, sum, type Run } from './run';
+import { outcomeOf, sum, type CountedSteps, type Run } from './run';
 import { openStep, openSteps } from './StepLink';
 
 type Node = Schemas['RunGraph']['nodes'][number];
@@ -11,10 +11,12 @@ type Node = Schemas['RunGraph']['nodes'][number];
 const MOST_NODES = 5000;
 
 /** The steps and their dependencies. All items of a map share one node. */
-export function Graph({ run }: { run: Run }) {
+export function Graph({ run, names }: { run: Run; names: Schemas['StepNameProgress'][] }) {
   const [mostNodes, setMostNodes] = useState<number>();
   const path = { id: run.id };
   const polled = useGet('/api/v1/runs/{id}/graph', { path, query: { mostNodes } }, { keepPrevious: true });
+
+  const answers = new Map(names.map((counted) => [counted.name, counted.answers]));
 
   async function open({ name, states }: Node) {
     const page =
@@ -52,7 +54,11 @@ export function Graph({ run }: { run: Run }) {
             <div className="graph">
               <GraphCanvas label="Graph" width={width} height={height} edges={edges}>
                 {nodes.map((node) => (
-                  <Box key={node.name} node={node} onOpen={() => void open(node)} />
+                  <Box
+                    key={node.name}
+                    node={{ ...node, answers: answers.get(node.name) }}
+                    onOpen={() => void open(node)}
+                  />
                 ))}
               </GraphCanvas>
             </div>
@@ -64,8 +70,8 @@ export function Graph({ run }: { run: Run }) {
 }
 
 /** Without `onOpen`, the node belongs to no run, and shows its kind in place of a state. */
-export function Box({ node, onOpen }: { node: Node; onOpen?: () => void }) {
-  const state = mostUrgent(node.states);
+export function Box({ node, onOpen }: { node: Node & CountedSteps; onOpen?: () => void }) {
+  const { state, text } = outcomeOf(node);
   const classes = [
     'graph-node',
     `tone-${state ? toneOf(state) : 'idle'}`,
@@ -89,7 +95,7 @@ export function Box({ node, onOpen }: { node: Node; onOpen?: () => void }) {
         {onOpen && node.kind !== 'task' && <tspan className="graph-kind">{` ${node.kind}`}</tspan>}
       </text>
       <text x={12} y={37} className="graph-state">
-        {onOpen ? describeCounts(node.states) : node.kind}
+        {onOpen ? text : node.kind}
       </text>
     </g>
   );

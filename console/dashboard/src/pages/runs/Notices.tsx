@@ -1,5 +1,6 @@
 import type { Schemas } from '../../api/client';
 import { Ago, Code, Elapsed, Notice } from '../../components';
+import { TERMINAL_CODES } from '../../components/logLines';
 import { formatCount, formatShare, plural } from '../../text/format';
 import { StepDownloads } from './Artifacts';
 import { hasEnded, withoutEngineFrames, type RunDetails } from './run';
@@ -76,17 +77,16 @@ function FailureNotice({ failure, failed, earlier }: { failure: Failure; failed:
   );
 }
 
-export function FailureText({
-  failure: { message, lastLine = message, stack },
-}: {
-  failure: Pick<Failure, 'message'> & Partial<Failure>;
-}) {
+export function FailureText({ failure }: { failure: Pick<Failure, 'message'> & Partial<Failure> }) {
+  const message = (failure.plainMessage ?? failure.message).replace(TERMINAL_CODES, '');
+  const lastLine = failure.lastLine?.replace(TERMINAL_CODES, '') ?? message;
+  const stack = failure.plainMessage === undefined ? failure.stack : undefined;
   const trace = stack && withoutEngineFrames(stack).trimEnd();
   const cause = stack?.match(/^Caused by: .*/gm)?.at(-1);
   return (
     <>
       <p className="wrap">{lastLine}</p>
-      {lastLine !== message && <Code text={message} maxHeight={160} />}
+      {lastLine !== message && <Code text={message} maxHeight={160} isError />}
       {cause && !message.includes(cause.slice('Caused by: '.length)) && <p className="wrap">{cause}</p>}
       {trace && trace !== message.trimEnd() && (
         <details>

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { Schemas } from '../../api/client';
 import type { Polled } from '../../api/usePoll';
-import { Empty, Section, StateBar, Table, useNow, type Column } from '../../components';
+import { Empty, Section, StateBadge, StateBar, Table, useNow, type Column } from '../../components';
 import { formatCount, formatDuration, plural } from '../../text/format';
-import { barParts, formatStep, hasEnded, STEP_STATES, sum } from './run';
+import { barParts, describeAnswers, formatStep, hasEnded, STEP_STATES, sum } from './run';
 import { openSteps } from './StepLink';
 
 type OfName = Schemas['StepNameProgress'];
@@ -11,19 +11,24 @@ type OfName = Schemas['StepNameProgress'];
 /** With more names than this, the finished ones are hidden at first. */
 const MOST_SHOWN = 4;
 
-function describe({ states }: OfName) {
+function describe({ states, answers }: OfName) {
   return STEP_STATES.filter((state) => states[state]).map((state, index) => (
     <span key={state}>
       {index > 0 && ', '}
-      <span className={state === 'failed' ? 'toned tone-bad' : undefined}>
-        {sum(states) > 1 && formatCount(states[state])} {state}
-      </span>
+      {state === 'succeeded' && answers ? (
+        <StateBadge state={describeAnswers(answers, sum(states))} tone={answers.rejected ? 'warn' : 'good'} />
+      ) : (
+        <span className={state === 'failed' ? 'toned tone-bad' : undefined}>
+          {sum(states) > 1 && formatCount(states[state])} {state}
+        </span>
+      )}
     </span>
   ));
 }
 
-const isFinished = ({ states, expected }: OfName) =>
-  sum(states, (state) => ['succeeded', 'cached', 'skipped'].includes(state)) === expected;
+/** A rejected approval stays in view. */
+const isFinished = ({ states, answers, expected }: OfName) =>
+  !answers?.rejected && sum(states, (state) => ['succeeded', 'cached', 'skipped'].includes(state)) === expected;
 
 const columns: Column<OfName>[] = [
   { header: 'Step', cell: (row) => <div className="step-name truncate">{formatStep(row.name)}</div> },

@@ -3,7 +3,7 @@ import { useGet } from '../../api/useGet';
 import { Link, path } from '../../app/router';
 import { Ago, Loaded, Page, StateBadge } from '../../components';
 import { formatDuration, plural } from '../../text/format';
-import { formatRunDate, hasEnded, runLink, workflowLink, type RunDetails } from './run';
+import { formatRunDate, hasEnded, runLink, workflowLink, type Run, type RunDetails } from './run';
 import { RunActions } from './RunActions';
 import './runs.css';
 
@@ -44,12 +44,27 @@ export function RunFrame({ id, list = { label: 'Runs', to: '/runs' }, actions, c
   );
 }
 
+function Starter({ workflow, kind, name }: { workflow: string } & NonNullable<Run['startedBy']>) {
+  const links = {
+    trigger: path`/triggers/${name}`,
+    backfill: `${workflowLink(workflow)}?tab=backfills`,
+    run: path`/runs/${name}`,
+  };
+  return (
+    <>
+      {' '}
+      by {kind !== 'backfill' && kind} <Link to={links[kind]}>{name}</Link>
+    </>
+  );
+}
+
 function Summary({ details: { run, retries, replayOf }, isJournal }: { details: RunDetails; isJournal: boolean }) {
   const ended = hasEnded(run.state);
   return (
     <div className="run-summary">
       <span>
         Started <Ago time={run.startedAt} />
+        {run.startedBy && !replayOf && <Starter workflow={run.workflow} {...run.startedBy} />}
       </span>
       {ended && <span>ended after {formatDuration(run.durationMillis)}</span>}
       {retries > 0 && <span>{plural(retries, 'retry', 'retries')}</span>}
@@ -65,7 +80,7 @@ function Summary({ details: { run, retries, replayOf }, isJournal }: { details: 
           {replayOf.from}
         </span>
       )}
-      {run.key && !run.date && !run.parent && <span className="wrap">key {run.key}</span>}
+      {run.key && !run.date && !run.parent && !run.startedBy && <span className="wrap">key {run.key}</span>}
       {run.parent && (
         <span>
           part of <Link to={path`/runs/${run.parent}`}>{run.parent}</Link>

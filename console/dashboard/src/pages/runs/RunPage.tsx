@@ -39,7 +39,7 @@ function Sections({ details }: { details: RunDetails }) {
       <Tabs
         tabs={[
           hasSteps && { id: 'timeline', label: 'Timeline', content: <Timeline details={details} /> },
-          hasSteps && { id: 'graph', label: 'Graph', content: <Graph run={run} /> },
+          hasSteps && { id: 'graph', label: 'Graph', content: <Graph run={run} names={progress.data?.names ?? []} /> },
           hasSteps && {
             id: 'steps',
             label: 'Steps',

@@ -17,12 +17,18 @@ export const runColumns: Column<Run>[] = [
   { header: 'State', cell: (run) => <StateBadge state={run.state} /> },
   {
     header: 'Date or key',
-    cell: ({ date, key }) =>
-      key && (
-        <div className="run-key figures truncate" title={date ?? key}>
-          {date ? formatRunDate(date) : key}
-        </div>
-      ),
+    cell: ({ date, key, startedBy, parent }) => {
+      // Mobula makes up the keys of the runs that it starts.
+      const starter = startedBy?.name ?? parent;
+      const text = date ? formatRunDate(date) : starter ? `by ${starter}` : key;
+      return (
+        text && (
+          <div className="run-key figures truncate" title={date ?? text}>
+            {text}
+          </div>
+        )
+      );
+    },
     wideOnly: true,
   },
   { header: 'Version', cell: (run) => formatVersion(run.version), wideOnly: true },

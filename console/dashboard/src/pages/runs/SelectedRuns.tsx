@@ -41,7 +41,7 @@ export function SelectedRuns({ ids, onChange }: { ids: string[]; onChange: (ids:
   );
   const [one = '', other = ''] = ids;
   return (
-    <div className="row">
+    <div className="row selection">
       <button type="button" className="button quiet" onClick={() => onChange([])}>
         Unselect {ids.length}
       </button>

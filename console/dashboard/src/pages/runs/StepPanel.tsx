@@ -13,7 +13,7 @@ import {
   toMillis,
 } from '../../text/format';
 import { FailureText } from './Notices';
-import { formatRunDate, formatVersion, runLink, type RunDetails } from './run';
+import { formatExecution, formatRunDate, formatVersion, runLink, type RunDetails } from './run';
 import { RunLog } from './RunLog';
 import { RunTime } from './RunTime';
 import { StepActions } from './StepActions';
@@ -26,8 +26,12 @@ type Attempt = Schemas['StepAttempt'];
 const between = (from?: string, to?: string) =>
   from && to ? formatDuration(toMillis(to) - toMillis(from)) : undefined;
 
-const attemptColumns: Column<Attempt>[] = [
-  { header: 'Attempt', cell: ({ number, retry }) => (retry > 0 ? `${number} of retry ${retry}` : number) },
+const attemptColumns = (details: RunDetails): Column<Attempt>[] => [
+  {
+    header: 'Attempt',
+    cell: ({ number, retry }) =>
+      retry > 0 || details.replayOf ? `${number} (${formatExecution(details, retry)})` : number,
+  },
   { header: 'Began', cell: (attempt) => formatClock(attempt.queuedAt), wideOnly: true },
   { header: 'Queued', cell: (attempt) => between(attempt.queuedAt, attempt.runningAt), numeric: true, wideOnly: true },
   { header: 'Time', cell: (attempt) => between(attempt.runningAt ?? attempt.queuedAt, attempt.endedAt), numeric: true },
@@ -48,7 +52,7 @@ const attemptColumns: Column<Attempt>[] = [
 
 const inputColumns: Column<Schemas['Step']>[] = [
   { header: 'Step', cell: (step) => step.path, grow: true },
-  { header: 'State', cell: (step) => <StateBadge state={step.state} /> },
+  { header: 'State', cell: (step) => <StateBadge state={step.answer ?? step.state} /> },
   { header: 'Result', cell: (step) => formatBytes(step.resultBytes), numeric: true },
 ];
 
@@ -76,7 +80,7 @@ export function StepPanel({ details, path, onClose }: { details: RunDetails; pat
           return (
             <>
               <div className="row">
-                <StateBadge state={step.state} />
+                <StateBadge state={step.answer ?? step.state} />
                 <span className="muted grow wrap">{!failure && step.note}</span>
                 <StepActions details={details} step={step} />
               </div>
@@ -127,7 +131,7 @@ export function StepPanel({ details, path, onClose }: { details: RunDetails; pat
               )}
               {isTask && (
                 <Card title="Attempts" flush>
-                  <Table label="Attempts" columns={attemptColumns} rows={attempts} maxHeight={220} />
+                  <Table label="Attempts" columns={attemptColumns(details)} rows={attempts} maxHeight={220} />
                 </Card>
               )}
             </>

@@ -7,7 +7,7 @@ import { openStep } from './StepLink';
 
 const columns: Column<Schemas['Step']>[] = [
   { header: 'Step', cell: (step) => <div className="step-name truncate">{step.path}</div> },
-  { header: 'State', cell: (step) => <StateBadge state={step.state} /> },
+  { header: 'State', cell: (step) => <StateBadge state={step.answer ?? step.state} /> },
   { header: 'Attempts', cell: (step) => formatShare(step.attempts, step.attemptLimit), numeric: true, wideOnly: true },
   { header: 'Began', cell: (step) => formatClock(step.startedAt), wideOnly: true },
   { header: 'Time', cell: (step) => <RunTime of={step} />, numeric: true },

@@ -5,7 +5,7 @@ import { useQueryParam } from '../../app/router';
 import { Card, Empty, Icon, Loaded, Pager, useNow, useWidth, VirtualList } from '../../components';
 import { formatCount, formatDateTime, formatDuration, formatNumber, plural } from '../../text/format';
 import { grow } from './growth';
-import { formatStep, type RunDetails } from './run';
+import { formatExecution, formatStep, type RunDetails } from './run';
 import { openStep } from './StepLink';
 import { ticks } from './ticks';
 
@@ -20,10 +20,12 @@ const PHASES = { running: 'Running', brief: 'Queued, then ran briefly', waiting:
 const phases = Object.keys(PHASES) as (keyof typeof PHASES)[];
 
 /** When steps were queued, ran and waited. It shows one retry of the run at a time, because days may lie between them. */
-export function Timeline({ details: { run, retries } }: { details: RunDetails }) {
+export function Timeline({ details }: { details: RunDetails }) {
+  const { run, retries, replayOf } = details;
+  const latest = retries + (replayOf?.copiedExecutions ?? 0);
   const [chosen, choose] = useQueryParam('retry');
   const [name, setName] = useQueryParam('unfold');
-  const retry = /^\d{1,6}$/.test(chosen) ? Math.min(Number(chosen), retries) : retries;
+  const retry = /^\d{1,6}$/.test(chosen) ? Math.min(Number(chosen), latest) : latest;
   const [paging, setPaging] = useState({ list: '', cursors: [] as string[] });
   const list = `${retry} ${name}`;
   const cursors = paging.list === list ? paging.cursors : [];
@@ -37,15 +39,15 @@ export function Timeline({ details: { run, retries } }: { details: RunDetails })
             <Icon name="left" size={12} /> All steps
           </button>
         )}
-        {retries > 0 && (
+        {latest > 0 && (
           <select
             aria-label="Execution"
             value={retry}
-            onChange={(event) => choose(Number(event.target.value) === retries ? undefined : event.target.value)}
+            onChange={(event) => choose(Number(event.target.value) === latest ? undefined : event.target.value)}
           >
-            {Array.from({ length: retries + 1 }, (_, number) => (
+            {Array.from({ length: latest + 1 }, (_, number) => (
               <option key={number} value={number}>
-                {number === 0 ? 'First execution' : `Retry ${number}`}
+                {formatExecution(details, number)}
               </option>
             ))}
           </select>

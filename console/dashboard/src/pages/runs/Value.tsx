@@ -12,6 +12,8 @@ export function Value({ id, query }: { id: string; query: { of?: 'input'; step?:
       {({ type, sizeBytes, complete, json }) =>
         type === 'null' || json === 'null' ? (
           <p className="muted">None</p>
+        ) : query.of === 'input' && type === 'json' && json.trim() === '{}' ? (
+          <p className="muted">None was given, so the defaults of the workflow apply.</p>
         ) : (
           <div className="stack tight">
             <div className="row">
@@ -22,6 +24,10 @@ export function Value({ id, query }: { id: string; query: { of?: 'input'; step?:
                   </>
                 )}{' '}
                 {formatBytes(sizeBytes)}
+                {query.of === 'input' &&
+                  type === 'json' &&
+                  json.startsWith('{') &&
+                  ' · other inputs have their defaults'}
                 {!complete && ' · parts marked … are left out'}
               </span>
               <a

@@ -1,7 +1,7 @@
 import type { Schemas } from '../../api/client';
 import { path } from '../../app/paths';
 import type { BarPart } from '../../components';
-import { formatCount, formatWord } from '../../text/format';
+import { formatCount, formatDateTime, formatWord } from '../../text/format';
 
 export type Run = Schemas['Run'];
 export type RunDetails = Schemas['RunDetails'];
@@ -62,7 +62,7 @@ export function sum(counts: StepCounts, included: (state: Schemas['StepState']) 
 }
 
 /** The state that most needs attention. Undefined if no step has begun. */
-export function mostUrgent(counts: StepCounts): Schemas['StepState'] | undefined {
+function mostUrgent(counts: StepCounts): Schemas['StepState'] | undefined {
   const order = [
     'failed',
     'retrying',
@@ -78,13 +78,41 @@ export function mostUrgent(counts: StepCounts): Schemas['StepState'] | undefined
 }
 
 /** `running` for one step, `3 of 10 failed` for several. */
-export function describeCounts(counts: StepCounts): string {
+function describeCounts(counts: StepCounts): string {
   const state = mostUrgent(counts);
   if (!state) return 'not started';
   const all = sum(counts);
   const some = counts[state] ?? 0;
   if (all === 1) return state;
   return some === all || all >= 1000 ? `${formatCount(some)} ${state}` : `${some} of ${all} ${state}`;
+}
+
+/** Steps of one name, as the grid and the progress count them. */
+export interface CountedSteps {
+  states: StepCounts;
+  answers?: Schemas['AnswerCounts'];
+}
+
+/** `rejected` for one approval, `1 rejected, 2 approved` for several. */
+export function describeAnswers({ approved = 0, rejected = 0 }: Schemas['AnswerCounts'], steps: number): string {
+  return Object.entries({ rejected, approved })
+    .filter(([, count]) => count > 0)
+    .map(([answer, count]) => (steps > 1 ? `${formatCount(count)} ${answer}` : answer))
+    .join(', ');
+}
+
+/** The most urgent state and its description. An approval shows its answer, because both answers let it succeed. */
+export function outcomeOf({ states, answers }: CountedSteps = { states: {} }) {
+  const state = mostUrgent(states);
+  if (state !== 'succeeded' || !answers) return { state, text: describeCounts(states) };
+  return { state: answers.rejected ? ('rejected' as const) : state, text: describeAnswers(answers, sum(states)) };
+}
+
+/** Names an execution of a run by its number, which also counts those that a replay has copied. */
+export function formatExecution({ replayOf }: Pick<RunDetails, 'replayOf'>, number: number): string {
+  const retry = number - (replayOf?.copiedExecutions ?? 0);
+  if (replayOf && retry < 0) return number === 0 ? replayOf.run : `${replayOf.run}, execution ${number + 1}`;
+  return retry > 0 ? `Retry ${retry}` : replayOf ? 'Replay' : 'First execution';
 }
 
 export const workflowLink = (name: string) => path`/workflows/${name}`;
@@ -94,12 +122,16 @@ export const ON_REGISTRATION = { follows: () => false };
 
 export const formatVersion = (version: number | undefined) => (version === undefined ? undefined : `v${version}`);
 
-/** `2026-03-01` or `2026-03-01 02:30`, in the zone of the run's schedule and not in the browser's. */
+/**
+ * `2026-03-01` or `2026-03-01 02:30`, in the zone of the run's schedule.
+ * All other times are in the browser's zone, so a time that differs from it gets its offset: `2026-03-01 02:30 UTC+1`.
+ */
 export function formatRunDate(date: string): string {
-  return date
-    .slice(0, 19)
-    .replace('T', ' ')
-    .replace(/( 00:00)?:00$/, '');
+  const full = date.slice(0, 19).replace('T', ' ');
+  const short = full.replace(/( 00:00)?:00$/, '');
+  if (!short.includes(' ') || full === formatDateTime(date)) return short;
+  const offset = /[+-][\d:]+$/.exec(date.slice(19))?.[0] ?? '';
+  return `${short} UTC${offset.replace(/^(.)0/, '$1').replace(/:00$/, '')}`;
 }
 
 export function textField(form: FormData, name: string): string {

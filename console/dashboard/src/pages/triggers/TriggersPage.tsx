@@ -1,7 +1,7 @@
 import { Link, path } from '../../app/router';
 import { Ago, Empty, Page, PagedTable } from '../../components';
 import { workflowLink } from '../runs/run';
-import { PauseButton, scheduledTime, TriggerSources, TriggerState } from './parts';
+import { PauseButton, scheduledTime, TriggerSource, TriggerState } from './parts';
 
 export function TriggersPage() {
   return (
@@ -22,15 +22,16 @@ export function TriggerTable({ workflow }: { workflow?: string }) {
       rowKey={(trigger) => trigger.name}
       rowLink={(trigger) => path`/triggers/${trigger.name}`}
       columns={[
-        { header: 'Name', cell: (trigger) => trigger.name },
+        { header: 'Name', wrap: true, cell: (trigger) => trigger.name },
         { header: 'State', cell: (trigger) => <TriggerState trigger={trigger} /> },
-        { header: 'Queued', cell: (trigger) => trigger.waiting || null },
+        { header: 'Queued', wideOnly: true, cell: (trigger) => trigger.waiting || null },
         !workflow && {
           header: 'Workflow',
+          wrap: true,
           wideOnly: true,
           cell: (trigger) => <Link to={workflowLink(trigger.workflow)}>{trigger.workflow}</Link>,
         },
-        { header: 'Fires on', grow: true, cell: (trigger) => <TriggerSources triggers={[trigger]} /> },
+        { header: 'Fires on', wrap: true, cell: (trigger) => <TriggerSource trigger={trigger} /> },
         {
           header: 'Next',
           wideOnly: true,

@@ -12,10 +12,9 @@ export function TriggerState({ trigger }: { trigger: Trigger }) {
   return trigger.problem ? <StateBadge state="problem" tone="bad" /> : <StateBadge state="active" tone="good" />;
 }
 
-/** The schedules and events of these triggers. The tooltip has the cron expressions. */
-export function TriggerSources({ triggers }: { triggers: Trigger[] }) {
-  const sources = triggers.map((trigger) => trigger.source);
-  return <span title={sources.join('\n')}>{sources.map(describeSource).join('; ')}</span>;
+/** The schedule or event of a trigger. The tooltip has the cron expression. */
+export function TriggerSource({ trigger: { source } }: { trigger: Trigger }) {
+  return <span title={source}>{describeSource(source)}</span>;
 }
 
 interface PauseButtonProps {

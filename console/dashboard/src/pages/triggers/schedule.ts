@@ -20,3 +20,12 @@ function describeDays(day: string, weekday: string): string | undefined {
   const name = DAYS.find((one, number) => weekday === String(number) || weekday === one.slice(0, 3).toUpperCase());
   return name && `every ${name}`;
 }
+
+/** The trigger that tells a workflow's next run: one with a problem, else the first to fire. A paused one only if all are. */
+export function nextTrigger<T extends { paused: boolean; problem?: string; nextTimes: string[] }>(
+  triggers: readonly T[],
+): T | undefined {
+  const active = triggers.filter((trigger) => !trigger.paused);
+  const due = ({ nextTimes: [next] }: T) => (next ? Date.parse(next) : Number.MAX_VALUE);
+  return active.find((trigger) => trigger.problem) ?? active.sort((a, b) => due(a) - due(b))[0] ?? triggers[0];
+}

@@ -9,6 +9,13 @@ import { formJson, withRawField, type Field } from '../runs/formValue';
 import { ON_REGISTRATION, textField, workflowLink } from '../runs/run';
 import { ValueForm } from '../runs/ValueForm';
 import type { Trigger } from '../triggers/parts';
+import { describeSource } from '../triggers/schedule';
+
+/** The note of a failed backfill ends with advice for the command line. This page has its own way. */
+function describeNote({ state, note = '' }: Schemas['Backfill']): string {
+  if (state !== 'FAILED') return note;
+  return `${note.replace(/`mobula .*/s, '')}To repeat the failed dates, start a backfill for “Missing and failed ones”.`;
+}
 
 export function Backfills({ workflow }: { workflow: string }) {
   return (
@@ -22,10 +29,10 @@ export function Backfills({ workflow }: { workflow: string }) {
         { header: 'State', cell: ({ state }) => <StateBadge state={state} /> },
         {
           header: 'Dates',
-          cell: ({ items, note }) => (
+          cell: (backfill) => (
             <>
-              {items}
-              <div className="muted">{note}</div>
+              {describeSource(backfill.items)}
+              <div className="muted">{describeNote(backfill)}</div>
             </>
           ),
           grow: true,
@@ -141,7 +148,7 @@ function Fields({ workflow, schedules, input }: { workflow: string; schedules: T
         <select name="name">
           {schedules.map(({ name, source }) => (
             <option key={name} value={name}>
-              {name}: {source}
+              {name}: {describeSource(source)}
             </option>
           ))}
           {schedules.length === 0 && <option value={workflow}>Each midnight</option>}

@@ -5,7 +5,7 @@ import { Card, Empty, Icon, LineChart, Section, type Series } from '../../compon
 import { formatCount, formatDuration, plural } from '../../text/format';
 import { formatStep } from '../runs/run';
 import { StepPanel } from '../runs/StepPanel';
-import { cellOf, endedByTime, stepNames, type GridColumn } from './grid';
+import { activeMillis, cellOf, endedByTime, slowestFirst, stepNames, type GridColumn } from './grid';
 import { RunGrid } from './RunGrid';
 
 const MAX_RUNS = 100;
@@ -88,20 +88,22 @@ function Durations({ columns, names }: { columns: GridColumn[]; names: string[] 
     x: [...ended.keys()],
     y: [...ended.values()].map((column) => millis(column) ?? null),
   });
-  const peak = ({ y }: Series) => Math.max(...y.map(Number));
-  const steps = names
-    .map((name) => line(formatStep(name), (column) => cellOf(column, name)?.durationMillis))
-    .sort((a, b) => peak(b) - peak(a));
-  const whole = { ...line('Whole run', (column) => column.steps?.activeMillis), color: 'var(--idle-fill)', fill: true };
+  const steps = slowestFirst(names, [...ended.values()])
+    .slice(0, MAX_CHARTED_STEPS)
+    .map((name) => line(formatStep(name), (column) => cellOf(column, name)?.durationMillis));
+  const whole = { ...line('Whole run', activeMillis), color: 'var(--idle-fill)', fill: true };
   return (
-    <Card title="Durations" hint="The run and its slowest steps, without the time until a retry of the run">
+    <Card
+      title="Durations"
+      hint="The run without the time until its retries, and the steps with the longest median time"
+    >
       <LineChart
         label="Durations"
         x="time"
         scale="fromZero"
         format={formatDuration}
         height={170}
-        series={[whole, ...steps.slice(0, MAX_CHARTED_STEPS)]}
+        series={[whole, ...steps]}
       />
     </Card>
   );

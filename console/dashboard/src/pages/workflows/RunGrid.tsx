@@ -5,20 +5,20 @@ import { Icon, toneOf } from '../../components';
 import type { IconName } from '../../components/Icon';
 import { formatDateTime, formatDuration, formatWord, plural } from '../../text/format';
 import {
-  describeCounts,
   formatRunDate,
   formatStep,
   formatVersion,
   hasEnded,
-  mostUrgent,
+  outcomeOf,
   runLink,
   stepsLink,
   type Run,
 } from '../runs/run';
-import { cellOf, spans, type GridColumn } from './grid';
+import { activeMillis, cellOf, spans, type GridColumn } from './grid';
 
 /** Signs tell the states apart without their colours. */
-const SIGNS: Record<Schemas['StepState'], IconName> = {
+const SIGNS: Record<Schemas['StepState'] | 'rejected', IconName> = {
+  rejected: 'close',
   succeeded: 'check',
   cached: 'copy',
   failed: 'close',
@@ -43,19 +43,28 @@ const dateOf = (run: Run) => (run.date ? formatRunDate(run.date) : formatDateTim
 const monthOf = (run: Run) =>
   new Date(dateOf(run).slice(0, 10)).toLocaleDateString('en-US', { month: 'short', year: 'numeric', timeZone: 'UTC' });
 
+function describeDuration(column: GridColumn): string {
+  const idle = column.steps?.idleMillis;
+  return formatDuration(activeMillis(column)) + (idle ? `, and ${formatDuration(idle)} until it was retried` : '');
+}
+
+/** A heading above one or two columns has no room for the year. */
+const formatMonth = (month: string, columns: number) => (columns < 3 ? month.slice(0, 3) : month);
+
 /** Describes the steps of one name, or without a name the whole run. */
 function describe(column: GridColumn, name?: string): string {
   const { run, steps } = column;
-  const { states = {}, durationMillis, attempts = 0, error } = cellOf(column, name ?? '') ?? {};
+  const cell = cellOf(column, name ?? '');
+  const { durationMillis, attempts = 0, error } = cell ?? {};
   const isKnown = attempts > 0 || (steps && steps.nameCount === steps.cells.length);
   const facts = name
     ? [
-        `${name} ${isKnown ? describeCounts(states) : 'not loaded'}`,
+        `${name} ${isKnown ? outcomeOf(cell).text : 'not loaded'}`,
         durationMillis && formatDuration(durationMillis),
         attempts > 1 && plural(attempts, 'attempt'),
         error,
       ]
-    : [run.state, hasEnded(run.state) && formatDuration(steps?.activeMillis), run.error ?? run.note];
+    : [run.state, hasEnded(run.state) && describeDuration(column), run.error ?? run.note];
   return [run.id, dateOf(run), ...facts].filter(Boolean).join(' · ');
 }
 
@@ -72,7 +81,7 @@ export function RunGrid({ columns, names }: { columns: GridColumn[]; names: stri
   const focused = columns.find(({ run }) => run.id === focus?.id);
   const x = focused ? columns.indexOf(focused) : columns.length - 1;
   const y = names.indexOf(focus?.name ?? '') + 1;
-  const longest = Math.max(1, ...columns.map(({ steps }) => steps?.activeMillis ?? 0));
+  const longest = Math.max(1, ...columns.map((column) => activeMillis(column) ?? 0));
   useLayoutEffect(() => void box.current?.scrollTo({ left: box.current.scrollWidth }), []);
 
   function move(event: KeyboardEvent) {
@@ -94,7 +103,7 @@ export function RunGrid({ columns, names }: { columns: GridColumn[]; names: stri
       <div ref={box} className="run-grid">
         <table role="grid" aria-label="Steps of each run">
           <thead>
-            <Headings labels={columns.map(({ run }) => monthOf(run))} />
+            <Headings labels={columns.map(({ run }) => monthOf(run))} format={formatMonth} />
             <Headings
               labels={columns.map(({ run }) => dateOf(run).slice(0, 10))}
               format={(day) => String(Number(day.slice(8)))}
@@ -112,7 +121,7 @@ export function RunGrid({ columns, names }: { columns: GridColumn[]; names: stri
                     to={runLink(column.run)}
                     {...control(column)}
                   >
-                    <i style={{ height: `${(100 * (column.steps?.activeMillis ?? 0)) / longest}%` }} />
+                    <i style={{ height: `${(100 * (activeMillis(column) ?? 0)) / longest}%` }} />
                   </Link>
                 </td>
               ))}
@@ -127,7 +136,7 @@ export function RunGrid({ columns, names }: { columns: GridColumn[]; names: stri
                   return (
                     <td key={column.run.id}>
                       <button type="button" onClick={() => open(column, name)} {...control(column, name)}>
-                        <Square state={cell && mostUrgent(cell.states)} repeated={cell && cell.attempts > 1} />
+                        <Square state={outcomeOf(cell).state} repeated={cell && cell.attempts > 1} />
                       </button>
                     </td>
                   );
@@ -161,21 +170,21 @@ function Headings({
 }: {
   title?: string;
   labels: string[];
-  format?: (label: string) => string;
+  format?: (label: string, columns: number) => string;
 }) {
   return (
     <tr className="muted">
       <th scope="row">{title}</th>
       {spans(labels).map(({ label, count }, index) => (
         <th key={index} scope="col" colSpan={count} title={label}>
-          {format(label)}
+          {format(label, count)}
         </th>
       ))}
     </tr>
   );
 }
 
-function Square({ state, repeated }: { state?: Schemas['StepState']; repeated?: boolean }) {
+function Square({ state, repeated }: { state?: keyof typeof SIGNS; repeated?: boolean }) {
   const classes = ['square', state && `filled tone-${toneOf(state)}`, repeated && 'repeated'];
   return <span className={classes.filter(Boolean).join(' ')}>{state && <Icon name={SIGNS[state]} size={12} />}</span>;
 }
@@ -184,7 +193,7 @@ function Legend({ columns, rows }: { columns: GridColumn[]; rows: number }) {
   const cells = columns.flatMap(({ steps }) => steps?.cells ?? []);
   return (
     <>
-      {[...new Set(cells.flatMap((cell) => mostUrgent(cell.states) ?? []))].map((state) => (
+      {[...new Set(cells.flatMap((cell) => outcomeOf(cell).state ?? []))].map((state) => (
         <span key={state} className="row">
           <Square state={state} /> {formatWord(state)}
         </span>

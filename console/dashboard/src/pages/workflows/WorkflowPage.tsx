@@ -3,13 +3,21 @@ import { Card, Empty, Facts, Notice, Page, Tabs, Tag } from '../../components';
 import { formatVersion, ON_REGISTRATION, RUN_STATES } from '../runs/run';
 import { RunTable } from '../runs/RunTable';
 import { StartButton } from '../runs/StartButton';
-import { TriggerSources } from '../triggers/parts';
+import { TriggerSource, type Trigger } from '../triggers/parts';
 import { TriggerTable } from '../triggers/TriggersPage';
 import { BackfillButton, Backfills } from './Backfills';
 import { Month } from './Month';
 import { Labels, LastRun, NextRun, TriggerSwitch } from './parts';
 import { Source, VersionGraph } from './Source';
 import { Versions } from './Versions';
+
+const sources = (triggers: Trigger[] = []) =>
+  triggers.length > 0 &&
+  triggers.map((trigger) => (
+    <div key={trigger.name}>
+      <TriggerSource trigger={trigger} />
+    </div>
+  ));
 
 export function WorkflowPage({ name }: { name: string }) {
   const { data, error } = useGet('/api/v1/workflows/{name}', { path: { name } }, ON_REGISTRATION);
@@ -43,7 +51,8 @@ export function WorkflowPage({ name }: { name: string }) {
         <Card>
           <Facts
             facts={{
-              'Starts on': !!triggers?.length && <TriggerSources triggers={triggers} />,
+              'Starts on': sources(triggers?.filter((trigger) => !trigger.paused)),
+              Paused: sources(triggers?.filter((trigger) => trigger.paused)),
               'Last run': last && <LastRun run={last} />,
               'Next run': triggers && <NextRun triggers={triggers} />,
               Owners: workflow.owners.join(', '),

@@ -1,11 +1,16 @@
 import type { Schemas } from '../../api/client';
 import { useGet } from '../../api/useGet';
-import { Link, path } from '../../app/router';
+import { address, Link, path } from '../../app/router';
+import { useSession } from '../../app/session';
 import { Empty, Page, PagedTable, toneOf } from '../../components';
 import { formatDateTime, formatDuration, plural } from '../../text/format';
 import { formatVersion, ON_REGISTRATION, RUN_STATES, workflowLink } from '../runs/run';
-import { TriggerSources } from '../triggers/parts';
+import { TriggerSource, type Trigger } from '../triggers/parts';
+import { nextTrigger } from '../triggers/schedule';
+import { median } from './grid';
 import { Labels, LastRun, NextRun, TriggerSwitch, type Workflow } from './parts';
+
+const MAX_PROJECTS = 10;
 
 const asChoices = (values: string[] = []) => values.map((value) => ({ value, label: value }));
 
@@ -27,12 +32,12 @@ export function WorkflowsPage() {
         rowKey={({ workflow }) => workflow.name}
         rowLink={({ workflow }) => workflowLink(workflow.name)}
         columns={[
-          { header: 'Workflow', cell: ({ workflow }) => workflow.name },
           {
-            header: 'Description',
-            cell: ({ workflow }) => <Summary workflow={workflow} />,
+            header: 'Workflow',
+            cell: ({ workflow }) => workflow.name,
+            details: ({ workflow }) => <Summary workflow={workflow} />,
             grow: true,
-            wideOnly: true,
+            wrap: true,
           },
           {
             header: 'Last run',
@@ -41,14 +46,8 @@ export function WorkflowsPage() {
           { header: 'Recent runs', cell: ({ runs }) => <RecentRuns runs={runs} />, wideOnly: true },
           {
             header: 'Next run',
-            cell: ({ triggers }) => (
-              <>
-                <NextRun triggers={triggers} />
-                <div className="workflow-schedule muted truncate wide-only">
-                  <TriggerSources triggers={triggers} />
-                </div>
-              </>
-            ),
+            cell: ({ triggers }) => <NextRun triggers={triggers} />,
+            details: ({ triggers }) => <Schedule trigger={nextTrigger(triggers)} />,
           },
           { header: 'Version', cell: ({ workflow }) => formatVersion(workflow.version), wideOnly: true },
           {
@@ -61,6 +60,7 @@ export function WorkflowsPage() {
         empty={
           <Empty title="No workflow is registered" command="mobula apply pipelines">
             Apply a folder of workflow files, or call Workflows.register in a program.
+            <OtherProjects />
           </Empty>
         }
       />
@@ -68,11 +68,41 @@ export function WorkflowsPage() {
   );
 }
 
+function OtherProjects() {
+  const { project } = useSession();
+  const known = useGet('/api/v1/projects', { query: { limit: MAX_PROJECTS } }, { until: () => true }).data;
+  const others = known?.items.filter(({ name }) => name !== project) ?? [];
+  if (others.length === 0) return null;
+  return (
+    <>
+      <br />
+      This list is for the project “{project}”. Other projects:{' '}
+      {others.map(({ name }, index) => (
+        <span key={name}>
+          {index > 0 && ', '}
+          <a href={address('/workflows', name)}>{name}</a>
+        </span>
+      ))}
+      {known?.nextCursor ? ', …' : '.'}
+    </>
+  );
+}
+
+function Schedule({ trigger }: { trigger?: Trigger }) {
+  return (
+    trigger && (
+      <div className="workflow-schedule muted truncate wide-only">
+        <TriggerSource trigger={trigger} />
+      </div>
+    )
+  );
+}
+
 function Summary({ workflow }: { workflow: Workflow }) {
   const owners = workflow.owners.join(', ');
   return (
-    <div className="workflow-summary">
-      <div className="truncate" title={workflow.description}>
+    <div className="workflow-summary wide-only">
+      <div className="muted truncate" title={workflow.description}>
         {workflow.description}
       </div>
       <div className="row">
@@ -89,8 +119,7 @@ function Summary({ workflow }: { workflow: Workflow }) {
 
 function RecentRuns({ runs }: Pick<Schemas['WorkflowActivity'], 'runs'>) {
   // The duration of a retried run includes the wait for its retry, so the median sets the scale.
-  const durations = runs.flatMap((run) => run.durationMillis ?? []).sort((a, b) => a - b);
-  const median = durations[Math.floor(durations.length / 2)] || 1;
+  const usual = median(runs.flatMap((run) => run.durationMillis ?? [])) || 1;
   return (
     <div className="recent-runs">
       {[...runs].reverse().map(({ id, state, startedAt, durationMillis }) => (
@@ -101,7 +130,7 @@ function RecentRuns({ runs }: Pick<Schemas['WorkflowActivity'], 'runs'>) {
           tabIndex={-1}
           title={[id, formatDateTime(startedAt), state, formatDuration(durationMillis)].join(' · ')}
         >
-          <i style={{ height: `${Math.min(100, (60 * (durationMillis ?? median)) / median)}%` }} />
+          <i style={{ height: `${Math.min(100, (60 * (durationMillis ?? usual)) / usual)}%` }} />
         </Link>
       ))}
     </div>

@@ -3,7 +3,8 @@ import { hasEnded } from '../runs/run';
 
 export type GridColumn = Schemas['GridColumn'];
 
-export const cellOf = (column: GridColumn, name: string) => column.steps?.cells.find((cell) => cell.name === name);
+export const cellOf = (column: Pick<GridColumn, 'steps'>, name: string) =>
+  column.steps?.cells.find((cell) => cell.name === name);
 
 /** The names of all steps. The fullest run gives their order, and any other name follows the one before it in its run. */
 export function stepNames(columns: readonly Pick<GridColumn, 'steps'>[]): string[] {
@@ -35,6 +36,19 @@ export function endedByTime<T extends { run: Pick<Schemas['Run'], 'state' | 'dat
       .sort(([a], [b]) => a - b),
   );
 }
+
+/** The duration of a run without the time until its retries. */
+export const activeMillis = ({ run, steps }: GridColumn) => steps && Math.max(0, run.durationMillis - steps.idleMillis);
+
+/** Sorts the names by the median of their durations, so that neither one slow run nor a rare step decides. */
+export function slowestFirst(names: readonly string[], columns: readonly Pick<GridColumn, 'steps'>[]): string[] {
+  const medians = new Map(
+    names.map((name) => [name, median(columns.flatMap((column) => cellOf(column, name)?.durationMillis ?? [])) ?? 0]),
+  );
+  return names.toSorted((a, b) => (medians.get(b) ?? 0) - (medians.get(a) ?? 0));
+}
+
+export const median = (values: readonly number[]) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 
 /** Groups neighbours with the same label, for headings that span columns. */
 export function spans(labels: readonly string[]): { label: string; count: number }[] {

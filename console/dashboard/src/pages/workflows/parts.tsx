@@ -3,6 +3,7 @@ import { Link, path } from '../../app/router';
 import { Ago, StateBadge, Tag } from '../../components';
 import { workflowLink } from '../runs/run';
 import { PauseButton, TriggerState, type Trigger } from '../triggers/parts';
+import { nextTrigger } from '../triggers/schedule';
 
 export type Workflow = Schemas['RegisteredWorkflow'];
 
@@ -48,9 +49,8 @@ export function TriggerSwitch({ triggers, small }: { triggers: Trigger[]; small?
 
 /** The next time of any of these triggers, unless one has a problem or all are paused. */
 export function NextRun({ triggers }: { triggers: Trigger[] }) {
-  const active = triggers.filter((trigger) => !trigger.paused);
-  const notable = active.length > 0 ? active.find((trigger) => trigger.problem) : triggers[0];
-  if (notable) return <TriggerState trigger={notable} />;
-  const next = active.flatMap((trigger) => trigger.nextTimes).sort()[0];
-  return next ? <Ago time={next} /> : <span className="muted">{active.length > 0 ? 'on an event' : 'by hand'}</span>;
+  const trigger = nextTrigger(triggers);
+  if (trigger?.paused || trigger?.problem) return <TriggerState trigger={trigger} />;
+  const next = trigger?.nextTimes[0];
+  return next ? <Ago time={next} /> : <span className="muted">{trigger ? 'on an event' : 'by hand'}</span>;
 }
