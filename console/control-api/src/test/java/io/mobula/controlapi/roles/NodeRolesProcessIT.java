@@ -149,6 +149,19 @@ class NodeRolesProcessIT {
     }
 
     @Test
+    void aViewerPlansTriggersAndNotificationsWithSecrets(@TempDir Path files) throws Exception {
+        Files.writeString(files.resolve("load.yaml"), """
+                name: load
+                triggers: {hook: {webhook: key}}
+                notify: {team: {slack: chat, on: failed}}
+                steps: {a: {value: 1}}
+                """);
+        String plan = teams.run(teams.token("planner", "sales=viewer"), "plan " + files)
+                .ok();
+        assertTrue(plan.contains("1 to add") && plan.contains("were not checked"), plan);
+    }
+
+    @Test
     void anActorIsOutOfReachOfOtherProjectsEvenByItsId() throws Exception {
         ActorHandle<AtomicInteger> counter = sales.actor().name("counter").start(AtomicInteger::new);
         assertEquals(1, counter.call(AtomicInteger::incrementAndGet).get());

@@ -12,6 +12,7 @@ import io.mobula.workflow.file.loaded.LoadedFile;
 import io.mobula.yaml.Mistake;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -29,6 +30,8 @@ final class WorkflowChange {
     private final Declarations after;
     private final AttachmentChanges attached;
     private final List<String> steps;
+    private final Map<String, Mistake> missingSecrets;
+    private boolean secretsAreHidden;
 
     /**
      * Throws if a trigger or a notification cannot be set, so that nothing is applied in part.
@@ -44,8 +47,21 @@ final class WorkflowChange {
         before = state.declarations(file.name());
         after = Declarations.of(file);
         attached = AttachmentChanges.of(file.name(), file.attachments(), state.attachments());
-        attached.toSet().forEach(one -> one.check(mobula, file.workflow()));
+        attached.toSet().forEach(one -> checkUnlessHidden(() -> one.check(mobula, file.workflow())));
+        missingSecrets = new TreeMap<>(file.ifSecretIsMissing());
+        if (!missingSecrets.isEmpty())
+            checkUnlessHidden(() -> mobula.secrets().list().forEach(secret -> missingSecrets.remove(secret.name())));
         steps = versions().plan(file.workflow());
+    }
+
+    /** A viewer may plan, but may neither list nor read secrets. */
+    private void checkUnlessHidden(Runnable checkOfSecrets) {
+        try {
+            checkOfSecrets.run();
+        } catch (ConnectionException refused) {
+            if (refused.code() != ErrorCode.ACCESS_DENIED) throw refused;
+            secretsAreHidden = true;
+        }
     }
 
     LoadedFile file() {
@@ -126,15 +142,9 @@ final class WorkflowChange {
 
     /** One line for each secret of a step that the project lacks. */
     List<String> missingSecrets() {
-        var missing = new TreeMap<>(file.ifSecretIsMissing());
-        try {
-            if (!missing.isEmpty()) mobula.secrets().list().forEach(secret -> missing.remove(secret.name()));
-        } catch (ConnectionException refused) {
-            if (refused.code() != ErrorCode.ACCESS_DENIED) throw refused;
-            return List.of(
-                    "The secrets of %s were not checked, because a viewer may not list them".formatted(file.path()));
-        }
-        return missing.values().stream().map(Mistake::asWarning).toList();
+        return secretsAreHidden
+                ? List.of("The secrets of %s were not checked, because a viewer may not read them.".formatted(file.path()))
+                : missingSecrets.values().stream().map(Mistake::asWarning).toList();
     }
 
     /**

@@ -33,8 +33,8 @@ public record AttachedTrigger(Trigger trigger, String workflow, Optional<String>
 
     @Override
     public void check(Mobula mobula, Workflow<?, ?> target) {
-        Triggers.on(mobula).check(trigger, inputJson);
         Triggers.on(mobula).checkAssets(trigger, target);
+        Triggers.on(mobula).check(trigger, inputJson);
     }
 
     @Override

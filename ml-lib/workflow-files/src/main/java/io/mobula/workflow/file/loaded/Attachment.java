@@ -21,7 +21,7 @@ public interface Attachment {
     /** All its settings in words. */
     String text();
 
-    /** Throws if {@link #set} would refuse it, for example because a secret is missing. */
+    /** Throws if {@link #set} would refuse it, for example because a secret is missing. Secrets are checked last. */
     void check(Mobula mobula, Workflow<?, ?> target);
 
     void set(Mobula mobula);
