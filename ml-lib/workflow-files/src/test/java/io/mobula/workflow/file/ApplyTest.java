@@ -316,6 +316,22 @@ class ApplyTest extends FileTests {
     }
 
     @Test
+    void aRegisteredWorkflowIsStillUpdatedWhenAnotherIncludesIt() throws IOException {
+        put("a/lib.yaml", flow("lib"));
+        run(0, "apply a");
+        put("a/outer.yaml", "name: outer\nsteps: {a: {workflow: lib.yaml}, b: {workflow: same.yaml}}");
+        put("a/same.yaml", flow("outer"));
+        put("a/lib.yaml", flow("lib").replace("1", "2"));
+        assertContains("1 added, 1 changed, 0 removed", run(0, "apply a --prune"));
+        assertEquals(Optional.of(2), Workflows.on(mobula).versions("lib").current());
+        assertEquals(
+                "Skipped a/same.yaml: it is a part of a/outer.yaml.\nNo changes: 2 up to date.",
+                run(0, "plan a").strip());
+        new RegisteredWorkflows(RunClient.of(mobula)).unregister("lib");
+        assertContains("Skipped a/lib.yaml", run(0, "plan a --prune --check"));
+    }
+
+    @Test
     void doubtfulPrunesAreRefused() throws IOException {
         put("a/mobula.yaml", "source: team");
         put("a/sub/keep.yaml", flow("keep"));
@@ -327,6 +343,7 @@ class ApplyTest extends FileTests {
         put("wrong/w.yaml", flow("unrelated"));
         assertContains("may be the wrong folder", run(1, "apply wrong --source team --prune"));
         put("a/daily.yaml", "");
+        assertContains("the workflow daily is not updated, because a/daily.yaml looks like", run(0, "plan a"));
         assertContains("a/daily.yaml looks like its file", run(1, "apply a --prune"));
         Files.delete(daily);
         put("a/daily.ymal", flow("daily"));

@@ -139,17 +139,15 @@ public record ApplyActions(Console console, WorkflowActions.Reader reader) {
 
     private List<ProjectUpdate> compare(List<SourceFolder> all, FolderRequest request, DeploymentFiles serving)
             throws IOException {
-        // A folder that only holds the folders of projects needs no role in the default project.
-        List<SourceFolder> folders = all.stream()
-                .filter(one -> !one.isEmpty()
-                        || one.manifest().source().isPresent()
-                        || one.manifest().project().isPresent())
-                .toList();
+        List<SourceFolder> required =
+                all.stream().filter(SourceFolder::needsProject).toList();
         boolean namesAllProjects =
-                folders.stream().allMatch(one -> one.manifest().project().isPresent());
+                required.stream().allMatch(one -> one.manifest().project().isPresent());
         var sessions = new Sessions(
-                console.terminal(), folders.getFirst().manifest().project().filter(_ -> namesAllProjects));
-        Map<ProjectName, List<SourceFolder>> byProject = folders.stream()
+                console.terminal(), required.getFirst().manifest().project().filter(_ -> namesAllProjects));
+        new InnerWorkflows(all, sessions).keepRegistered().forEach(console::warn);
+        Map<ProjectName, List<SourceFolder>> byProject = all.stream()
+                .filter(SourceFolder::needsProject)
                 .collect(Collectors.groupingBy(
                         one -> sessions.resolve(one.manifest().project()), TreeMap::new, Collectors.toList()));
         var updates = new ArrayList<ProjectUpdate>();

@@ -42,6 +42,9 @@ final class FolderReader implements Closeable {
     private final Map<Path, String> mistakes = new TreeMap<>();
     private final Map<Path, String> skipped = new TreeMap<>();
 
+    /** For each valid inner workflow, a file that includes it. */
+    private final Map<Path, Path> outerFiles = new HashMap<>();
+
     /** The files that are registered even if they are inner workflows. */
     private final Set<Path> standalone = new HashSet<>();
 
@@ -81,7 +84,7 @@ final class FolderReader implements Closeable {
         return mistakes.values().stream().flatMap(String::lines).distinct().toList();
     }
 
-    /** One line for each YAML file that is not applied, except catalogs. */
+    /** One line for each YAML file that is not applied, except catalogs and valid inner workflows. */
     List<String> skipped() {
         return skipped.entrySet().stream()
                 .map(file -> "Skipped " + Places.shown(file.getKey()) + ": " + file.getValue() + ".")
@@ -159,16 +162,22 @@ final class FolderReader implements Closeable {
         for (SourceFolder.WorkflowEntry outer : new TreeMap<>(workflows).values())
             for (Path part : outer.file().parts()) {
                 if (standalone.contains(part)) continue;
-                if (workflows.remove(part) != null || mistakes.remove(part) != null || skipped.containsKey(part))
+                if (workflows.containsKey(part))
+                    outerFiles.put(part, outer.file().path());
+                else if (mistakes.remove(part) != null || skipped.containsKey(part))
                     skipped.put(part, "it is a part of " + outer.file().path());
             }
     }
 
     private SourceFolder collect(Manifest manifest, String source) {
-        var all = new SourceFolder(manifest, source, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        var all = new SourceFolder(
+                manifest, source, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (Path file : Objects.requireNonNull(found.get(manifest))) {
             DeploymentFiles.Opened opened = deployments.get(file);
-            if (workflows.containsKey(file)) all.workflows().add(workflows.get(file));
+            SourceFolder.WorkflowEntry workflow = workflows.get(file);
+            if (workflow != null && outerFiles.containsKey(file))
+                all.innerWorkflows().add(new SourceFolder.InnerEntry(workflow, outerFiles.get(file)));
+            else if (workflow != null) all.workflows().add(workflow);
             else if (opened == null) all.otherFiles().add(file);
             else
                 for (String name : opened.names())

@@ -1,7 +1,10 @@
 package io.mobula.workflow.file.cli;
 
+import io.mobula.api.spi.ProjectName;
 import io.mobula.run.log.Claim;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,6 +21,19 @@ record Leftovers(Plan plan, SourceFolder folder, List<Claims> claims) {
         return owned().filter(one -> !plan.defines(one.title())).toList();
     }
 
+    /** For a plan without a prune. */
+    void warn(ProjectName project) throws IOException {
+        var titles = new ArrayList<String>();
+        for (Leftover one : find())
+            folder.traceOf(one.kind, one.name, one.claim)
+                    .ifPresentOrElse(
+                            file -> plan.warn("Project %s: the %s is not updated, because %s.".formatted(project, one.title(), doubt(file))),
+                            () -> titles.add(one.title()));
+        if (!titles.isEmpty())
+            plan.warn("Project %s: these have no file any more, and --prune removes them: %s."
+                    .formatted(project, String.join(", ", titles)));
+    }
+
     void checkPrune() throws IOException {
         List<Leftover> all = find();
         if (!all.isEmpty() && all.size() == owned().count())
@@ -30,8 +46,12 @@ record Leftovers(Plan plan, SourceFolder folder, List<Claims> claims) {
         for (Leftover one : all)
             folder.traceOf(one.kind, one.name, one.claim)
                     .ifPresent(file -> plan.refuse(
-                            "--prune would remove the %s, but %s looks like its file and is not applied. Correct or delete that file, or name it under \"workflows\" or \"exclude\" in %s"
-                                    .formatted(one.title(), Places.shown(file), folder.manifest())));
+"--prune would remove the " + one.title() + ", but " + doubt(file)));
+    }
+
+    private String doubt(Path file) {
+        return "%s looks like its file and is not applied. Correct or delete that file, or name it under \"workflows\" or \"exclude\" in %s"
+                .formatted(Places.shown(file), folder.manifest());
     }
 
     private Stream<Leftover> owned() {

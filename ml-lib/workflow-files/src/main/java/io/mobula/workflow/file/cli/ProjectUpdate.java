@@ -5,7 +5,6 @@ import io.mobula.api.spi.ProjectName;
 import io.mobula.workflow.spi.DeploymentFiles;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** The planned changes of all sources of a folder in one project. */
 record ProjectUpdate(
@@ -48,11 +47,7 @@ record ProjectUpdate(
     private void addLeftovers(SourceFolder folder, FolderRequest request) throws IOException {
         var leftovers = new Leftovers(plan, folder, List.of(workflows.claims(), deployments.claims()));
         if (!request.prunes()) {
-            String titles =
-                    leftovers.find().stream().map(Leftovers.Leftover::title).collect(Collectors.joining(", "));
-            if (!titles.isEmpty())
-                plan.warn("Project " + project + ": these have no file any more, and --prune removes them: " + titles
-                        + ".");
+            leftovers.warn(project);
             return;
         }
         leftovers.checkPrune();

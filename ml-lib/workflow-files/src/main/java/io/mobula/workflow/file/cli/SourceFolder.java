@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 /**
  * The definitions of one source in a folder.
  *
+ * @param innerWorkflows the valid files that others include, and that have no triggers or notifications
  * @param otherFiles the files that define nothing, and that the manifest does not exclude
  */
 record SourceFolder(
@@ -20,14 +21,23 @@ record SourceFolder(
         String source,
         List<WorkflowEntry> workflows,
         List<DeploymentEntry> deployments,
+        List<InnerEntry> innerWorkflows,
         List<Path> otherFiles) {
     /** @param jars the same object for all files with the same class path */
     record WorkflowEntry(LoadedFile file, FileJars jars) {}
+
+    /** @param outer a file that includes it */
+    record InnerEntry(WorkflowEntry workflow, Path outer) {}
 
     record DeploymentEntry(String name, Path path, DeploymentFiles.Opened file) {}
 
     boolean isEmpty() {
         return workflows.isEmpty() && deployments.isEmpty();
+    }
+
+    /** A folder that only holds the folders of projects needs no role in the default project. */
+    boolean needsProject() {
+        return !isEmpty() || manifest.source().isPresent() || manifest.project().isPresent();
     }
 
     /** A file that may be this definition with a slip in its name or its keys. */
