@@ -1,5 +1,6 @@
 package io.mobula.run;
 
+import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
@@ -7,6 +8,7 @@ import io.mobula.run.log.Claim;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Registration;
+import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,14 +96,13 @@ public record VersionStore(RunClient client) {
     /** A program without a source may replace a workflow whose source has no name, as in earlier releases. */
     private void claim(Transaction change, String workflow, Optional<String> source) {
         String stream = Claim.Kind.WORKFLOW.stream(workflow);
-        Optional<Claim.Stored> stored = Claim.find(journal(), Claim.Kind.WORKFLOW, workflow);
-        change.expect(stream, stored.map(Claim.Stored::version).orElse(Journal.ABSENT));
+        Optional<Claim> stored = expectClaim(change, workflow);
         if (stored.isEmpty()) {
             source.ifPresent(
                     name -> change.setHeader(stream, new Claim(name, Optional.empty(), new TreeMap<>()).toBytes()));
             return;
         }
-        Claim owner = stored.get().claim();
+        Claim owner = stored.get();
         if (source.isEmpty() && !owner.isNamed()) change.delete(stream);
         else if (!source.equals(Optional.of(owner.source())))
             throw new RegisteredWorkflows.Refusal(
@@ -110,15 +111,31 @@ public record VersionStore(RunClient client) {
                     false);
     }
 
-    /** Makes a kept version the current one, also for a workflow that was pruned. */
+    /** Makes a kept version the current one, also for a workflow that was pruned. Its source then owns it again. */
     public void rollBack(String workflow, int number) {
         while (true) {
             var change = new Transaction();
             var _ = expectCounter(change, journal(), workflow);
             StoredWorkflow earlier = read(workflow, number);
             new RegisteredWorkflows(client).checkStartable(earlier.registration());
+            restoreClaim(change, workflow);
             if (makeCurrent(change, earlier.as(earlier.version(), client.now()))) return;
         }
+    }
+
+    private void restoreClaim(Transaction change, String workflow) {
+        if (expectClaim(change, workflow).isEmpty()
+                && expectCurrent(change, workflow).isEmpty())
+            Claim.former(journal(), workflow)
+                    .ifPresent(claim -> change.setHeader(Claim.Kind.WORKFLOW.stream(workflow), claim.toBytes()));
+    }
+
+    private Optional<Claim> expectClaim(Transaction change, String workflow) {
+        Optional<Claim.Stored> stored = Claim.find(journal(), Claim.Kind.WORKFLOW, workflow);
+        change.expect(
+                Claim.Kind.WORKFLOW.stream(workflow),
+                stored.map(Claim.Stored::version).orElse(Journal.ABSENT));
+        return stored.map(Claim.Stored::claim);
     }
 
     private boolean makeCurrent(Transaction change, StoredWorkflow next) {
@@ -138,12 +155,26 @@ public record VersionStore(RunClient client) {
             var change = new Transaction();
             var _ = expectCounter(change, journal(), workflow);
             List<Journal.Stream> versions = journal().listAll(Streams.WORKFLOW_VERSION.of(workflow, ""));
+            Optional<Claim> claim = expectClaim(change, workflow);
             if (versions.isEmpty()
                     && journal().find(Streams.WORKFLOW.of(workflow)).isEmpty()
-                    && Claim.find(journal(), Claim.Kind.WORKFLOW, workflow).isEmpty()) return false;
+                    && claim.isEmpty()) return false;
             versions.forEach(version -> change.delete(version.name()));
+            keepClaim(client.store(), workflow, claim);
             retire(change, workflow);
             if (client.store().commit(change).isPresent()) return true;
+        }
+    }
+
+    /** Stores the {@linkplain Claim#former former} claim before a removal. That must only delete, so that it works on a full disk. */
+    public static void keepClaim(RunStore store, String workflow, Optional<Claim> claim) {
+        String former = Streams.FORMER_CLAIM.of(workflow);
+        try {
+            store.commit(claim.filter(one -> one.file().isPresent())
+                    .map(one -> new Transaction().setHeader(former, one.toBytes()))
+                    .orElseGet(() -> new Transaction().delete(former)));
+        } catch (ObjectStoreFullException full) {
+            store.commit(new Transaction().delete(former));
         }
     }
 

@@ -48,6 +48,11 @@ public record Claim(String source, Optional<String> file, SortedMap<String, Stri
         return all;
     }
 
+    /** The claim that a workflow had when it was last pruned or unregistered. It may have a new one. */
+    public static Optional<Claim> former(Journal journal, String workflow) {
+        return journal.find(Streams.FORMER_CLAIM.of(workflow)).map(stream -> Stored.of(stream).claim());
+    }
+
     /** Whether a user has chosen the name of the source. */
     public boolean isNamed() {
         return !source.contains(":");

@@ -61,6 +61,8 @@ public enum Streams {
     VERSION_NUMBER("version-number/"),
     /** For each kind and name of a definition that a source owns: its claim as the header. */
     CLAIM("claim/"),
+    /** For each workflow of a file that was pruned or unregistered: its last claim as the header. */
+    FORMER_CLAIM("former-claim/"),
     /** For each kind and name of a trigger, live backfill or notification. Control nodes know this prefix. */
     DUTY("duty/"),
     /** For each trigger: its waiting causes, and the files and requests that it has seen. */

@@ -249,7 +249,8 @@ class ApplyTest extends FileTests {
         Workflows.on(mobula).register(WorkflowFile.load(put("b/x.yaml", flow("three"))));
         run(0, "apply a");
         Triggers.on(mobula).setJson(Trigger.every("two.yearly", Duration.ofDays(3_000)), "one", Optional.empty());
-        String refusals = run(1, "apply b");
+        String refusals = run(1, "apply b --source mail");
+        assertContains("give it to the source 'mail'", refusals);
         for (String part : List.of("produces the asset orders", "trigger two.yearly", "workflow three exists"))
             assertContains(part, refusals);
     }
@@ -313,6 +314,9 @@ class ApplyTest extends FileTests {
         run(0, "plan a --prune --check");
         Workflows.on(mobula).versions("old").rollBack(1);
         assertTrue(registered(mobula).contains("old"));
+        assertContains("- workflow old", run(0, "plan a --prune"));
+        put("a/old.yaml", flow("old"));
+        assertContains("1 changed", run(0, "apply a"));
     }
 
     @Test

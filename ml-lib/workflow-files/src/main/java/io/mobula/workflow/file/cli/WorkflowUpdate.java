@@ -1,9 +1,11 @@
 package io.mobula.workflow.file.cli;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.VersionStore;
 import io.mobula.run.log.Claim;
+import io.mobula.run.log.RunStore;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +160,7 @@ final class WorkflowUpdate {
         removals.forEach((name, attached) -> {
             claims().check(name);
             attached.apply(mobula, audit);
+            VersionStore.keepClaim(new RunStore(RunStorage.of(mobula).journal()), name, claims().find(name));
             var change = new Transaction();
             VersionStore.retire(change, name);
             claims().release(name, change);
