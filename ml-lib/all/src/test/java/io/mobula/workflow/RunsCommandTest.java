@@ -80,7 +80,7 @@ class RunsCommandTest {
         assertContains("Run job-1 has this key already", runs(start));
         assertEquals("ops", Workflows.on(mobula).find("job-1").orElseThrow().result());
         assertThrows(IllegalArgumentException.class, () -> runs("start", "job", "{"));
-        runs("unregister", "job");
+        assertContains("If it has triggers, they stay", runs("unregister", "job"));
         assertThrows(IllegalArgumentException.class, () -> runs(start));
     }
 

@@ -484,7 +484,7 @@ paths:
       operationId: unregisterWorkflow
       tags: [workflows]
       summary: Remove the registration of a workflow
-      description: Its versions are deleted. Its runs stay.
+      description: Its versions are deleted. Its runs and triggers stay.
       x-role: runner
       parameters: [{ $ref: "#/components/parameters/WorkflowName" }]
       responses:

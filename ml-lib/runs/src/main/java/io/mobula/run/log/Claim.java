@@ -50,7 +50,17 @@ public record Claim(String source, Optional<String> file, SortedMap<String, Stri
 
     /** The claim that a workflow had when it was last pruned or unregistered. It may have a new one. */
     public static Optional<Claim> former(Journal journal, String workflow) {
-        return journal.find(Streams.FORMER_CLAIM.of(workflow)).map(stream -> Stored.of(stream).claim());
+        return journal.find(Streams.FORMER_CLAIM.of(workflow))
+                .map(stream -> Stored.of(stream).claim());
+    }
+
+    /** All {@linkplain #former former} claims, by the names of their workflows. */
+    public static SortedMap<String, Claim> allFormer(Journal journal) {
+        var all = new TreeMap<String, Claim>();
+        journal.forEach(
+                Streams.FORMER_CLAIM.of(),
+                stream -> all.put(Streams.lastPart(stream), Stored.of(stream).claim()));
+        return all;
     }
 
     /** Whether a user has chosen the name of the source. */

@@ -336,6 +336,20 @@ class ApplyTest extends FileTests {
     }
 
     @Test
+    void pruneRemovesTheTriggersOfAnUnregisteredWorkflowOfItsSource() throws IOException {
+        put("a/keep.yaml", flow("keep"));
+        Path old = put("a/old.yaml", flow("old") + YEARLY);
+        put("b/other.yaml", flow("other") + YEARLY);
+        run(0, "apply a");
+        run(0, "apply b");
+        for (String name : List.of("old", "other")) new RegisteredWorkflows(RunClient.of(mobula)).unregister(name);
+        Files.delete(old);
+        assertContains("- trigger old.yearly", run(0, "apply a --prune"));
+        assertEquals(List.of("other.yearly"), triggers());
+        run(0, "plan a --prune --check");
+    }
+
+    @Test
     void doubtfulPrunesAreRefused() throws IOException {
         put("a/mobula.yaml", "source: team");
         put("a/sub/keep.yaml", flow("keep"));

@@ -162,11 +162,13 @@ public record RunsActions(Console console, RunsAccess access) {
 
     @Command(
             name = "unregister",
-            description = "Remove the registration and the versions of a workflow. Its runs stay.")
+            description = "Remove the registration and the versions of a workflow. Its runs and triggers stay.")
     void unregister(@Parameters(paramLabel = "WORKFLOW", description = WORKFLOW) String workflow) {
         new RegisteredWorkflows(connect().client()).unregister(workflow);
         console.terminal().recordChange("unregisterWorkflow", workflow);
-        console.print("Workflow " + workflow + " is no longer registered.");
+        console.print(
+                "Workflow " + workflow + " is no longer registered. If it has triggers, they stay and cannot start it:"
+                        + " `mobula triggers` lists them, and `mobula triggers remove NAME` removes one.");
     }
 
     @Command(name = "signal", description = "Send a signal to a run.")

@@ -28,7 +28,7 @@ record AttachmentChanges(List<Attachment> toSet, List<Attachment> toRemove, List
             changes.lines.add(old == null ? addition(wanted) : change(old, wanted));
         }
         for (Attachment old : stored.values())
-            if (old.workflow().equals(workflow) && old.name().startsWith(Attachment.storedName(workflow, ""))) {
+            if (old.workflow().equals(workflow) && old.isOfFile()) {
                 changes.toRemove.add(old);
                 changes.lines.add("- " + title(old));
             }

@@ -6,10 +6,10 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.Claim;
 import io.mobula.run.log.RunStore;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Gatherers;
 
 /** The claims of one kind in a project, as a plan has read them. A write fails if another command has changed its claim since. */
@@ -26,22 +26,14 @@ final class Claims {
         this.known = Claim.all(store.journal(), kind);
     }
 
-    Claim.Kind kind() {
-        return kind;
-    }
-
     Optional<Claim> find(String name) {
         return Optional.ofNullable(known.get(name)).map(Claim.Stored::claim);
     }
 
-    /** The names that files of this source have claimed. Those of its programs are left out. */
-    List<String> ofFiles(String source) {
-        return known.keySet().stream()
-                .filter(name -> find(name)
-                        .filter(claim ->
-                                claim.source().equals(source) && claim.file().isPresent())
-                        .isPresent())
-                .toList();
+    SortedMap<String, Claim> all() {
+        var all = new TreeMap<String, Claim>();
+        known.forEach((name, stored) -> all.put(name, stored.claim()));
+        return all;
     }
 
     void set(Map<String, Claim> wanted) {

@@ -6,10 +6,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** Finds the definitions that a source has applied and that its folder no longer has, and refuses doubtful prunes. */
-record Leftovers(Plan plan, SourceFolder folder, List<Claims> claims) {
+record Leftovers(Plan plan, SourceFolder folder, Map<Claim.Kind, SortedMap<String, Claim>> claims) {
     record Leftover(Claim.Kind kind, String name, Claim claim) {
         String title() {
             return kind.word() + " " + name;
@@ -27,7 +30,8 @@ record Leftovers(Plan plan, SourceFolder folder, List<Claims> claims) {
         for (Leftover one : find())
             folder.traceOf(one.kind, one.name, one.claim)
                     .ifPresentOrElse(
-                            file -> plan.warn("Project %s: the %s is not updated, because %s.".formatted(project, one.title(), doubt(file))),
+                            file -> plan.warn("Project %s: the %s is not updated, because %s."
+                                    .formatted(project, one.title(), doubt(file))),
                             () -> titles.add(one.title()));
         if (!titles.isEmpty())
             plan.warn("Project %s: these have no file any more, and --prune removes them: %s."
@@ -45,8 +49,7 @@ record Leftovers(Plan plan, SourceFolder folder, List<Claims> claims) {
                                     Places.shown(folder.manifest().folder())));
         for (Leftover one : all)
             folder.traceOf(one.kind, one.name, one.claim)
-                    .ifPresent(file -> plan.refuse(
-"--prune would remove the " + one.title() + ", but " + doubt(file)));
+                    .ifPresent(file -> plan.refuse("--prune would remove the " + one.title() + ", but " + doubt(file)));
     }
 
     private String doubt(Path file) {
@@ -54,10 +57,12 @@ record Leftovers(Plan plan, SourceFolder folder, List<Claims> claims) {
                 .formatted(Places.shown(file), folder.manifest());
     }
 
+    /** The definitions that files of the source have claimed. Those of its programs are left out. */
     private Stream<Leftover> owned() {
-        return claims.stream()
-                .flatMap(ofKind -> ofKind.ofFiles(folder.source()).stream()
-                        .map(name -> new Leftover(
-                                ofKind.kind(), name, ofKind.find(name).orElseThrow())));
+        return Stream.of(Claim.Kind.values())
+                .flatMap(kind -> Objects.requireNonNull(claims.get(kind)).entrySet().stream()
+                        .map(one -> new Leftover(kind, one.getKey(), one.getValue())))
+                .filter(one -> one.claim.source().equals(folder.source())
+                        && one.claim.file().isPresent());
     }
 }

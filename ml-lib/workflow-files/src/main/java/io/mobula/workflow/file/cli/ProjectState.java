@@ -25,12 +25,14 @@ import java.util.stream.Collectors;
 /**
  * The workflows of a project with their triggers, notifications, assets and owners, read once for all files.
  *
+ * @param removed the last claims of the workflows that were pruned or unregistered
  * @param assets the assets that each workflow produces
  * @param onStandby the workflows whose deciders stay up for a webhook or a watched folder
  */
 record ProjectState(
         Map<String, Registration> workflows,
         Claims claims,
+        SortedMap<String, Claim> removed,
         SortedMap<String, Attachment> attachments,
         Map<String, List<String>> assets,
         Set<String> onStandby) {
@@ -51,7 +53,12 @@ record ProjectState(
         Set<String> onStandby = recipes.journal().listAll(Streams.STANDBY.of()).stream()
                 .map(stream -> new String(stream.header(), UTF_8))
                 .collect(Collectors.toSet());
-        return new ProjectState(workflows, new Claims(mobula, Claim.Kind.WORKFLOW), attachments, assets, onStandby);
+        var claims = new Claims(mobula, Claim.Kind.WORKFLOW);
+        SortedMap<String, Claim> removed = Claim.allFormer(recipes.journal());
+        removed.keySet()
+                .removeIf(
+                        name -> workflows.containsKey(name) || claims.find(name).isPresent());
+        return new ProjectState(workflows, claims, removed, attachments, assets, onStandby);
     }
 
     /** The assets and pools of a registered workflow. Pools are known only for files. */

@@ -2,9 +2,11 @@ package io.mobula.workflow.file.cli;
 
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.run.log.Claim;
 import io.mobula.workflow.spi.DeploymentFiles;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 
 /** The planned changes of all sources of a folder in one project. */
 record ProjectUpdate(
@@ -45,7 +47,7 @@ record ProjectUpdate(
     }
 
     private void addLeftovers(SourceFolder folder, FolderRequest request) throws IOException {
-        var leftovers = new Leftovers(plan, folder, List.of(workflows.claims(), deployments.claims()));
+        var leftovers = new Leftovers(plan, folder, Map.of(Claim.Kind.WORKFLOW, workflows.owners(), Claim.Kind.DEPLOYMENT, deployments.claims().all()));
         if (!request.prunes()) {
             leftovers.warn(project);
             return;

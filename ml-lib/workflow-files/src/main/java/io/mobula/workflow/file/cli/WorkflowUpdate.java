@@ -6,11 +6,13 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.run.VersionStore;
 import io.mobula.run.log.Claim;
 import io.mobula.run.log.RunStore;
+import io.mobula.workflow.file.loaded.Attachment;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -42,6 +44,16 @@ final class WorkflowUpdate {
 
     Claims claims() {
         return state.claims();
+    }
+
+    /** All claims, and the last one of each unregistered workflow whose file has left triggers or notifications. */
+    SortedMap<String, Claim> owners() {
+        SortedMap<String, Claim> all = claims().all();
+        for (Attachment one : state.attachments().values()) {
+            Claim last = state.removed().get(one.workflow());
+            if (last != null && one.isOfFile()) all.put(one.workflow(), last);
+        }
+        return all;
     }
 
     /**
@@ -160,7 +172,7 @@ final class WorkflowUpdate {
         removals.forEach((name, attached) -> {
             claims().check(name);
             attached.apply(mobula, audit);
-            VersionStore.keepClaim(new RunStore(RunStorage.of(mobula).journal()), name, claims().find(name));
+            VersionStore.keepClaim(new RunStore(RunStorage.of(mobula).journal()), name, claims().find(name).or(() -> Optional.ofNullable(state.removed().get(name))));
             var change = new Transaction();
             VersionStore.retire(change, name);
             claims().release(name, change);

@@ -18,6 +18,11 @@ public interface Attachment {
     /** The workflow that it belongs to; may be empty. */
     String workflow();
 
+    /** Whether it has a name that the file of its workflow would give it. */
+    default boolean isOfFile() {
+        return name().startsWith(storedName(workflow(), ""));
+    }
+
     /** All its settings in words. */
     String text();
 
