@@ -1,6 +1,7 @@
 package io.mobula.workflow.file;
 
 import io.mobula.workflow.Pool;
+import io.mobula.workflow.file.loaded.Reference;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ final class Problems {
     private final List<Mistake> warnings = new ArrayList<>();
     private final Map<String, Mistake> ifSecretIsMissing = new TreeMap<>();
     private final Set<Pool> pools = new LinkedHashSet<>();
+    private final Set<Reference> references = new LinkedHashSet<>();
     private final boolean isOnDisk;
 
     /** @param isOnDisk false for a file that a run or a registration has stored */
@@ -60,6 +62,11 @@ final class Problems {
     /** The pools that the file names. Only the other files can tell whether their sizes agree. */
     Set<Pool> pools() {
         return pools;
+    }
+
+    /** The other workflows and triggers that the file names. */
+    Set<Reference> references() {
+        return references;
     }
 
     /** One line for each warning. */

@@ -69,6 +69,7 @@ record PythonDefinition(PythonFlow flow, InputCheck input)
                 List.of(),
                 Map.of(),
                 Set.of(),
+                Set.of(),
                 List.of());
     }
 

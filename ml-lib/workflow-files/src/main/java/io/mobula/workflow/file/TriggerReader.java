@@ -10,6 +10,7 @@ import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.expression.Sources;
 import io.mobula.workflow.file.loaded.AttachedTrigger;
 import io.mobula.workflow.file.loaded.Attachment;
+import io.mobula.workflow.file.loaded.Reference;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
 import io.mobula.yaml.ZoneNames;
@@ -127,7 +128,9 @@ record TriggerReader(ValueReader values, String workflow, InputCheck input) {
             case "files" -> Trigger.files(name, values.fixed(main));
             case "deadline" ->
                 Trigger.deadline(
-                        name, otherTrigger(main, section), node.get("within").duration());
+                        name,
+                        otherTrigger(name, main, section),
+                        node.get("within").duration());
             case "stale" -> Trigger.stale(name, values.fixed(main));
             case "changed" ->
                 Trigger.changed(name, main.items().stream().map(values::fixed).toArray(String[]::new));
@@ -136,7 +139,7 @@ record TriggerReader(ValueReader values, String workflow, InputCheck input) {
                     throw main.mistake("each run would start the next one, without end. Use a schedule");
                 var ends = new ArrayList<RunStatus.State>();
                 values.problems().eachItem(node, "ends", end -> ends.add(end.constant(RunStatus.State.class)));
-                yield Trigger.after(name, values.fixed(main), ends.toArray(RunStatus.State[]::new));
+                yield Trigger.after(name, otherWorkflow(name, main), ends.toArray(RunStatus.State[]::new));
             }
         };
     }
@@ -162,14 +165,27 @@ record TriggerReader(ValueReader values, String workflow, InputCheck input) {
         node.allow(List.of("fired", "succeeded", "within"));
         node.exclude("fired", "succeeded");
         Duration within = node.get("within").duration();
-        if (node.has("succeeded")) return trigger.unlessSucceeded(values.fixed(node.get("succeeded")), within);
-        return trigger.unlessFired(otherTrigger(node.get("fired"), section), within);
+        if (node.has("succeeded"))
+            return trigger.unlessSucceeded(otherWorkflow(trigger.name(), node.get("succeeded")), within);
+        return trigger.unlessFired(otherTrigger(trigger.name(), node.get("fired"), section), within);
     }
 
     /** A trigger of the same file needs only its short name. */
-    private String otherTrigger(YamlNode name, YamlNode section) {
+    private String otherTrigger(String watcher, YamlNode name, YamlNode section) {
         String other = values.fixed(name);
-        return section.has(other) ? Attachment.storedName(workflow, other) : other;
+        if (section.has(other)) return Attachment.storedName(workflow, other);
+        values.problems()
+                .references()
+                .add(new Reference(Reference.Kind.TRIGGER, other, name.place(), Optional.of(watcher)));
+        return other;
+    }
+
+    private String otherWorkflow(String watcher, YamlNode name) {
+        String other = values.fixed(name);
+        values.problems()
+                .references()
+                .add(new Reference(Reference.Kind.WATCHED_WORKFLOW, other, name.place(), Optional.of(watcher)));
+        return other;
     }
 
     /** A webhook without an input passes its body. Any other trigger must give all required inputs. */

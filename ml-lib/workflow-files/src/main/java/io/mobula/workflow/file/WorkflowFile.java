@@ -71,6 +71,7 @@ public final class WorkflowFile {
                 reader.problems().warnings(),
                 reader.problems().ifSecretIsMissing(),
                 reader.problems().pools(),
+                reader.problems().references(),
                 files.parts());
     }
 }

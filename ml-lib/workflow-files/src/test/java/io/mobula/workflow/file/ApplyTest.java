@@ -1,6 +1,7 @@
 package io.mobula.workflow.file;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -347,6 +348,28 @@ class ApplyTest extends FileTests {
         assertContains("- trigger old.yearly", run(0, "apply a --prune"));
         assertEquals(List.of("other.yearly"), triggers());
         run(0, "plan a --prune --check");
+    }
+
+    @Test
+    void warnsOfTriggersThatWatchWhatThePruneRemoves() throws IOException {
+        Path nightly = put("a/nightly.yaml", flow("nightly") + YEARLY);
+        put("a/late.yaml", flow("late") + """
+                triggers:
+                  late: {deadline: nightly.yearly, within: 2h}
+                  next: {after: nightly, start-paused: true}
+                  own: {after: program}
+                """);
+        assertEquals(0, command(() -> mobula, "run", put("program.yaml", flow("program"))).exitCode());
+        assertFalse(run(0, "apply a").contains("warning"));
+        assertEquals(0, command(() -> mobula, "run", nightly).exitCode());
+        put("a/nightly.yaml", flow("delays") + YEARLY);
+        assertFalse(run(0, "plan a").contains("warning"));
+        for (String line : List.of("plan a --prune", "apply a --prune", "plan a"))
+            assertEquals(
+                    List.of(
+                            "a/late.yaml:4:20: warning: after this apply, the project has no trigger \"nightly.yearly\"",
+                            "a/late.yaml:5:17: warning: after this apply, the project has no workflow \"nightly\""),
+                    run(0, line).lines().filter(text -> text.contains("arning")).map(text -> text.split("\\. ", -1)[0]).toList());
     }
 
     @Test

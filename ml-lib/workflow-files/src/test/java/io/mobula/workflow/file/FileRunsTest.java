@@ -370,8 +370,8 @@ class FileRunsTest extends RunningFileTests {
         List<String> warnings =
                 command(this::mobula, "apply", alarm, load).err().lines().toList();
         assertEquals(2, warnings.size(), warnings::toString);
-        assertContains("Its whole name may be load.drop", warnings.getFirst());
-        assertContains("the workflow laod, which is not registered", warnings.getLast());
+        assertContains("no trigger \"drop\". Did you mean \"load.drop\"?", warnings.getFirst());
+        assertContains("no workflow \"laod\". Did you mean \"load\"?", warnings.getLast());
     }
 
     @Test

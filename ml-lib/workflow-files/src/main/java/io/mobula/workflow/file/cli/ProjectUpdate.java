@@ -43,6 +43,8 @@ record ProjectUpdate(
         }
         for (SourceFolder folder : folders) if (request.covers(folder)) update.addLeftovers(folder, request);
         update.workflows.checkSharedNames();
+        // A refused file would count as missing.
+        if (plan.refusals().isEmpty()) update.workflows.brokenReferences().warnings().forEach(plan::warn);
         return update;
     }
 

@@ -8,6 +8,7 @@ import io.mobula.trigger.Triggers;
 import io.mobula.workflow.Fingerprint;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -29,8 +30,8 @@ record Registrar(Console console, Optional<String> source, boolean takesOver) {
     }
 
     int apply(List<LoadedFile> files) {
-        return compare(files, (claims, changes) -> {
-            claims.set(changes.stream()
+        return compare(files, (state, changes) -> {
+            state.claims().set(changes.stream()
                     .filter(change -> !isCopy(change))
                     .collect(Collectors.toMap(WorkflowChange::name, WorkflowChange::claim)));
             for (WorkflowChange change : changes) {
@@ -44,15 +45,17 @@ record Registrar(Console console, Optional<String> source, boolean takesOver) {
                                 .map(number -> ", version " + number)
                                 .orElse(""));
             }
-            triggerProblems(mobula(), files.stream().map(LoadedFile::name).collect(Collectors.toSet()))
+            triggerProblems(mobula(), files.stream().map(LoadedFile::name).collect(Collectors.toSet()), brokenReferences(state, changes))
                     .forEach(console::warn);
         });
     }
 
-    /** Comes after all files, because a trigger may watch one from a later file. */
-    static List<String> triggerProblems(Mobula mobula, Set<String> workflows) {
+    /** Comes after all files, because a trigger may watch one from a later file. Leaves out those that the plan has warned of. */
+    static List<String> triggerProblems(Mobula mobula, Set<String> workflows, BrokenReferences warned) {
+        Set<String> reported = warned.watchers();
         return Triggers.on(mobula).list().stream()
                 .filter(trigger -> workflows.contains(trigger.workflow())
+                        && !reported.contains(trigger.name())
                         && !trigger.problem().isEmpty())
                 .map(trigger -> "Warning about trigger " + trigger.name() + ": " + trigger.problem() + ".")
                 .toList();
@@ -66,7 +69,7 @@ record Registrar(Console console, Optional<String> source, boolean takesOver) {
     }
 
     /** Runs the action unless a change is refused, and returns the exit code. */
-    private int compare(List<LoadedFile> files, BiConsumer<Claims, List<WorkflowChange>> action) {
+    private int compare(List<LoadedFile> files, BiConsumer<ProjectState, List<WorkflowChange>> action) {
         if (!hasCluster(console)) return 1;
         var state = ProjectState.read(mobula());
         List<WorkflowChange> changes = files.stream()
@@ -78,8 +81,13 @@ record Registrar(Console console, Optional<String> source, boolean takesOver) {
                 : changes.stream().flatMap(change -> refusals(change, state)).toList();
         refusals.forEach(refusal -> console.warn(refusal + "."));
         if (!refusals.isEmpty()) return 1;
-        action.accept(state.claims(), changes);
+        brokenReferences(state, changes).warnings().forEach(console::warn);
+        action.accept(state, changes);
         return 0;
+    }
+
+    private BrokenReferences brokenReferences(ProjectState state, List<WorkflowChange> changes) {
+        return new BrokenReferences(state, RunStorage.of(mobula()).journal(), changes, Map.of());
     }
 
     private Origin origin(LoadedFile file) {

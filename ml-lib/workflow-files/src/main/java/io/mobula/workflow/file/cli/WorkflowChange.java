@@ -84,6 +84,10 @@ final class WorkflowChange {
         return origin.claim(owner, after.pools());
     }
 
+    AttachmentChanges attached() {
+        return attached;
+    }
+
     Declarations declarations() {
         return after;
     }
@@ -143,7 +147,8 @@ final class WorkflowChange {
     /** One line for each secret of a step that the project lacks. */
     List<String> missingSecrets() {
         return secretsAreHidden
-                ? List.of("The secrets of %s were not checked, because a viewer may not read them.".formatted(file.path()))
+                ? List.of("The secrets of %s were not checked, because a viewer may not read them."
+                        .formatted(file.path()))
                 : missingSecrets.values().stream().map(Mistake::asWarning).toList();
     }
 

@@ -91,6 +91,11 @@ final class WorkflowUpdate {
                 .toList();
     }
 
+    /** Call it after all additions and removals. */
+    BrokenReferences brokenReferences() {
+        return new BrokenReferences(state, RunStorage.of(mobula).journal(), changes.values(), removals);
+    }
+
     /** An asset has one source, and a pool has one size. Call it after all additions and removals. */
     void checkSharedNames() {
         var all = new TreeMap<String, Declarer>();
@@ -184,6 +189,7 @@ final class WorkflowUpdate {
         return Registrar.triggerProblems(
                 mobula,
                 Stream.concat(changes.keySet().stream(), removals.keySet().stream())
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                brokenReferences());
     }
 }

@@ -24,6 +24,7 @@ public record LoadedFile(
         List<String> warnings,
         Map<String, Mistake> ifSecretIsMissing,
         Set<Pool> pools,
+        Set<Reference> references,
         List<Path> parts) {
     public String name() {
         return workflow.name();
