@@ -14,6 +14,7 @@ import io.mobula.workflow.file.expression.Builtin;
 import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Shape;
+import io.mobula.workflow.file.loaded.Reference;
 import io.mobula.yaml.YamlNode;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +74,7 @@ record LoopReader(FileContext file, ValueReader values) {
         if (node.isMapping()) file.problems().allow(node, List.of("workflow", "scheduled", "ends", "every"));
         Function<String, Optional<YamlNode>> option = key -> node.isMapping() ? node.find(key) : Optional.empty();
         YamlNode name = node.isMapping() ? node.get("workflow") : node;
-        String workflow = workflowName(name);
+        String workflow = workflowName(name, Reference.Kind.WATCHED_WORKFLOW);
         VisibleNames names = values.names();
         var _ = names.resolve("run.id"); // the recipe reads it
         Checked ownTime = names.resolve("run.scheduled");
@@ -95,7 +96,7 @@ record LoopReader(FileContext file, ValueReader values) {
         YamlNode name = node.isMapping() ? node.get("workflow") : node;
         Expression workflow = values.text(name);
         if (ValueReader.isConstant(workflow)) {
-            var _ = workflowName(name);
+            var _ = workflowName(name, Reference.Kind.STARTED_WORKFLOW);
         }
         if (step.has("retry"))
             throw step.get("retry")
@@ -114,7 +115,8 @@ record LoopReader(FileContext file, ValueReader values) {
                 Map.of("run", Shape.TEXT));
     }
 
-    private String workflowName(YamlNode name) {
+    private String workflowName(YamlNode name, Reference.Kind kind) {
+        file.problems().references().add(new Reference(kind, values.fixed(name), name.place(), Optional.empty()));
         return name.checked(() -> Workflow.define(values.fixed(name), Void.class, (_, nothing) -> nothing)
                 .name());
     }

@@ -372,6 +372,16 @@ class ApplyTest extends FileTests {
                     run(0, line).lines().filter(text -> text.contains("arning")).map(text -> text.split("\\. ", -1)[0]).toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({"wait-for", "start"})
+    void warnsOfAStepThatNamesAMissingWorkflow(String kind) throws IOException {
+        put("a/nightly.yaml", flow("nightly"));
+        put("a/w.yaml", "name: w\nsteps: {a: {%1$s: nightly}, b: {%1$s: nigthly}}".formatted(kind));
+        String plan = run(0, "plan a");
+        assertContains("the project has no workflow \"nigthly\". Did you mean \"nightly\"?", plan);
+        assertFalse(plan.contains("no workflow \"nightly"), plan);
+    }
+
     @Test
     void doubtfulPrunesAreRefused() throws IOException {
         put("a/mobula.yaml", "source: team");
