@@ -83,7 +83,8 @@ public final class Fingerprint {
             else
                 for (String name : union(old, now))
                     if (!Objects.equals(old.get(name), now.get(name)))
-                        changes.add("~ " + (step.isEmpty() ? "" : step + ": ") + name + " " + change(name, old, now));
+                        changes.add("~ " + (step.isEmpty() ? "" : step + ": ") + SettingText.key(name) + " "
+                                + change(name, old, now));
         }
         return changes;
     }
@@ -91,8 +92,10 @@ public final class Fingerprint {
     private static String change(String name, Map<String, Fact> old, Map<String, Fact> now) {
         if (!now.containsKey(name)) return "is removed";
         String text = now.get(name).text;
-        if (!old.containsKey(name)) return "is added" + (text.startsWith("#") ? "" : ": " + text);
-        return text.startsWith("#") ? "has changed" : old.get(name).text + " -> " + text;
+        if (!old.containsKey(name)) return "is added" + (text.startsWith("#") ? "" : ": " + SettingText.of(text));
+        String before = SettingText.of(old.get(name).text);
+        String after = SettingText.of(text);
+        return text.startsWith("#") || before.equals(after) ? "has changed" : before + " -> " + after;
     }
 
     private static Set<String> union(Map<String, ?> one, Map<String, ?> other) {

@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.Retry;
+import io.mobula.api.resource.Bytes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +42,31 @@ class FingerprintTest {
                         "~ load: file load.sh has changed",
                         "~ load: timeout 5m -> 10m"),
                 job("b", "new", 10).fingerprint().changesFrom(job("a", "old", 5).fingerprint()));
+    }
+
+    private static Fingerprint withPolicies(UnaryOperator<GraphTask> policies) {
+        return Workflow.define(
+                        "job", Void.class, (w, _) -> policies.apply(w.task("a")).run(() -> 1))
+                .fingerprint();
+    }
+
+    @Test
+    void changedPoliciesHaveNoJavaNames() {
+        Fingerprint before = withPolicies(
+                task -> task.pool(Pool.slots("db", 4)).slotsPerKey(2).memory(Bytes.mebi(512)));
+        Fingerprint after = withPolicies(task -> task.pool(Pool.rate("db", 4, Duration.ofSeconds(1)))
+                .memory(Bytes.mebi(2048))
+                .retry(Retry.times(2))
+                .join(Join.ALL_DONE)
+                .poolKey("Size(OF \"a\") 1.0")
+                .atMostOnce());
+        assertEquals("""
+                ~ a: at-most-once is added: true
+                ~ a: join all-succeeded -> all-done
+                ~ a: pool {name: "db", slots: 4, slots-per-key: 2} -> {name: "db", starts: 1, per: 0.25s}
+                ~ a: pool-key is added: "Size(OF \\"a\\") 1.0"
+                ~ a: resources ["memory": 512 MiB] -> ["memory": 2 GiB]
+                ~ a: retry is added: {times: 2, delay: 0.1s, factor: 2, jitter: 0.2}""", String.join("\n", after.changesFrom(Fingerprint.parse(before.toText()))));
     }
 
     @Test

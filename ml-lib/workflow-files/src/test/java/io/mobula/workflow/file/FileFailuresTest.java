@@ -103,7 +103,7 @@ class FileFailuresTest extends FileTests {
     void theChoiceIsPartOfTheFingerprint() {
         String file = "name: job\nsteps:\n  each: {for-each: [1], steps: {a: {value: 1}}%s}\n";
         assertEquals(
-                List.of("~ each: afterFailure is added: STOP"),
+                List.of("~ each: after-failure is added: stop"),
                 load(file.formatted(", after-failure: stop"))
                         .fingerprint()
                         .changesFrom(load(file.formatted("")).fingerprint()));
