@@ -383,6 +383,21 @@ class ApplyTest extends FileTests {
     }
 
     @Test
+    void aRenameDoesNotRepeatTheRunOfAPastTime() throws IOException {
+        String once = "triggers: {t: {once: 2020-01-04T06:00%s}}";
+        put("a/keep.yaml", flow("keep") + "triggers: {t: {once: 2999-01-04}}");
+        assertFalse(run(0, "plan a").contains("at once"));
+        put("a/w.yaml", flow("old") + once.formatted(", start-paused: true"));
+        run(0, "apply a");
+        put("a/w.yaml", flow("new") + once.formatted(""));
+        assertContains("its time has passed, so it fires at once", run(0, "plan a --prune"));
+        Triggers.on(mobula).fire("old.t");
+        assertContains("would repeat that run", run(1, "apply a --prune"));
+        Triggers.on(mobula).remove("old.t");
+        run(0, "plan a --prune");
+    }
+
+    @Test
     void doubtfulPrunesAreRefused() throws IOException {
         put("a/mobula.yaml", "source: team");
         put("a/sub/keep.yaml", flow("keep"));

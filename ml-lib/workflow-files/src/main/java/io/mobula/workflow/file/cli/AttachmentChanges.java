@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The triggers and notifications to set and to remove, so that a workflow has those of its file. Those with other names
@@ -25,7 +26,10 @@ record AttachmentChanges(List<Attachment> toSet, List<Attachment> toRemove, List
             Attachment old = stored.remove(title(wanted));
             if (wanted.equals(old)) continue;
             changes.toSet.add(wanted);
-            changes.lines.add(old == null ? addition(wanted) : change(old, wanted));
+            changes.lines.add((old == null ? addition(wanted) : change(old, wanted))
+                    + (firesAtOnce(wanted, old)
+                            ? "; its time has passed, so it fires at once unless it is paused"
+                            : ""));
         }
         for (Attachment old : stored.values())
             if (old.workflow().equals(workflow) && old.isOfFile()) {
@@ -37,6 +41,12 @@ record AttachmentChanges(List<Attachment> toSet, List<Attachment> toRemove, List
 
     static String title(Attachment one) {
         return one.kind().toLowerCase(Locale.ROOT) + " " + one.name();
+    }
+
+    private static boolean firesAtOnce(Attachment wanted, @Nullable Attachment old) {
+        return wanted instanceof AttachedTrigger trigger
+                && trigger.isPast()
+                && !(old instanceof AttachedTrigger stored && stored.hasEventsOf(trigger));
     }
 
     private static String addition(Attachment wanted) {

@@ -43,13 +43,23 @@ record ProjectUpdate(
         }
         for (SourceFolder folder : folders) if (request.covers(folder)) update.addLeftovers(folder, request);
         update.workflows.checkSharedNames();
+        // In a part of a source, the file of the earlier trigger may only lie elsewhere.
+        if (folders.stream().allMatch(request::covers)) update.workflows.checkRenamedTriggers();
         // A refused file would count as missing.
-        if (plan.refusals().isEmpty()) update.workflows.brokenReferences().warnings().forEach(plan::warn);
+        if (plan.refusals().isEmpty())
+            update.workflows.brokenReferences().warnings().forEach(plan::warn);
         return update;
     }
 
     private void addLeftovers(SourceFolder folder, FolderRequest request) throws IOException {
-        var leftovers = new Leftovers(plan, folder, Map.of(Claim.Kind.WORKFLOW, workflows.owners(), Claim.Kind.DEPLOYMENT, deployments.claims().all()));
+        var leftovers = new Leftovers(
+                plan,
+                folder,
+                Map.of(
+                        Claim.Kind.WORKFLOW,
+                        workflows.owners(),
+                        Claim.Kind.DEPLOYMENT,
+                        deployments.claims().all()));
         if (!request.prunes()) {
             leftovers.warn(project);
             return;

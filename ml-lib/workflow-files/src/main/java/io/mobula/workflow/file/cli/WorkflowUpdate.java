@@ -6,6 +6,9 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.run.VersionStore;
 import io.mobula.run.log.Claim;
 import io.mobula.run.log.RunStore;
+import io.mobula.trigger.TriggerStatus;
+import io.mobula.trigger.Triggers;
+import io.mobula.workflow.file.loaded.AttachedTrigger;
 import io.mobula.workflow.file.loaded.Attachment;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import java.util.List;
@@ -96,6 +99,34 @@ final class WorkflowUpdate {
         return new BrokenReferences(state, RunStorage.of(mobula).journal(), changes.values(), removals);
     }
 
+    /** Under a new name, a trigger {@code once} would repeat its run. Call it after all additions. */
+    void checkRenamedTriggers() {
+        for (WorkflowChange change : changes.values())
+            for (Attachment one : change.attached().toSet())
+                if (one instanceof AttachedTrigger added
+                        && added.isPast()
+                        && !added.trigger().startsPaused()
+                        && !state.attachments().containsKey(AttachmentChanges.title(added)))
+                    firedPredecessor(added, change.claim().source())
+                            .ifPresent(old -> plan.refuse(
+                                    "%s: the trigger %s has the past time of %3$s, so it would repeat the run of that trigger. Delete it from the file. To run it again, first use `mobula triggers remove %3$s`"
+                                            .formatted(change.file().path(), added.name(), old.name())));
+    }
+
+    /** A trigger of the source with the same time, which no file has any more. */
+    private Optional<Attachment> firedPredecessor(AttachedTrigger added, String source) {
+        return state.attachments().values().stream()
+                .filter(old -> old instanceof AttachedTrigger trigger && trigger.hasEventsOf(added) && old.isOfFile())
+                .filter(old -> !plan.defines(AttachmentChanges.title(old)))
+                .filter(old -> claims().find(old.workflow()).map(Claim::source).equals(Optional.of(source)))
+                .filter(old -> hasFiredOrIsDue(Triggers.on(mobula).status(old.name())))
+                .findFirst();
+    }
+
+    private static boolean hasFiredOrIsDue(TriggerStatus past) {
+        return !past.paused() || !past.history().isEmpty();
+    }
+
     /** An asset has one source, and a pool has one size. Call it after all additions and removals. */
     void checkSharedNames() {
         var all = new TreeMap<String, Declarer>();
@@ -177,7 +208,11 @@ final class WorkflowUpdate {
         removals.forEach((name, attached) -> {
             claims().check(name);
             attached.apply(mobula, audit);
-            VersionStore.keepClaim(new RunStore(RunStorage.of(mobula).journal()), name, claims().find(name).or(() -> Optional.ofNullable(state.removed().get(name))));
+            VersionStore.keepClaim(
+                    new RunStore(RunStorage.of(mobula).journal()),
+                    name,
+                    claims().find(name)
+                            .or(() -> Optional.ofNullable(state.removed().get(name))));
             var change = new Transaction();
             VersionStore.retire(change, name);
             claims().release(name, change);

@@ -4,6 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
 import io.mobula.workflow.Workflow;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,6 +14,16 @@ public record AttachedTrigger(Trigger trigger, String workflow, Optional<String>
         return Triggers.on(mobula).list().stream()
                 .<Attachment>map(one -> new AttachedTrigger(one.trigger(), one.workflow(), one.inputJson()))
                 .toList();
+    }
+
+    /** Whether it has a single time, and that has passed. */
+    public boolean isPast() {
+        return trigger.timesAfter(Instant.now(), 1).isEmpty()
+                && !trigger.timesAfter(Instant.EPOCH, 1).isEmpty();
+    }
+
+    public boolean hasEventsOf(AttachedTrigger other) {
+        return trigger.description().equals(other.trigger.description());
     }
 
     @Override
