@@ -267,10 +267,10 @@ class ApplyTest extends FileTests {
         assertEquals(
                 1, applyFile(put("b/daily.yaml", text.replace("{a:", "{b:"))).exitCode());
         assertEquals(List.of("daily.yearly"), triggers());
-        assertContains(
-                "~ the source",
-                applyFile(put("b/daily.yaml", text.replace("value: 1", "value: 2")))
-                        .out());
+        Printed moved = applyFile(put("b/daily.yaml", text.replace("value: 1", "value: 2")));
+        assertContains("~ the source", moved.out());
+        assertContains("b/daily.yaml replaces the workflow daily of", moved.err());
+        assertEquals("", applyFile(put("b/daily.yaml", text)).err());
     }
 
     @Test
@@ -359,7 +359,10 @@ class ApplyTest extends FileTests {
                   next: {after: nightly, start-paused: true}
                   own: {after: program}
                 """);
-        assertEquals(0, command(() -> mobula, "run", put("program.yaml", flow("program"))).exitCode());
+        assertEquals(
+                0,
+                command(() -> mobula, "run", put("program.yaml", flow("program")))
+                        .exitCode());
         assertFalse(run(0, "apply a").contains("warning"));
         assertEquals(0, command(() -> mobula, "run", nightly).exitCode());
         put("a/nightly.yaml", flow("delays") + YEARLY);
@@ -369,7 +372,11 @@ class ApplyTest extends FileTests {
                     List.of(
                             "a/late.yaml:4:20: warning: after this apply, the project has no trigger \"nightly.yearly\"",
                             "a/late.yaml:5:17: warning: after this apply, the project has no workflow \"nightly\""),
-                    run(0, line).lines().filter(text -> text.contains("arning")).map(text -> text.split("\\. ", -1)[0]).toList());
+                    run(0, line)
+                            .lines()
+                            .filter(text -> text.contains("arning"))
+                            .map(text -> text.split("\\. ", -1)[0])
+                            .toList());
     }
 
     @ParameterizedTest
@@ -392,7 +399,7 @@ class ApplyTest extends FileTests {
         put("a/w.yaml", flow("new") + once.formatted(""));
         assertContains("its time has passed, so it fires at once", run(0, "plan a --prune"));
         Triggers.on(mobula).fire("old.t");
-        assertContains("would repeat that run", run(1, "apply a --prune"));
+        assertContains("would repeat the run", run(1, "apply a --prune"));
         Triggers.on(mobula).remove("old.t");
         run(0, "plan a --prune");
     }

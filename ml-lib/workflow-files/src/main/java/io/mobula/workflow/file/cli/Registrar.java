@@ -31,9 +31,10 @@ record Registrar(Console console, Optional<String> source, boolean takesOver) {
 
     int apply(List<LoadedFile> files) {
         return compare(files, (state, changes) -> {
-            state.claims().set(changes.stream()
-                    .filter(change -> !isCopy(change))
-                    .collect(Collectors.toMap(WorkflowChange::name, WorkflowChange::claim)));
+            state.claims()
+                    .set(changes.stream()
+                            .filter(change -> !isCopy(change))
+                            .collect(Collectors.toMap(WorkflowChange::name, WorkflowChange::claim)));
             for (WorkflowChange change : changes) {
                 change.apply(this::mobula, console.terminal()::recordChange);
                 print(
@@ -45,7 +46,10 @@ record Registrar(Console console, Optional<String> source, boolean takesOver) {
                                 .map(number -> ", version " + number)
                                 .orElse(""));
             }
-            triggerProblems(mobula(), files.stream().map(LoadedFile::name).collect(Collectors.toSet()), brokenReferences(state, changes))
+            triggerProblems(
+                            mobula(),
+                            files.stream().map(LoadedFile::name).collect(Collectors.toSet()),
+                            brokenReferences(state, changes))
                     .forEach(console::warn);
         });
     }
@@ -81,6 +85,7 @@ record Registrar(Console console, Optional<String> source, boolean takesOver) {
                 : changes.stream().flatMap(change -> refusals(change, state)).toList();
         refusals.forEach(refusal -> console.warn(refusal + "."));
         if (!refusals.isEmpty()) return 1;
+        for (WorkflowChange change : changes) if (replacesOtherFile(change)) console.warn(movedWarning(change));
         brokenReferences(state, changes).warnings().forEach(console::warn);
         action.accept(state, changes);
         return 0;
@@ -100,10 +105,7 @@ record Registrar(Console console, Optional<String> source, boolean takesOver) {
     /** Scripts for earlier releases name no source. So a file may replace what no source owns, and may move with its edits. */
     private Stream<String> refusals(WorkflowChange change, ProjectState state) {
         return Stream.concat(
-                change
-                        .refusal()
-                        .filter(_ -> change.owner().isPresent() && !isCopy(change) && !isMovedEdit(change))
-                        .stream(),
+                change.refusal().filter(_ -> replacesOtherFile(change) && !isMovedEdit(change)).stream(),
                 change.foreignAttachments().stream()
                         .filter(old -> state.claims().find(old.workflow()).isPresent())
                         .map(change::refusal));
@@ -112,6 +114,16 @@ record Registrar(Console console, Optional<String> source, boolean takesOver) {
     /** An equal file of another source changes nothing, not even the owner. */
     private boolean isCopy(WorkflowChange change) {
         return !takesOver && change.owner().isPresent() && change.refusal().isPresent() && !change.changesDefinition();
+    }
+
+    private boolean replacesOtherFile(WorkflowChange change) {
+        return !takesOver && change.owner().isPresent() && change.refusal().isPresent() && !isCopy(change);
+    }
+
+    private static String movedWarning(WorkflowChange change) {
+        Claim owner = change.owner().orElseThrow();
+        return "Warning: %s replaces the workflow %s of %s, because it looks like that file after a move. If it is another workflow, rename it and apply both files. With a source in each folder's %s, this is refused."
+                .formatted(change.file().path(), change.name(), owner.file().orElse(owner.source()), Manifest.FILE);
     }
 
     private static boolean isMovedEdit(WorkflowChange change) {
