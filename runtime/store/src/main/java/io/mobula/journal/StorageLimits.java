@@ -135,9 +135,12 @@ final class StorageLimits {
                 .quota()
                 .storageBytes()
                 .filter(growth::exceeds)
-                .map(quota ->
-                        "it uses %,d of its quota of %,d. Delete runs or workflows, or raise the quota with `mobula project set %s --storage SIZE`."
-                                .formatted(growth.usedBytes, quota, growth.project));
+                .map(quota -> (growth.neededBytes > quota
+                                ? "that is more than its whole quota of %,d. A workflow counts with its jars, also those of Mobula. Raise"
+                                        .formatted(quota)
+                                : "it uses %,d of its quota of %,d. Delete runs or workflows, or raise"
+                                        .formatted(growth.usedBytes, quota))
+                        + " the quota with `mobula project set %s --storage SIZE`.".formatted(growth.project));
     }
 
     private Optional<String> beyondShare(Growth growth) {

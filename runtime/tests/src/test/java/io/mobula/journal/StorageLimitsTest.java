@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +76,19 @@ class StorageLimitsTest {
         int started = 0;
         while (stored.size() < 100 && write(newRun(project))) started++;
         return started;
+    }
+
+    @Test
+    void deletingIsAdvisedOnlyIfItCanMakeEnoughRoom() throws IOException {
+        for (var quota :
+                Map.of("small", RUN_BYTES / 2, "large", RUN_BYTES * 3 / 2).entrySet())
+            replica.amend(new Transaction()
+                    .setHeader(
+                            Projects.PREFIX + quota.getKey(),
+                            ("weight=1\nstorage=" + quota.getValue()).getBytes(StandardCharsets.UTF_8)));
+        assertTrue(refusal(newRun("small")).orElseThrow().contains("more than its whole quota"));
+        assertEquals(1, fill("large"));
+        assertTrue(refusal(newRun("large")).orElseThrow().contains("Delete runs"));
     }
 
     @Test
