@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Reads the steps that become loops: {@code until} repeats steps; {@code wait-for} and {@code start} poll for a run. */
 record LoopReader(FileContext file, ValueReader values) {
@@ -71,29 +70,25 @@ record LoopReader(FileContext file, ValueReader values) {
     }
 
     Step waitFor(YamlNode node, StepOptions options) {
-        if (node.isMapping()) file.problems().allow(node, List.of("workflow", "scheduled", "ends", "every"));
-        Function<String, Optional<YamlNode>> option = key -> node.isMapping() ? node.find(key) : Optional.empty();
-        YamlNode name = node.isMapping() ? node.get("workflow") : node;
+        YamlNode name = nameIn(node, List.of("workflow", "scheduled", "ends", "every"));
         String workflow = workflowName(name, Reference.Kind.WATCHED_WORKFLOW);
         VisibleNames names = values.names();
         var _ = names.resolve("run.id"); // the recipe reads it
         Checked ownTime = names.resolve("run.scheduled");
-        Expression scheduled = option.apply("scheduled")
+        Expression scheduled = option(node, "scheduled")
                 .map(values::time)
                 .orElseGet(() -> Builtin.DATE
                         .check(List.of(ownTime, Checked.literal("yyyy-MM-dd")), names.zone())
                         .expression());
-        List<String> ends = option.apply("ends").map(LoopReader::ends).orElse(List.of("succeeded"));
-        Duration pause = option.apply("every").map(LoopReader::pause).orElse(DEFAULT_POLL);
+        List<String> ends = option(node, "ends").map(LoopReader::ends).orElse(List.of("succeeded"));
+        Duration pause = option(node, "every").map(LoopReader::pause).orElse(DEFAULT_POLL);
         var look = new OtherRunRecipe(workflow, scheduled, ownTime.expression(), names.zone(), ends);
         return polling(options, pause, look, Map.of("run", Shape.TEXT, "state", Shape.TEXT));
     }
 
     Step start(YamlNode step, StepOptions options) {
         YamlNode node = step.get("start");
-        if (node.isMapping()) file.problems().allow(node, List.of("workflow", "input", "wait", "every"));
-        Function<String, Optional<YamlNode>> option = key -> node.isMapping() ? node.find(key) : Optional.empty();
-        YamlNode name = node.isMapping() ? node.get("workflow") : node;
+        YamlNode name = nameIn(node, List.of("workflow", "input", "wait", "every"));
         Expression workflow = values.text(name);
         if (ValueReader.isConstant(workflow)) {
             var _ = workflowName(name, Reference.Kind.STARTED_WORKFLOW);
@@ -101,18 +96,29 @@ record LoopReader(FileContext file, ValueReader values) {
         if (step.has("retry"))
             throw step.get("retry")
                     .mistake("a retry would only look at the same run again. Give \"retry\" to the other workflow");
-        boolean waits = option.apply("wait").map(YamlNode::flag).orElse(true);
+        boolean waits = option(node, "wait").map(YamlNode::flag).orElse(true);
         if (!waits && node.has("every"))
             throw node.get("every").mistake("the step does not wait, so it has no pauses. Remove \"every\"");
-        Expression input = option.apply("input")
+        Expression input = option(node, "input")
                 .map(given -> values.data(given).expression())
                 .orElse(NULL);
         var _ = values.names().resolve("run.id"); // the recipe reads it
         return polling(
                 options,
-                option.apply("every").map(LoopReader::pause).orElse(DEFAULT_POLL_AFTER_START),
+                option(node, "every").map(LoopReader::pause).orElse(DEFAULT_POLL_AFTER_START),
                 new StartRecipe(workflow, input, waits),
                 Map.of("run", Shape.TEXT));
+    }
+
+    /** The step has the name of a workflow, or a mapping with these keys. */
+    private YamlNode nameIn(YamlNode node, List<String> keys) {
+        if (!node.isMapping()) return node;
+        file.problems().allow(node, keys);
+        return node.get("workflow");
+    }
+
+    private static Optional<YamlNode> option(YamlNode node, String key) {
+        return node.isMapping() ? node.find(key) : Optional.empty();
     }
 
     private String workflowName(YamlNode name, Reference.Kind kind) {
