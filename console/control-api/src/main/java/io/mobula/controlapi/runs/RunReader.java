@@ -125,7 +125,9 @@ final class RunReader {
 
     /** The duration of an ended run, without the time until its retries. */
     long durationMillis(RunSummary run) {
-        long millis = durations.get(run).orElseGet(() -> run.changedMillis() - run.identity().startedMillis() - idleMillis(run));
+        long millis = durations
+                .get(run)
+                .orElseGet(() -> run.changedMillis() - run.identity().startedMillis() - idleMillis(run));
         durations.put(run, millis);
         return millis;
     }
