@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ConnectionException;
+import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cluster.TestCluster;
 import io.mobula.config.ApiConfig;
@@ -23,7 +24,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -76,9 +76,8 @@ class TriggerKillsProcessIT {
         expected.add(body);
         expected.add(Files.createFile(inbox.resolve("file" + expected.size())).toString());
         for (boolean isAnswered = false; !isAnswered; Thread.sleep(200)) {
-            try (Stream<Path> urls = Files.find(dir, 4, (file, _) -> file.endsWith(ApiConfig.URL_FILE))) {
-                for (Path url : urls.toList()) isAnswered |= post(url, body);
-            }
+            for (String node : List.of("node-1", "node-2", "node-3"))
+                isAnswered |= post(new ClusterFolder(dir).nodeData(node).resolve(ApiConfig.URL_FILE), body);
         }
     }
 

@@ -86,10 +86,10 @@ public final class ClusterRun {
                 if (!startAll(plans, base, supervisor, progress)) return;
             }
             supervisor.allowRestarts(RestartBudget.DEFAULT);
-            SupervisorState ready = state(Phase.READY, folder, plans, supervisor.pids(), supervisor);
-            ready.write(folder);
             folder.rememberSize(plans.size());
             lastOverrides.save(request.overrides());
+            SupervisorState ready = state(Phase.READY, folder, plans, supervisor.pids(), supervisor);
+            ready.write(folder);
             // On another thread, because this one must restart nodes meanwhile.
             Thread.ofPlatform().daemon().name("report").start(() -> stored.awaitAndReport(folder, ready, console));
             watch(folder, plans, supervisor);
