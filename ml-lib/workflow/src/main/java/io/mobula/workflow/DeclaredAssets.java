@@ -138,7 +138,7 @@ record DeclaredAssets(
         var all = new TreeMap<>(inferred);
         all.putAll(inputs());
         all.values().removeIf(InputMapping.MATCHING::equals);
-        return policy.withAssets(new TaskAssets(outputs(body), reads, sources, check, all));
+        return policy.withAssets(new TaskAssets(outputs(body), reads, sources, check, all, inferred));
     }
 
     List<TaskAssets.Output> outputs(Body body) {

@@ -16,9 +16,11 @@ import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.StepArguments;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
+import io.mobula.run.partition.InputMapping;
 import io.mobula.workflow.folder.FilePlan;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -44,7 +46,13 @@ record FileSteps(String path, Policy policy, TaskStep.Call call, Partitions.ByFi
         Value plan = own(
                 scope,
                 planPath(),
-                new TaskAssets(List.of(), declared.reads(), declared.sources(), Optional.empty(), declared.mappings()),
+                new TaskAssets(
+                        List.of(),
+                        declared.reads(),
+                        declared.sources(),
+                        Optional.empty(),
+                        declared.mappings(),
+                        declared.sourceMappings()),
                 key -> new FileBodies.Plan(
                         output.name(), partitions, declared.reads(), code + key.declared(), key.whole()));
         // A dry run may have a stand-in.
@@ -65,8 +73,8 @@ record FileSteps(String path, Policy policy, TaskStep.Call call, Partitions.ByFi
     /** The assets of a step that reads the same versions as the plan. */
     private TaskAssets withInputsOfPlan(List<TaskAssets.Output> outputs) {
         List<String> sources = List.of(planPath() + TaskAssets.READ);
-        return new TaskAssets(
-                outputs, List.of(), sources, Optional.empty(), policy.assets().mappings());
+        Map<String, InputMapping> mappings = policy.assets().mappings();
+        return new TaskAssets(outputs, List.of(), sources, Optional.empty(), mappings, mappings);
     }
 
     /** For each partition: its outputs, or the text of its failure. */

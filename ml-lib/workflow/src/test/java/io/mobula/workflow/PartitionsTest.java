@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PartitionsTest {
@@ -26,6 +28,7 @@ class PartitionsTest {
 
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
     private static final LocalDate FIRST = LocalDate.of(2025, 3, 24);
+    private static final LocalDate SECOND = FIRST.plusDays(1);
     private static final LocalDate LAST = FIRST.plusDays(13);
     private static final Partitions DAYS = Partitions.days(FIRST, BERLIN).until(LAST);
     private static final Asset RAW = Asset.named("raw").partitions(DAYS);
@@ -118,6 +121,63 @@ class PartitionsTest {
         assets.record(prices, FIRST.toString(), out -> out.version("2"));
         run.replayFrom("write").result();
         assertEquals(List.of(FIRST.toString()), keys("offers", PartitionStatus.State.STALE));
+    }
+
+    @Test
+    void aWindowIsStaleIfItsRunPassesOnAnOldVersionOfItsDay() {
+        Asset visits = Asset.named("visits").partitions(DAYS);
+        Workflow<Integer, Integer> trend = Workflow.define("trend", Integer.class, (w, count) -> {
+            var today = w.task("count").produces(visits).run(() -> count.get());
+            return w.task("compare")
+                    .reads("visits", PartitionMapping.last(2))
+                    .produces(Asset.named("trend").partitions(DAYS))
+                    .run(() -> today.get());
+        });
+        assets.record(visits, FIRST.toString(), out -> out.version("1"));
+        Run<Integer> old = onSecondDay().start(trend, 1);
+        old.result();
+
+        assets.record(visits, FIRST.toString(), out -> out.version("2"));
+        old.replayFrom("compare").result();
+        assertEquals(List.of(SECOND.toString()), keys("trend", PartitionStatus.State.FRESH));
+
+        onSecondDay().start(trend, 2).result();
+        assertEquals(List.of(SECOND.toString()), keys("trend", PartitionStatus.State.FRESH));
+        old.replayFrom("compare").result();
+        assertEquals(List.of(SECOND.toString()), keys("trend", PartitionStatus.State.STALE));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2", "2, 1", "1, 2"})
+    void aReplayIsStaleIfTheWindowOfAnEarlierStepHasChanged(int daysFetched, int daysRead) {
+        String name = "rates" + daysFetched + daysRead;
+        Asset rates = Asset.named(name).partitions(DAYS);
+        Asset mean = Asset.named(name + ".mean").partitions(DAYS);
+        Workflow<Void, String> means = Workflow.define(name, Void.class, (w, _) -> {
+            var fetched = w.task("fetch")
+                    .reads(name, PartitionMapping.last(daysFetched))
+                    .run(() -> "");
+            return w.task("write")
+                    .reads(name, PartitionMapping.last(daysRead))
+                    .produces(mean)
+                    .run(() ->
+                            fetched.get() + Partition.inputs(name).lastEntry().getValue());
+        });
+        for (LocalDate day : List.of(FIRST, SECOND)) assets.record(rates, day.toString(), out -> out.version("1"));
+        Run<String> old = onSecondDay().start(means, null);
+        old.result();
+        assertEquals(List.of(SECOND.toString()), keys(mean.name(), PartitionStatus.State.FRESH));
+
+        assets.record(rates, SECOND.toString(), out -> out.version("2"));
+        assertEquals("2", old.replayFrom("write").result());
+        assertEquals(List.of(SECOND.toString()), keys(mean.name(), PartitionStatus.State.STALE));
+
+        onSecondDay().start(means, null).result();
+        assertEquals(List.of(SECOND.toString()), keys(mean.name(), PartitionStatus.State.FRESH));
+    }
+
+    private Workflows onSecondDay() {
+        return Workflows.on(mobula).scheduledFor(SECOND.atStartOfDay(BERLIN).toInstant());
     }
 
     @Test

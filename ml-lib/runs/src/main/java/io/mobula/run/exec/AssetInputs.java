@@ -175,7 +175,8 @@ final class AssetInputs {
         else isSeen = !passed.isEmpty() && (isOneToOne || isReadEarlier);
         if (isDeclared || !isSeen) {
             String newest = Staleness.version(addresses, partition, reader).orElse("");
-            if (!isSeen) input.setValue(newest);
+            // An outdated version stays in the record, so that the output is stale.
+            if (!isSeen && !isOutdated(asset, passed, isReadEarlier, reader)) input.setValue(newest);
             else if (!newest.equals(passed)) newer.put(asset, newest);
         }
         // Otherwise a step that updates an asset could never make or repair it.
@@ -186,13 +187,27 @@ final class AssetInputs {
             Optional<StoredVersion> current = reader.current(address);
             if (current.isEmpty() && set.isPresent() && !isUpdate) return Optional.of(missing(address));
             if (current.isEmpty()) continue;
-            String seen = isOneToOne ? input.getValue() : current.get().version();
+            String seen = isOneToOne && isSeen ? passed : current.get().version();
             Optional<Failure> refusal = isUpdate ? Optional.empty() : refusal(current.get(), seen);
             if (refusal.isPresent()) return refusal;
             AssetAddress.key(address).ifPresent(key -> byKey.put(key, seen));
         }
         if (set.isPresent()) keys.put(asset, byKey);
         return Optional.empty();
+    }
+
+    /** Whether the partitions that an earlier step has made or read have changed since. They may be others than this step's. */
+    private boolean isOutdated(String asset, String passed, boolean isReadEarlier, AssetReader reader) {
+        if (passed.isEmpty() || reader.partitions(asset).isEmpty()) return false;
+        Optional<StoredPartition> earlier = (isReadEarlier ? scope.partitions : reader.partitions(asset))
+                .flatMap(set -> RunPartition.of(scope, set));
+        if (!isReadEarlier && earlier.isEmpty()) return false;
+        InputMapping mapping = isReadEarlier
+                ? declared.sourceMappings().getOrDefault(asset, InputMapping.MATCHING)
+                : InputMapping.MATCHING;
+        return Staleness.version(reader.mapped(asset, mapping, earlier), earlier, reader)
+                .filter(now -> !now.equals(passed))
+                .isPresent();
     }
 
     private boolean hasVersion(String address, String version) {

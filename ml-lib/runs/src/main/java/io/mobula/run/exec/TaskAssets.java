@@ -15,14 +15,17 @@ import java.util.Optional;
  * @param sources the earlier steps of a graph whose assets are inputs of this one, as keys of {@link RunAssets}
  * @param check present if the task is a check
  * @param mappings those of the inputs that do not have the default one
+ * @param sourceMappings those with which the sources read their assets
  */
 public record TaskAssets(
         List<Output> produces,
         List<String> reads,
         List<String> sources,
         Optional<Check> check,
-        Map<String, InputMapping> mappings) {
-    public static final TaskAssets NONE = new TaskAssets(List.of(), List.of(), List.of(), Optional.empty(), Map.of());
+        Map<String, InputMapping> mappings,
+        Map<String, InputMapping> sourceMappings) {
+    public static final TaskAssets NONE =
+            new TaskAssets(List.of(), List.of(), List.of(), Optional.empty(), Map.of(), Map.of());
 
     /** Follows the path of a step in the path of the entry with the versions that it has read. */
     public static final String READ = "!read";
