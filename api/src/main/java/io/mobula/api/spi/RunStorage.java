@@ -40,7 +40,7 @@ public interface RunStorage {
      */
     Mobula viewOf(ProjectName project);
 
-    /** The size of a project's streams and of the files that they keep, as its quota counts it. Needs {@link Projects#PROTOCOL}. */
+    /** The bytes that a project stores, as its quota counts them. Needs {@link Projects#PROTOCOL}. */
     long storedBytes(ProjectName project);
 
     /**
@@ -48,6 +48,14 @@ public interface RunStorage {
      * Failure: {@code DURABLE_STORE_FULL}. Cost: one read for many small records.
      */
     default void checkRoomForRecords(long bytes) {}
+
+    /**
+     * Checks that the project's limits have room for a new detached actor, which keeps these values and the job's code.
+     * Failure: {@code DURABLE_STORE_FULL}. Cost: one read.
+     *
+     * @param values a value that is not saved yet has an empty hash
+     */
+    default void checkRoomForActor(List<SavedValue.File> values) {}
 
     default Projects projects() {
         return new Projects(wholeJournal());

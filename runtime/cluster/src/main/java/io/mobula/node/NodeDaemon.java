@@ -26,6 +26,7 @@ import io.mobula.output.NodeLogs;
 import io.mobula.output.OutputLog;
 import io.mobula.process.LocalProcess;
 import io.mobula.project.OtherProjects;
+import io.mobula.project.ProjectSpill;
 import io.mobula.project.ProjectWatch;
 import io.mobula.store.ObjectStore;
 import io.mobula.submit.SubmittedJobs;
@@ -53,6 +54,7 @@ public final class NodeDaemon implements AutoCloseable {
     private final NodeSetup setup;
     private final ProcessRole role;
     private final ControlClient control;
+    private final ProjectSpill spill = new ProjectSpill();
     private final ObjectStore store;
     private final NodeRecords records;
     private final PeerLinks peers;
@@ -126,12 +128,13 @@ public final class NodeDaemon implements AutoCloseable {
                 .containerEngine()
                 .ifPresent(engine -> System.setProperty("mobula.executor.container-engine", engine));
         Map<ProjectName, Account> accounts = role.isNode() ? AccountFolders.prepare(config) : Map.of();
-        store = NodeStore.open(config);
+        store = NodeStore.open(config, spill);
         control = role.join(setup.description(), this::declaredDead);
         try {
             records = NodeRecords.open(config, role);
             CodeStore code = ClusterAccess.openCode(config.code());
             peers = new PeerLinks(setup, control, store, code);
+            spill.start(peers.journal(), () -> records.ownJob().flatMap(records.jobs()::of));
             var printed = new PrintedSenders(peers.drivers(), records.outputs());
             records.outputs().setSender(printed);
             durable = role.isNode() ? Optional.of(NodeDurables.open(config, peers, control, code)) : Optional.empty();
@@ -142,6 +145,10 @@ public final class NodeDaemon implements AutoCloseable {
             projects = executors.map(this::watchProjects);
             submitted = JobDrivers.open(setup, confinement, code, new NodeLogs(output, records.outputs()));
             submitted.setListener(records::submitted);
+            projects.ifPresent(known -> {
+                submitted.setProjects(known::settings);
+                records.outputs().setProjects(known::settingsOfJob);
+            });
             drain = new NodeDrain(control.self(), new DrainActions());
             role.onHandover(drain::replaced);
             api = new NodeApi(setup, records.events());
@@ -327,6 +334,7 @@ public final class NodeDaemon implements AutoCloseable {
         memoryGuard.ifPresent(MemoryGuard::close);
         disks.ifPresent(DiskWatch::close);
         projects.ifPresent(ProjectWatch::close);
+        spill.close();
         gpus.ifPresent(GpuWatch::close);
         api.close();
         submitted.close(); // first, because drivers say goodbye to a node that still answers

@@ -10,6 +10,7 @@ import io.mobula.store.memory.ArenaUnavailableException;
 import io.mobula.store.memory.Memory;
 import io.mobula.store.memory.NativeMemory;
 import io.mobula.store.spill.SpillFiles;
+import io.mobula.store.spill.SpillQuota;
 import io.mobula.store.spill.SpillSettings;
 import io.mobula.system.LazyLogger;
 import java.nio.file.Path;
@@ -22,12 +23,12 @@ final class NodeStore {
 
     private NodeStore() {}
 
-    static ObjectStore open(MobulaConfig config) {
+    static ObjectStore open(MobulaConfig config, SpillQuota quota) {
         String owner = owner(config.node().name(), config.node().dataDir());
         StoreConfig store = config.store();
         return new ObjectStore(new StoreSettings(
                 memory(store, owner),
-                spill(store, owner),
+                spill(store, owner, quota),
                 store.patience(),
                 System::gc,
                 (copy, why) -> LOG.error("Object {} is lost: {}", copy, why)));
@@ -52,9 +53,9 @@ final class NodeStore {
         return new NativeMemory(store.memoryBytes());
     }
 
-    private static Optional<SpillFiles> spill(StoreConfig store, String owner) {
+    private static Optional<SpillFiles> spill(StoreConfig store, String owner, SpillQuota quota) {
         if (store.spill().capacityBytes() == 0) return Optional.empty();
         Bytes capacity = Bytes.of(store.spill().capacityBytes());
-        return Optional.of(new SpillFiles(SpillSettings.of(store.spill().folders(), owner, capacity)));
+        return Optional.of(new SpillFiles(SpillSettings.of(store.spill().folders(), owner, capacity), quota));
     }
 }

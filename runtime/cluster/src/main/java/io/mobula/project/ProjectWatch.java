@@ -6,6 +6,7 @@ import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.Projects;
 import io.mobula.control.ControlClient;
 import io.mobula.core.control.ControlEvent;
+import io.mobula.core.id.ProcessId;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
@@ -64,6 +65,16 @@ public final class ProjectWatch implements AutoCloseable {
 
     public boolean isKnown(ProjectName project) {
         return projects.containsKey(project);
+    }
+
+    /** The settings at the last read, or the usual ones for a project that is not known. */
+    public Project settings(ProjectName project) {
+        return projects.getOrDefault(project, Project.named(project));
+    }
+
+    /** @param driver the id of a job's driver */
+    public Project settingsOfJob(String driver) {
+        return settings(ProcessId.parseDriver(driver).flatMap(jobs::of).orElse(ProjectName.DEFAULT));
     }
 
     /** Reads the project's latest settings. Failure: {@code PROJECT_UNKNOWN}. */

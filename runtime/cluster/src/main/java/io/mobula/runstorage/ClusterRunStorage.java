@@ -27,11 +27,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link RunStorage} of one job in a driver, an executor or a node. The nodes keep its files as durable values. */
@@ -67,6 +69,7 @@ public final class ClusterRunStorage extends JobRunStorage {
     private final ProjectValues files;
     private final ProjectSecrets secrets;
     private final Supplier<Manifest> present;
+    private final List<SavedValue.File> shippedJars;
     private final String program;
 
     // Guarded by this.
@@ -89,6 +92,7 @@ public final class ClusterRunStorage extends JobRunStorage {
         this.services = services;
         this.secrets = services.secrets.of(project);
         this.present = present;
+        this.shippedJars = filesOf(code);
         String hashes = code.entries().stream().map(Manifest.Entry::sha256).collect(Collectors.joining());
         this.program = Sha256.of(hashes.getBytes(StandardCharsets.US_ASCII)).substring(0, NAME_LENGTH);
     }
@@ -115,6 +119,12 @@ public final class ClusterRunStorage extends JobRunStorage {
     @Override
     public void checkRoomForRecords(long bytes) {
         files.checkRoomForRecords(bytes);
+    }
+
+    @Override
+    public void checkRoomForActor(List<SavedValue.File> values) {
+        files.checkRoomForActor(
+                Stream.concat(shippedJars.stream(), values.stream()).toList());
     }
 
     @Override
@@ -172,13 +182,18 @@ public final class ClusterRunStorage extends JobRunStorage {
         } catch (InterruptedException e) {
             throw InterruptedWaits.exception("Saving the class path");
         }
-        var files = new ArrayList<SavedValue.File>();
-        for (Manifest.Entry jar : code.entries()) files.add(new SavedValue.File(jar.sha256(), jar.sizeBytes()));
+        var files = new ArrayList<>(filesOf(code));
         SavedValue names = save(code.names().toArray(String[]::new), "the class path");
         files.addAll(names.files());
         savedCode = new SavedValue(names.bytes(), files);
         claimedNanos = startNanos;
         return savedCode;
+    }
+
+    private static List<SavedValue.File> filesOf(Manifest code) {
+        return code.entries().stream()
+                .map(jar -> new SavedValue.File(jar.sha256(), jar.sizeBytes()))
+                .toList();
     }
 
     /**

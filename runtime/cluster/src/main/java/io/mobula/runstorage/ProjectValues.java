@@ -10,6 +10,7 @@ import io.mobula.durable.DurableValues;
 import io.mobula.durable.ProcessValues;
 import io.mobula.journal.ClusterJournal;
 import java.lang.foreign.MemorySegment;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -46,12 +47,19 @@ final class ProjectValues implements DurableValues {
     }
 
     private void requireRoom(String sha256, long sizeBytes) {
-        Optional<String> reason = refusal(sha256, sizeBytes);
+        failIfPresent(refusal(sha256, sizeBytes));
+    }
+
+    void checkRoomForActor(List<SavedValue.File> valuesAndCode) {
+        failIfPresent(journal.refusal(project, valuesAndCode, true));
+    }
+
+    private static void failIfPresent(Optional<String> reason) {
         if (reason.isPresent()) throw new ObjectStoreFullException(ErrorCode.DURABLE_STORE_FULL, reason.get(), null);
     }
 
     private Optional<String> refusal(String sha256, long sizeBytes) {
-        return journal.refusal(project, new SavedValue.File(sha256, sizeBytes));
+        return journal.refusal(project, List.of(new SavedValue.File(sha256, sizeBytes)), false);
     }
 
     @Override

@@ -1,14 +1,16 @@
 package io.mobula.submit;
 
+import io.mobula.api.spi.Project;
+import io.mobula.output.FairRetention;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 
 /** Decides which finished jobs are deleted. Pure. */
 final class Retention {
     /** A finished job and the size of its folder. */
-    record Finished(String id, Instant at, long bytes) {}
+    record Finished(String id, Project project, Instant at, long bytes) {}
 
     /**
      * Limits on the finished jobs that a node keeps.
@@ -20,7 +22,7 @@ final class Retention {
     private Retention() {}
 
     /**
-     * The ids of the jobs to delete: the oldest beyond either limit. The latest job always stays, so that its result
+     * The ids of the jobs to delete: those beyond either limit, in the order of {@link FairRetention}. The latest job always stays, so that its result
      * can be read.
      */
     static List<String> forgotten(List<Finished> finished, Limit limit) {
@@ -29,13 +31,14 @@ final class Retention {
                         .thenComparing(Finished::id)
                         .reversed())
                 .toList();
-        var forgotten = new ArrayList<String>();
-        long bytes = 0;
-        for (int i = 0; i < newestFirst.size(); i++) {
-            bytes += newestFirst.get(i).bytes();
-            boolean kept = i == 0 || (i < limit.jobs() && bytes <= limit.bytes());
-            if (!kept) forgotten.add(newestFirst.get(i).id());
-        }
-        return forgotten;
+        var forgotten = new HashSet<>(FairRetention.excess(newestFirst, Finished::project, _ -> 1, limit.jobs()));
+        List<Finished> left =
+                newestFirst.stream().filter(job -> !forgotten.contains(job)).toList();
+        forgotten.addAll(FairRetention.excess(left, Finished::project, Finished::bytes, limit.bytes()));
+        return newestFirst.stream()
+                .skip(1)
+                .filter(forgotten::contains)
+                .map(Finished::id)
+                .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.mobula.submit;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
+import io.mobula.api.spi.Project;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.code.ClassVersion;
 import io.mobula.code.CodeStore;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
@@ -64,6 +66,7 @@ public final class SubmittedJobs implements AutoCloseable {
     private final NodeLogs logs;
 
     private final Map<String, JobEntry> entries = new HashMap<>();
+    private volatile Function<ProjectName, Project> projects = Project::named;
     private volatile Consumer<SubmitAnswer.Listed> listener = _ -> {};
     private boolean closed;
 
@@ -342,6 +345,11 @@ public final class SubmittedJobs implements AutoCloseable {
         listener = newListener;
     }
 
+    /** @param settings finds a project's weight, which decides whose finished jobs are deleted first */
+    public void setProjects(Function<ProjectName, Project> settings) {
+        projects = settings;
+    }
+
     private void ended(JobEntry entry) {
         listener.accept(entry.job().listed());
         forgetSoon();
@@ -356,7 +364,8 @@ public final class SubmittedJobs implements AutoCloseable {
         var finished = new ArrayList<Retention.Finished>();
         for (JobEntry entry : snapshot()) {
             if (!(entry.job().state() instanceof JobState.Ended ended)) continue;
-            finished.add(new Retention.Finished(entry.job().id(), ended.at(), bytes(entry.folder())));
+            finished.add(new Retention.Finished(
+                    entry.job().id(), projects.apply(entry.job().project()), ended.at(), bytes(entry.folder())));
         }
         var limit = new Retention.Limit(settings.keptJobs(), settings.keptBytes());
         for (String id : Retention.forgotten(finished, limit)) forget(id);

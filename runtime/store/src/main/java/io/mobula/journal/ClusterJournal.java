@@ -123,19 +123,39 @@ public final class ClusterJournal implements Journal, AutoCloseable {
     }
 
     /**
-     * The reason, for users, if a project's quota or share has no room for this file. Also empty without a quick answer, because
+     * The reason, for users, if a project's quota or share has no room for these files. Also empty without a quick answer, because
      * values must be saved while the journal has no leader, or one of an earlier release.
+     *
+     * @param isNewWork whether they are for a new actor, which may not use the reserve of started runs
      */
-    public Optional<String> refusal(ProjectName project, SavedValue.File file) {
-        CompletableFuture<ByteBuffer> answer = connection.ask(Protocol.ROOM, out -> {
-            out.putLong(ABSENT);
-            out.putText(Projects.PREFIX + project);
-            out.putFile(file);
-        });
-        return answer.orTimeout(ROOM_SECONDS, TimeUnit.SECONDS)
-                .thenApply(in -> Encoder.getList(in, Encoder::getText).stream().findFirst())
+    public Optional<String> refusal(ProjectName project, List<SavedValue.File> files, boolean isNewWork) {
+        return askForRoom(Protocol.ROOM, project, out -> {
+                    out.putByte(isNewWork ? 1 : 0);
+                    out.putList(files, out::putFile);
+                })
                 .exceptionally(_ -> Optional.empty())
                 .join();
+    }
+
+    /**
+     * Reports the bytes that this process has moved to disk, and reserves more. Completes with the reason if those are refused,
+     * and fails without a quick answer.
+     */
+    public CompletableFuture<Optional<String>> reportSpilled(ProjectName project, long bytes, long wantedBytes) {
+        return askForRoom(Protocol.SPILLED, project, out -> {
+            out.putLong(bytes);
+            out.putLong(wantedBytes);
+        });
+    }
+
+    private CompletableFuture<Optional<String>> askForRoom(int kind, ProjectName project, Consumer<Encoder> arguments) {
+        CompletableFuture<ByteBuffer> answer = connection.ask(kind, out -> {
+            out.putLong(ABSENT);
+            out.putText(Projects.PREFIX + project);
+            arguments.accept(out);
+        });
+        return answer.orTimeout(ROOM_SECONDS, TimeUnit.SECONDS)
+                .thenApply(in -> Encoder.getList(in, Encoder::getText).stream().findFirst());
     }
 
     /** A new reader of the files that streams keep, which waits this long for each answer. */

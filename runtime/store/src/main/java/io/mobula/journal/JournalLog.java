@@ -1,7 +1,11 @@
 package io.mobula.journal;
 
+import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.SavedValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -30,6 +34,11 @@ public interface JournalLog {
     /** The encoded state of the control log on this node; empty until this entry is applied here. */
     default Optional<byte[]> controlState(long entry) {
         return Optional.empty();
+    }
+
+    /** The values and code that the living detached actors of each project keep, by this node's replica of the control log. */
+    default Map<ProjectName, Set<SavedValue.File>> actorFiles() {
+        return Map.of();
     }
 
     /** The folder of this node's replica, with the remedy for damage in it. */

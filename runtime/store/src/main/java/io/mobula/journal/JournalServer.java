@@ -30,6 +30,9 @@ public final class JournalServer implements AutoCloseable {
     private static final Logger LOG = LazyLogger.of(JournalServer.class);
     private static final String NOT_LEADING = "it does not lead the journal";
 
+    /** The upper end of {@code store.spill.capacity}. */
+    private static final long MAX_SPILLED_BYTES = 1L << 50;
+
     /** Writes the result of a request. The store is empty if the cluster has no journal. */
     private interface Result {
         void write(Optional<SegmentStore> store, Encoder out) throws IOException;
@@ -43,6 +46,7 @@ public final class JournalServer implements AutoCloseable {
     private final Supplier<Optional<JournalLog>> logs;
     private final Supplier<StorageSpace> spaces;
     private final FileShares shares;
+    private final SpillReports spills = new SpillReports();
     private final Set<MessageChannel> connections = ConcurrentHashMap.newKeySet();
     private volatile Optional<JournalExports> exports = Optional.empty();
     private volatile boolean closed;
@@ -68,6 +72,7 @@ public final class JournalServer implements AutoCloseable {
             LOG.debug("A client of the journal has left: {}", e.toString());
         } finally {
             connections.remove(connection);
+            spills.remove(connection);
         }
     }
 
@@ -85,7 +90,7 @@ public final class JournalServer implements AutoCloseable {
         }
         try {
             RequestCheck.check(request, guard);
-            var _ = begin(request, log.get(), guard)
+            var _ = begin(request, connection, log.get(), guard)
                     .whenComplete((ready, failure) -> connection.send(() ->
                             failure == null ? answer(id, ready, log.get()) : askAnotherNode(id, failure, log.get())));
         } catch (ConnectionException denied) {
@@ -98,7 +103,7 @@ public final class JournalServer implements AutoCloseable {
         }
     }
 
-    private CompletionStage<Ready> begin(Message request, JournalLog log, JournalGuard guard) {
+    private CompletionStage<Ready> begin(Message request, MessageChannel sender, JournalLog log, JournalGuard guard) {
         var in = ByteBuffer.wrap(request.body());
         Optional<JournalReplica> leading = log.leading();
         if (leading.isEmpty() && Protocol.needsLeader(request.kind())) return notLeading();
@@ -120,8 +125,14 @@ public final class JournalServer implements AutoCloseable {
             case Protocol.CHANGES ->
                 read(log, in.getLong(), changes(Encoder.getText(in), Encoder.getText(in), in.getLong(), guard));
             case Protocol.READ -> read(log, in.getLong(), records(Encoder.getText(in), in.getLong()));
-            case Protocol.STORED -> read(log, in.getLong(), stored(project(in)));
-            case Protocol.ROOM -> read(log, in.getLong(), room(project(in), Encoder.getFile(in)));
+            case Protocol.STORED -> read(log, in.getLong(), stored(log, Protocol.getProject(in)));
+            case Protocol.ROOM ->
+                read(
+                        log,
+                        in.getLong(),
+                        room(log, Protocol.getProject(in), in.get() != 0, Encoder.getList(in, Encoder::getFile)));
+            case Protocol.SPILLED ->
+                read(log, in.getLong(), spilled(log, sender, Protocol.getProject(in), in.getLong(), in.getLong()));
             case Protocol.KEPT_FILES -> read(log, Protocol.NEWEST, keptFiles(in.getLong(), Encoder.getFile(in)));
             case Protocol.KEPT_SHARE ->
                 read(log, Protocol.NEWEST, keptShare(Encoder.getText(in), in.getLong(), Encoder.getFile(in)));
@@ -137,7 +148,7 @@ public final class JournalServer implements AutoCloseable {
     /** If a project's limits refuse transactions, the reasons follow the result. Clients of earlier releases ignore them. */
     private CompletionStage<Ready> write(JournalLog log, JournalReplica leading, byte[] batch) {
         var refusals = new ArrayList<String>();
-        return log.append(entry(batch, leading.store(), refusals))
+        return log.append(entry(batch, log, leading.store(), refusals))
                 .thenApply(result -> new Ready(Optional.of(leading), (_, out) -> {
                     out.putBytes(result);
                     if (!refusals.isEmpty()) out.putList(refusals, out::putText);
@@ -148,13 +159,13 @@ public final class JournalServer implements AutoCloseable {
      * Turns a client's batch into a log entry. Checks the batch first, because an entry that cannot be applied would
      * stop every replica.
      */
-    private byte[] entry(byte[] bytes, SegmentStore store, List<String> refusals) {
+    private byte[] entry(byte[] bytes, JournalLog log, SegmentStore store, List<String> refusals) {
         WriteBatch batch = WriteBatch.decode(bytes);
         batch.transactions().forEach(one -> one.ifPresent(Transactions::checkedSize));
         StorageSpace space = spaces.get();
         if (space.diskIsNearlyFull()) return batch.onlyDeletions().encode();
         if (!store.hasStreams(Projects.PREFIX)) return bytes;
-        WriteBatch accepted = batch.within(new StorageLimits(store, space), refusals);
+        WriteBatch accepted = batch.within(new StorageLimits(store, space, () -> use(log, store)), refusals);
         if (refusals.stream().allMatch(String::isEmpty)) refusals.clear();
         return refusals.isEmpty() ? bytes : accepted.encode();
     }
@@ -215,23 +226,41 @@ public final class JournalServer implements AutoCloseable {
                 out.putList(store.isEmpty() ? List.<byte[]>of() : store.get().read(name, from), out::putBytes);
     }
 
-    private static ProjectName project(ByteBuffer in) {
-        String registryStream = Encoder.getText(in);
-        if (!registryStream.startsWith(Projects.PREFIX))
-            throw new IllegalArgumentException(registryStream + " is no project");
-        return new ProjectName(registryStream.substring(Projects.PREFIX.length()));
-    }
-
-    private Result room(ProjectName project, SavedValue.File file) {
-        return (store, out) -> out.putList(
-                store.flatMap(open -> new StorageLimits(open, spaces.get()).refusal(project, file)).stream()
-                        .toList(),
-                out::putText);
-    }
-
-    private static Result stored(ProjectName project) {
+    private Result room(JournalLog log, ProjectName project, boolean isNewWork, List<SavedValue.File> files) {
         return (store, out) ->
-                out.putLong(store.map(open -> open.storedBytes(project)).orElse(0L));
+                putRefusal(store.flatMap(open -> limits(log, open).refusal(project, files, isNewWork)), out);
+    }
+
+    /** Checks and reserves in one step, so that two executors never get the same room. */
+    private Result spilled(JournalLog log, MessageChannel sender, ProjectName project, long bytes, long wantedBytes) {
+        if (Math.min(bytes, wantedBytes) < 0 || Math.max(bytes, wantedBytes) > MAX_SPILLED_BYTES)
+            throw new IllegalArgumentException("no process has %d bytes and wants %d".formatted(bytes, wantedBytes));
+        return (store, out) -> {
+            synchronized (spills) {
+                spills.set(sender, project, bytes, System.nanoTime());
+                Optional<String> refusal =
+                        store.flatMap(open -> limits(log, open).refusal(project, wantedBytes, false));
+                if (refusal.isEmpty()) spills.set(sender, project, bytes + wantedBytes, System.nanoTime());
+                putRefusal(refusal, out);
+            }
+        };
+    }
+
+    private static void putRefusal(Optional<String> reason, Encoder out) {
+        out.putList(reason.stream().toList(), out::putText);
+    }
+
+    private Result stored(JournalLog log, ProjectName project) {
+        return (store, out) ->
+                out.putLong(store.map(open -> use(log, open).of(project)).orElse(0L));
+    }
+
+    private StorageLimits limits(JournalLog log, SegmentStore store) {
+        return new StorageLimits(store, spaces.get(), () -> use(log, store));
+    }
+
+    private StorageUse use(JournalLog log, SegmentStore store) {
+        return new StorageUse(store, log.actorFiles(), spills.byProject(System.nanoTime()));
     }
 
     private static Result keptFiles(long fingerprint, SavedValue.File after) {

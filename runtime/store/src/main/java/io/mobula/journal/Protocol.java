@@ -1,6 +1,8 @@
 package io.mobula.journal;
 
 import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.Projects;
 import io.mobula.api.spi.SavedValue;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -32,8 +34,11 @@ final class Protocol {
     /** Like FIND for a project's stream in the registry, but answers with the bytes that the project stores. Since protocol version 5. */
     static final int STORED = 12;
 
-    /** Like STORED with a file, but answers with the reason if the project may not keep that file. Since protocol version 5. */
+    /** Like STORED with files, but answers with the reason if the project may not keep them. Since protocol version 5. */
     static final int ROOM = 13;
+
+    /** Reports the bytes that the sender has moved to disk, and asks for more. Answers like ROOM. Since protocol version 5. */
+    static final int SPILLED = 14;
 
     /** Makes the {@link JournalExport} with an id, and lists its files. This and the next two since protocol version 5. */
     static final int EXPORT = 20;
@@ -68,6 +73,13 @@ final class Protocol {
 
     static boolean needsLeader(int kind) {
         return kind == WRITE || kind == WATCH || kind == EXPORT;
+    }
+
+    static ProjectName getProject(ByteBuffer in) {
+        String registryStream = Encoder.getText(in);
+        if (!registryStream.startsWith(Projects.PREFIX))
+            throw new IllegalArgumentException(registryStream + " is no project");
+        return new ProjectName(registryStream.substring(Projects.PREFIX.length()));
     }
 
     static void putStreams(List<Journal.Stream> streams, Encoder out) {

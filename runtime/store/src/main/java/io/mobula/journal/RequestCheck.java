@@ -1,5 +1,6 @@
 package io.mobula.journal;
 
+import io.mobula.api.spi.ProjectJournal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.journal.JournalGuard.Use;
 import io.mobula.journal.MessageChannel.Message;
@@ -8,6 +9,9 @@ import java.util.Optional;
 
 /** Shows the names in a request to a guard. A kind of request that is not listed here counts as one about the whole journal. */
 final class RequestCheck {
+    /** No such stream exists. The right to write it is the right to report a project's objects. */
+    private static final String OBJECTS = "objects";
+
     private RequestCheck() {}
 
     @SuppressWarnings("ReferenceEquality") // saves decoding each batch twice
@@ -25,6 +29,8 @@ final class RequestCheck {
             case Protocol.WATCH -> guard.check(Use.WATCH, Encoder.getText(in));
             case Protocol.FIND, Protocol.READ, Protocol.CHANGES, Protocol.STORED, Protocol.ROOM ->
                 guard.check(Use.READ, Encoder.getText(in.position(Long.BYTES)));
+            case Protocol.SPILLED ->
+                guard.check(Use.WRITE, ProjectJournal.prefix(Protocol.getProject(in.position(Long.BYTES))) + OBJECTS);
             case Protocol.LIST -> guard.check(Use.LIST, Encoder.getText(in.position(Long.BYTES)));
             default -> guard.check(Use.MANAGE, "");
         }

@@ -9,15 +9,18 @@ import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Checks the transactions of one batch against the projects' quotas and fair shares of storage (ADR 96). At either limit a
- * project can start no run. Other changes may use a reserve beyond it. Deletions, small changes and the changes of started
+ * project can start no run, deployment or detached actor with values. Other changes may use a reserve beyond it. Deletions, small changes and the changes of started
  * runs are accepted, so that work can be stopped; runs ask for room before they save a value.
  */
 final class StorageLimits {
@@ -32,7 +35,7 @@ final class StorageLimits {
     /** Enough to pause a trigger, or to record why it cannot fire. */
     private static final long MAX_SMALL_CHANGE_BYTES = 8 << 10;
 
-    /** The part of all storage that must stay free for a project to start runs beyond its share. */
+    /** The part of all storage that must stay free for a project to start new work beyond its share. */
     private static final double FREE_TO_START = 0.2;
 
     /** The part that must stay free for such a project to make any other change. */
@@ -42,29 +45,35 @@ final class StorageLimits {
      * The bytes that a transaction or a file adds to a project.
      *
      * @param freeAfterBytes the room that the cluster has left with them
+     * @param isNewWork whether they are for a new run or actor, which may not use the reserve
      */
     private record Growth(
-            ProjectName project, long usedBytes, long neededBytes, long freeAfterBytes, boolean startsRun) {
+            ProjectName project, long usedBytes, long neededBytes, long freeAfterBytes, boolean isNewWork) {
         boolean exceeds(long limitBytes) {
-            long reserve = (startsRun || limitBytes == 0) ? 0 : Math.max(MIN_RESERVE_BYTES, limitBytes / 10);
+            long reserve = (isNewWork || limitBytes == 0) ? 0 : Math.max(MIN_RESERVE_BYTES, limitBytes / 10);
             return usedBytes + neededBytes - reserve > limitBytes;
         }
     }
 
     private final SegmentStore store;
+    private final Supplier<StorageUse> measure;
     private final long freeBytes;
     private final Map<ProjectName, Project> settings = new HashMap<>();
+
+    /** Empty until a limit applies to a change, because most batches have only changes of started runs. */
+    private Optional<StorageUse> use = Optional.empty();
 
     /** Empty until a share is needed. */
     private OptionalInt allWeights = OptionalInt.empty();
 
-    /** The bytes and files that the accepted transactions of this batch add. */
-    private final Map<ProjectName, Long> addedBytes = new HashMap<>();
+    /** The bytes of records, and the files, that the accepted transactions of this batch add. */
+    private final Map<ProjectName, Long> addedRecordBytes = new HashMap<>();
 
     private final Map<ProjectName, Set<SavedValue.File>> addedFiles = new HashMap<>();
 
-    StorageLimits(SegmentStore store, StorageSpace space) {
+    StorageLimits(SegmentStore store, StorageSpace space, Supplier<StorageUse> measure) {
         this.store = store;
+        this.measure = measure;
         this.freeBytes = space.freeBytes();
     }
 
@@ -83,19 +92,29 @@ final class StorageLimits {
                 .findFirst();
     }
 
-    /** The reason to refuse a file that is not on the disks yet. */
-    Optional<String> refusal(ProjectName project, SavedValue.File file) {
-        return store.keeps(project, file)
+    /** The reason to refuse files that are not on the disks yet. */
+    Optional<String> refusal(ProjectName project, List<SavedValue.File> files, boolean isNewWork) {
+        return refusal(project, use().newBytes(project, files), isNewWork);
+    }
+
+    /** The reason to refuse bytes that are not on the disks yet. */
+    Optional<String> refusal(ProjectName project, long bytes, boolean isNewWork) {
+        return (bytes == 0 && !isNewWork)
                 ? Optional.empty()
-                : refusal(new Growth(
-                        project, store.storedBytes(project), file.sizeBytes(), freeBytes - file.sizeBytes(), false));
+                : refusal(new Growth(project, use().of(project), bytes, freeBytes - bytes, isNewWork));
+    }
+
+    private StorageUse use() {
+        if (use.isEmpty()) use = Optional.of(measure.get());
+        return use.get();
     }
 
     private Optional<String> refusal(Growth growth) {
+        String action =
+                growth.neededBytes == 0 ? "start more work" : "store %,d more bytes".formatted(growth.neededBytes);
         return beyondQuota(growth)
                 .or(() -> beyondShare(growth))
-                .map(reason -> "Project %s cannot store %,d more bytes: %s"
-                        .formatted(growth.project, growth.neededBytes, reason));
+                .map(reason -> "Project %s cannot %s: %s".formatted(growth.project, action, reason));
     }
 
     private Optional<String> admit(ProjectName project, Transaction own) {
@@ -112,20 +131,18 @@ final class StorageLimits {
             }
         }
         files.removeIf(file -> earlier.contains(file) || store.keeps(project, file));
-        long needed = Transactions.checkedSize(own)
-                + files.stream().mapToLong(SavedValue.File::sizeBytes).sum();
-        // The files of a transaction are on the disks already.
-        var growth = new Growth(
-                project,
-                store.storedBytes(project) + addedBytes.getOrDefault(project, 0L),
-                needed,
-                freeBytes,
-                startsRun);
-        boolean isLimited = startsRun || (!changesRun && needed > MAX_SMALL_CHANGE_BYTES);
-        Optional<String> reason = isLimited ? refusal(growth) : Optional.empty();
-        if (reason.isPresent()) return reason;
-        addedBytes.merge(project, needed, Long::sum);
-
+        long recordBytes = Transactions.checkedSize(own);
+        if (startsRun || (!changesRun && (recordBytes > MAX_SMALL_CHANGE_BYTES || !files.isEmpty()))) {
+            long used =
+                    use().of(project) + addedRecordBytes.getOrDefault(project, 0L) + use().newBytes(project, earlier);
+            long needed = recordBytes + use().newBytes(project, files);
+            // The files of a transaction are on the disks already.
+            Optional<String> reason = (startsRun || needed > MAX_SMALL_CHANGE_BYTES)
+                    ? refusal(new Growth(project, used, needed, freeBytes, startsRun))
+                    : Optional.empty();
+            if (reason.isPresent()) return reason;
+        }
+        addedRecordBytes.merge(project, recordBytes, Long::sum);
         earlier.addAll(files);
         return Optional.empty();
     }
@@ -138,22 +155,32 @@ final class StorageLimits {
                 .map(quota -> (growth.neededBytes > quota
                                 ? "that is more than its whole quota of %,d. A workflow counts with its jars, also those of Mobula. Raise"
                                         .formatted(quota)
-                                : "it uses %,d of its quota of %,d. Delete runs or workflows, or raise"
-                                        .formatted(growth.usedBytes, quota))
+                                : "it uses %s of its quota of %,d. Delete runs, workflows or deployments, or raise"
+                                        .formatted(used(growth), quota))
                         + " the quota with `mobula project set %s --storage SIZE`.".formatted(growth.project));
     }
 
     private Optional<String> beyondShare(Growth growth) {
-        long totalBytes = store.storedBytes() + growth.neededBytes + growth.freeAfterBytes;
-        if (growth.freeAfterBytes >= totalBytes * (growth.startsRun ? FREE_TO_START : FREE_TO_CONTINUE))
+        long totalBytes = use().total() + growth.neededBytes + growth.freeAfterBytes;
+        if (growth.freeAfterBytes >= totalBytes * (growth.isNewWork ? FREE_TO_START : FREE_TO_CONTINUE))
             return Optional.empty();
         int weight = settings(growth.project).weight();
         int allWeights = allWeights();
         long share = totalBytes / allWeights * weight;
         if (weight == allWeights || !growth.exceeds(share)) return Optional.empty();
         return Optional.of(
-                "it uses %,d, and its fair share is %,d of the cluster's %,d. The remaining space is kept for other projects. Delete runs or workflows, raise the weight with `mobula project set %s --weight N`, or add disk space and durable.capacity."
-                        .formatted(growth.usedBytes, share, totalBytes, growth.project));
+                "it uses %s, and its fair share is %,d of the cluster's %,d. The remaining space is kept for other projects. Delete runs, workflows or deployments, raise the weight with `mobula project set %s --weight N`, or add disk space and durable.capacity."
+                        .formatted(used(growth), share, totalBytes, growth.project));
+    }
+
+    /** Names the parts that deleting runs does not free. */
+    private String used(Growth growth) {
+        var parts = new StringJoiner(", ", " (", ")").setEmptyValue("");
+        long actors = use().ofActors(growth.project);
+        long objects = use().ofObjects(growth.project);
+        if (actors > 0) parts.add("%,d for deployments and detached actors".formatted(actors));
+        if (objects > 0) parts.add("%,d for objects on disk".formatted(objects));
+        return "%,d%s".formatted(growth.usedBytes, parts);
     }
 
     private int allWeights() {

@@ -14,9 +14,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 class StorageLimitsTest {
     private static final long RUN_BYTES = 1L << 30;
     private static final long TOTAL_BYTES = 100 * RUN_BYTES + (1 << 20);
+    private static final ProjectName SALES = new ProjectName("sales");
 
+    private final Map<ProjectName, Set<SavedValue.File>> actorFiles = new HashMap<>();
+    private final SpillReports spills = new SpillReports();
     private final ArrayDeque<String> stored = new ArrayDeque<>();
 
     private JournalReplica replica;
@@ -56,12 +62,21 @@ class StorageLimitsTest {
         return result(run).expect(run, Journal.ABSENT);
     }
 
+    private StorageUse use() {
+        return new StorageUse(replica.store(), actorFiles, spills.byProject(0));
+    }
+
+    private StorageLimits limits(long freeBytes) {
+        return new StorageLimits(replica.store(), new StorageSpace(false, freeBytes), this::use);
+    }
+
     private Optional<String> refusal(Transaction change) {
-        return new StorageLimits(
-                        replica.store(),
-                        new StorageSpace(
-                                false, TOTAL_BYTES - RUN_BYTES - replica.store().storedBytes()))
-                .refusal(change);
+        return limits(TOTAL_BYTES - RUN_BYTES - use().total()).refusal(change);
+    }
+
+    private void setQuota(String project, long bytes) throws IOException {
+        replica.amend(new Transaction()
+                .setHeader(Projects.PREFIX + project, ("weight=1\nstorage=" + bytes).getBytes(StandardCharsets.UTF_8)));
     }
 
     private boolean write(Transaction change) throws IOException {
@@ -80,12 +95,8 @@ class StorageLimitsTest {
 
     @Test
     void deletingIsAdvisedOnlyIfItCanMakeEnoughRoom() throws IOException {
-        for (var quota :
-                Map.of("small", RUN_BYTES / 2, "large", RUN_BYTES * 3 / 2).entrySet())
-            replica.amend(new Transaction()
-                    .setHeader(
-                            Projects.PREFIX + quota.getKey(),
-                            ("weight=1\nstorage=" + quota.getValue()).getBytes(StandardCharsets.UTF_8)));
+        setQuota("small", RUN_BYTES / 2);
+        setQuota("large", RUN_BYTES * 3 / 2);
         assertTrue(refusal(newRun("small")).orElseThrow().contains("more than its whole quota"));
         assertEquals(1, fill("large"));
         assertTrue(refusal(newRun("large")).orElseThrow().contains("Delete runs"));
@@ -129,12 +140,54 @@ class StorageLimitsTest {
     @Test
     void aFileThatWouldLeaveLessThanATenthIsRefusedInAdvance() throws IOException {
         create("sales", 1);
-        var limits = new StorageLimits(replica.store(), new StorageSpace(false, TOTAL_BYTES));
-        var sales = new ProjectName("sales");
-        assertTrue(
-                limits.refusal(sales, new SavedValue.File("a", 90 * RUN_BYTES)).isEmpty());
-        assertTrue(
-                limits.refusal(sales, new SavedValue.File("a", 91 * RUN_BYTES)).isPresent());
+        assertTrue(limits(TOTAL_BYTES).refusal(SALES, 90 * RUN_BYTES, false).isEmpty());
+        assertTrue(limits(TOTAL_BYTES).refusal(SALES, 91 * RUN_BYTES, false).isPresent());
+    }
+
+    @Test
+    void actorsAndObjectsOnDiskUseUpTheShare() throws IOException {
+        create("sales", 1);
+        actorFiles.put(SALES, Set.of(new SavedValue.File("model", 50 * RUN_BYTES)));
+        spills.set("executor", SALES, 20 * RUN_BYTES, 0);
+
+        assertEquals(10, fill("sales"));
+        String reason = refusal(newRun("sales")).orElseThrow();
+        assertTrue(reason.contains("%,d for deployments".formatted(50 * RUN_BYTES)), reason);
+        assertTrue(reason.contains("%,d for objects on disk".formatted(20 * RUN_BYTES)), reason);
+    }
+
+    @Test
+    void aFileOfARunAndAnActorCountsOnce() throws IOException {
+        setQuota("sales", RUN_BYTES * 3 / 2);
+        Transaction run = newRun("sales");
+        actorFiles.put(SALES, Set.copyOf(((Transaction.Keep) run.parts().getFirst()).files()));
+
+        assertTrue(write(run));
+        assertEquals(replica.store().storedBytes(SALES), use().of(SALES));
+    }
+
+    @Test
+    void aValueOfTheSameSizeIsRefusedOnceItsHashIsKnown() throws IOException {
+        setQuota("sales", RUN_BYTES * 3 / 2);
+        actorFiles.put(SALES, Set.of(new SavedValue.File("old", RUN_BYTES)));
+
+        Map.of("", false, "old", false, "new", true)
+                .forEach((hash, isRefused) -> assertEquals(
+                        isRefused,
+                        limits(TOTAL_BYTES)
+                                .refusal(SALES, List.of(new SavedValue.File(hash, RUN_BYTES)), true)
+                                .isPresent(),
+                        hash));
+    }
+
+    @Test
+    void theReportOfASilentExecutorExpires() {
+        spills.set("silent", SALES, 1, 0);
+        spills.set("repeats", SALES, 7, 0);
+        spills.set("repeats", SALES, 2, TimeUnit.SECONDS.toNanos(20));
+
+        assertEquals(Map.of(SALES, 3L), spills.byProject(TimeUnit.SECONDS.toNanos(25)));
+        assertEquals(Map.of(SALES, 2L), spills.byProject(TimeUnit.SECONDS.toNanos(35)));
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.mobula.output;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.Project;
+import io.mobula.api.spi.ProjectName;
 import io.mobula.system.FileTrees;
 import java.io.File;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +34,7 @@ public final class TaskOutputs implements AutoCloseable {
      * Limits of the output that is kept.
      *
      * @param jobBytes largest size of the log of one job
-     * @param totalBytes largest total size of all logs; when it is reached, the oldest logs of ended jobs are deleted
+     * @param totalBytes largest total size of all logs; when it is reached, logs of ended jobs are deleted, see {@link FairRetention}
      * @param pending largest size of a job's queue of lines for its driver
      */
     public record Limits(long jobBytes, long totalBytes, PendingLines.Bound pending) {}
@@ -44,6 +47,8 @@ public final class TaskOutputs implements AutoCloseable {
     }
 
     private volatile Sender sender = (_, _) -> CompletableFuture.completedFuture(null);
+    private volatile Function<String, Project> projects = _ -> Project.named(ProjectName.DEFAULT);
+
     private final Path folder;
     private final int number;
     private final Limits limits;
@@ -122,14 +127,16 @@ public final class TaskOutputs implements AutoCloseable {
                 || open.values().stream().anyMatch(each -> each.folder().equals(folder));
     }
 
-    /** Deletes complete logs, oldest first, until the others take at most this many bytes. */
+    /** Deletes complete logs until the others take at most this many bytes. */
     private void deleteOldLogs(long bytes) throws IOException {
-        long left = bytes;
-        for (Path old : newestFirst()) {
-            if (isWritten(old)) continue;
-            left -= bytes(old);
-            if (left < 0) FileTrees.delete(old);
-        }
+        List<Path> complete =
+                newestFirst().stream().filter(log -> !isWritten(log)).toList();
+        for (Path old : FairRetention.excess(complete, this::projectOf, TaskOutputs::bytes, bytes))
+            FileTrees.delete(old);
+    }
+
+    private Project projectOf(Path log) {
+        return projects.apply(JobOutputId.parse(log.getFileName().toString()).job());
     }
 
     private List<Path> newestFirst() throws IOException {
@@ -156,6 +163,11 @@ public final class TaskOutputs implements AutoCloseable {
     /** Must be called before the first task prints. */
     public void setSender(Sender other) {
         sender = other;
+    }
+
+    /** @param ofDriver finds a job's project, whose share decides which logs are deleted first */
+    public void setProjects(Function<String, Project> ofDriver) {
+        projects = ofDriver;
     }
 
     /** Records the id of a submitted job, so that users can ask for its output by this id. */

@@ -1,21 +1,30 @@
 package io.mobula.controlapi.roles;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.serve.Serve;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs whose results exceed the share or the quota of storage. */
+/** Results, actors, deployments and objects that exceed the share or the quota of storage. */
 class FullProjectProcessIT {
     private static final int MIB = 1 << 20;
     private static final int CAPACITY_BYTES = 250 * MIB;
@@ -23,10 +32,17 @@ class FullProjectProcessIT {
     private TwoTeams teams;
     private Mobula sales;
     private String viewer;
+    private Path output;
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
-        teams = new TwoTeams(folder, "durable.capacity=" + CAPACITY_BYTES, "durable.min-free=0");
+        teams = new TwoTeams(
+                folder,
+                "durable.capacity=" + CAPACITY_BYTES,
+                "durable.min-free=0",
+                "store.wait=3 s",
+                "jobs.task-output-total=1 MiB");
+        output = folder.resolve("one/output");
         sales = Mobula.connect(teams.as(teams.token("ci", "sales=runner")));
         viewer = teams.token("guest", "sales=viewer");
         assertEquals(1, Workflows.on(sales).start(TeamWork.ZEROS, 1).result().length); // stores the code
@@ -69,11 +85,110 @@ class FullProjectProcessIT {
         awaitShown(greedy.id(), "cancelled");
     }
 
+    private long allowMore(long bytes) throws IOException {
+        long before = storedBytes();
+        teams.run(TwoTeams.TOKEN, "project set sales --storage " + (before + bytes))
+                .ok();
+        return before;
+    }
+
+    private void awaitStoredBelow(long bytes) throws InterruptedException {
+        for (int i = 0; i < 120 && storedBytes() >= bytes; i++) Thread.sleep(250);
+        assertTrue(storedBytes() < bytes, storedBytes() + " bytes");
+    }
+
+    private static void assertRefused(String text, Executable action) {
+        String message = assertThrows(MobulaException.class, action).getMessage();
+        assertTrue(message.contains(text) && message.contains("mobula project set sales --storage"), message);
+    }
+
+    @Test
+    void theValuesOfDetachedActorsCountOnceUntilTheyEnd() throws Exception {
+        long before = allowMore(15 * MIB);
+        ObjectRef<byte[]> weights = TeamWork.zerosOnNode(sales, 10 * MIB);
+        var first = TeamWork.startModel(sales, "first", weights);
+        var second = TeamWork.startModel(sales, "second", weights);
+        assertEquals(10, (storedBytes() - before) / MIB);
+
+        ObjectRef<byte[]> others = TeamWork.zerosOnNode(sales, 11 * MIB);
+        assertRefused("for deployments and detached actors", () -> TeamWork.startModel(sales, "third", others));
+
+        first.kill();
+        second.kill();
+        awaitStoredBelow(before + MIB);
+        TeamWork.startModel(sales, "third", others).kill();
+    }
+
+    @Test
+    void aDeploymentNeedsRoomButOneThatExistsGetsNewReplicas() throws Exception {
+        allowMore(15 * MIB);
+        try (Serve serve = Serve.on(sales)) {
+            var model = TeamWork.deployModel(serve, "small", new byte[10 * MIB]);
+            assertRefused("for deployments", () -> TeamWork.deployModel(serve, "large", new byte[11 * MIB]));
+
+            teams.run(TwoTeams.TOKEN, "project set sales --storage 0").ok();
+            assertRefused("cannot start more work", () -> TeamWork.deployModel(serve, "tiny", new byte[1]));
+            String replica = serve.status()
+                    .deployments()
+                    .getFirst()
+                    .replicas()
+                    .getFirst()
+                    .id();
+            sales.withNamespace(Serve.NAMESPACE)
+                    .find(Class.forName("io.mobula.serve.Replica"), "replica " + replica)
+                    .orElseThrow()
+                    .kill();
+            assertEquals(10 * MIB, TeamWork.sizeOf(model));
+        }
+    }
+
+    @Test
+    void objectsMoveToDiskOnlyWithinTheQuota() throws Exception {
+        long before = allowMore(50 * MIB);
+        var objects = new ArrayList<ObjectRef<byte[]>>();
+        assertRefused("for objects on disk", () -> {
+            for (int i = 0; i < 40; i++) objects.add(TeamWork.zerosOnNode(sales, 8 * MIB));
+        });
+        long onDisk = storedBytes() - before;
+        assertTrue(onDisk > 0 && onDisk <= 50 * MIB + (before + 50 * MIB) / 10, onDisk + " bytes");
+
+        teams.run(TwoTeams.TOKEN, "project set sales --storage none").ok();
+        for (int i = 0; i < 10; i++) objects.add(TeamWork.zerosOnNode(sales, 8 * MIB));
+        assertTrue(storedBytes() - before > onDisk);
+
+        objects.forEach(ObjectRef::release);
+        awaitStoredBelow(before + MIB);
+    }
+
+    @Test
+    void aProjectThatPrintsMuchLosesOnlyItsOwnOutput() throws Exception {
+        String quiet = print("ads", "echo kept");
+        String loud = print("sales", "seq -f %0999g 1500");
+
+        for (int i = 0; i < 120 && hasOutput(loud); i++) Thread.sleep(250);
+        assertFalse(hasOutput(loud));
+        assertTrue(hasOutput(quiet));
+    }
+
+    /** Returns the id of a job that has printed the command's output and ended. */
+    private String print(String project, String command) {
+        try (Mobula job = Mobula.connect(teams.as(TwoTeams.TOKEN)
+                .withProject(project)
+                .withTaskOutput(ConnectOptions.TaskOutput.LEFT_ON_NODES))) {
+            TeamWork.shell(job, command);
+            String id = RunStorage.of(job).job().orElseThrow();
+            assertTrue(hasOutput(id), id);
+            return id;
+        }
+    }
+
+    private boolean hasOutput(String job) {
+        return Files.exists(output.resolve(job + ".1"));
+    }
+
     @Test
     void smallResultsWaitBeyondTheQuotaUntilItIsRaised() throws Exception {
-        long before = storedBytes();
-        teams.run(TwoTeams.TOKEN, "project set sales --storage " + (before + MIB))
-                .ok();
+        long before = allowMore(MIB);
         var run = Workflows.on(sales).start(TeamWork.MANY_ZEROS, List.copyOf(Collections.nCopies(2_000, 15_000)));
         awaitShown(run.id(), "mobula project set sales --storage");
         assertTrue(storedBytes() < before + 25 * MIB);

@@ -2,11 +2,14 @@ package io.mobula.controlapi.roles;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Secret;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.serve.Handle;
+import io.mobula.serve.Serve;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Workflow;
 import java.util.List;
@@ -26,7 +29,38 @@ final class TeamWork {
     static final Workflow<List<Integer>, List<byte[]>> MANY_ZEROS = Workflow.define(
             "many", (w, sizes) -> w.map("each", sizes, size -> w.task("fill", () -> new byte[size.get()])));
 
+    static final class Model {
+        private final byte[] weights;
+
+        Model(byte[] weights) {
+            this.weights = weights;
+        }
+
+        int size() {
+            return weights.length;
+        }
+    }
+
     private TeamWork() {}
+
+    static ActorHandle<Model> startModel(Mobula session, String name, ObjectRef<byte[]> weights) {
+        return session.actor().name(name).detached().start(() -> new Model(weights.get()));
+    }
+
+    static Handle<Model> deployModel(Serve serve, String name, byte[] weights) {
+        return serve.deployment(name, Model.class).deploy(() -> new Model(weights));
+    }
+
+    static int sizeOf(Handle<Model> model) {
+        return model.call(Model::size).get();
+    }
+
+    /** Returns when the bytes are in the executor's store, without fetching them. */
+    static ObjectRef<byte[]> zerosOnNode(Mobula session, int size) {
+        ObjectRef<byte[]> zeros = session.submit(() -> new byte[size]);
+        session.submit(() -> zeros.get().length).get();
+        return zeros;
+    }
 
     private static Mobula view(String project) {
         return RunStorage.of(Mobula.current()).viewOf(new ProjectName(project));

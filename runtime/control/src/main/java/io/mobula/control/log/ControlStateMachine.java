@@ -50,7 +50,7 @@ final class ControlStateMachine extends BaseStateMachine {
     /** Guards {@link #state} together with the order of the listener's calls. */
     private final Object order = new Object();
 
-    private ControlState state = ControlState.EMPTY;
+    private volatile ControlState state = ControlState.EMPTY;
 
     /** Bytes of the entries since the last snapshot. This and the next two fields are used only by the thread that applies entries. */
     private long bytesSince;
@@ -199,6 +199,11 @@ final class ControlStateMachine extends BaseStateMachine {
         try (var left = Files.newDirectoryStream(folder, "*" + AtomicFile.DRAFT)) {
             for (Path file : left) Files.delete(file);
         }
+    }
+
+    /** The state after the last applied entry. Never waits. */
+    ControlState state() {
+        return state;
     }
 
     /** The state; empty until this entry is applied. */

@@ -3,6 +3,8 @@ package io.mobula.control.log;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.error.StartException;
+import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.SavedValue;
 import io.mobula.control.codec.SnapshotCodec;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.Replica;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -50,6 +53,7 @@ final class JournalGroup implements JournalLog {
     private final JournalAdmin admin;
     private final JournalCoordinator coordinator;
     private final ConfirmationBatcher confirmations = new ConfirmationBatcher(() -> append(NOTHING));
+    private final ActorFiles actorFiles = new ActorFiles();
     private final ScheduledExecutorService thread = Threads.scheduler("mobula-journal-group");
 
     /** Used only by the regular check. */
@@ -179,6 +183,11 @@ final class JournalGroup implements JournalLog {
         return control.machine()
                 .stateWith(entry)
                 .map(state -> SnapshotCodec.encode(state).toByteArray());
+    }
+
+    @Override
+    public Map<ProjectName, Set<SavedValue.File>> actorFiles() {
+        return actorFiles.in(control.machine().state());
     }
 
     GroupWriter writer() {

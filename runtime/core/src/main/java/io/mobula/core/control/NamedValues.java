@@ -78,13 +78,14 @@ public final class NamedValues {
             List<DurableValue> unused = byActor.remove(actor.id());
             if (unused != null) unused.forEach(table::remove);
         } else if (!byActor.containsKey(actor.id())) {
-            List<DurableValue> used = needs(actor);
+            List<DurableValue> used = needs(actor, state);
             used.forEach(table::add);
             if (!used.isEmpty()) byActor.put(actor.id(), used);
         }
     }
 
-    private List<DurableValue> needs(ActorRecord actor) {
+    /** The values of an actor's factory, and the code of its job if it is detached. */
+    public static List<DurableValue> needs(ActorRecord actor, ControlState state) {
         var values = new ArrayList<>(actor.spec().values());
         if (actor.spec().detached())
             for (Job.CodePart part :

@@ -1,5 +1,6 @@
 package io.mobula.session.value;
 
+import io.mobula.api.spi.SavedValue;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Outcome;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 
 /**
  * Saves the values behind the refs that a detached actor's factory captures, and those behind the refs within them. Small values travel with the factory, large ones become durable values.
@@ -38,6 +40,11 @@ final class DurableCaptures {
     /** Bytes that small values may still use. */
     private long smallBytesLeft;
 
+    /** Stays 0 if all values were saved before, as for a new replica of a deployment. Those need no room. */
+    private long announcedBytes;
+
+    private long checkedBytes;
+
     DurableCaptures(JobRuntime runtime, StoredValues store, long smallBytes) {
         this.runtime = runtime;
         this.store = store;
@@ -48,15 +55,31 @@ final class DurableCaptures {
         return saved.values();
     }
 
-    /** All values that were saved as durable values. */
+    /** All values that were saved as durable values. Checks the room again, because only now their hashes are known. */
     List<DurableValue> durable() {
+        if (announcedBytes > 0) checkRoom();
         return List.copyOf(durable);
     }
 
     /** Saves the factory's captures as a durable value, because they are too large to travel with the factory. */
     DurableValue save(Layout captures, String name) {
+        announce(captures.sizeBytes());
         return large(store.save(runtime.unusedKey(), captures, name + " captures"))
                 .value();
+    }
+
+    /** Announces values before they are saved. A check names all earlier ones too, so it waits until their size has grown by a tenth. */
+    private void announce(long... sizes) {
+        announcedBytes += LongStream.of(sizes).sum();
+        if (announcedBytes > checkedBytes + checkedBytes / 10) checkRoom(sizes);
+    }
+
+    private void checkRoom(long... unsavedSizes) {
+        var files = new ArrayList<SavedValue.File>();
+        for (DurableValue value : durable) files.add(new SavedValue.File(value.sha256(), value.sizeBytes()));
+        for (long bytes : unsavedSizes) files.add(new SavedValue.File("", bytes));
+        runtime.runStorage(runtime.project()).checkRoomForActor(files);
+        checkedBytes = announcedBytes;
     }
 
     private DurableRef.Large large(DurableValue value) {
@@ -93,6 +116,7 @@ final class DurableCaptures {
 
     /** Saves these stored values at the same time. A copy that is missing is left to {@link #save(RefKey, CellRef)}, which recovers it. */
     private void saveTogether(List<Outcome.Stored> values) {
+        announce(values.stream().distinct().mapToLong(Outcome.Stored::sizeBytes).toArray());
         try {
             Concurrently.forEach("mobula-save-value", values, value -> {
                 try {
@@ -123,12 +147,16 @@ final class DurableCaptures {
         return switch (outcome) {
             case Outcome.Inline inline -> {
                 var value = (Encoded) inline.value();
-                if (value.sizeBytes() > smallBytesLeft) yield large(store.save(value.bytes()));
+                if (value.sizeBytes() > smallBytesLeft) {
+                    announce(value.sizeBytes());
+                    yield large(store.save(value.bytes()));
+                }
                 smallBytesLeft -= value.sizeBytes();
                 yield new DurableRef.Small(value);
             }
             case Outcome.Stored stored -> {
                 DurableValue known = savedAhead.get(stored);
+                if (known == null) announce(stored.sizeBytes());
                 yield large(known == null ? store.save(stored) : known);
             }
             case Outcome.Failed failed -> throw new IllegalStateException("no value: " + failed);

@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
@@ -30,6 +31,7 @@ public final class SpillFiles {
     private static final Logger LOG = LazyLogger.of(SpillFiles.class);
 
     private final SpillSettings settings;
+    private final SpillQuota quota;
     private final List<SpillFolder> folders;
     private final FolderRotation rotation;
     private final ConcurrentLinkedQueue<SpillFile> released = new ConcurrentLinkedQueue<>();
@@ -43,9 +45,14 @@ public final class SpillFiles {
     private int files;
     private long written;
 
-    /** Opens the folders and deletes the files that an earlier process of the same owner left there. */
     public SpillFiles(SpillSettings settings) {
+        this(settings, SpillQuota.NONE);
+    }
+
+    /** Opens the folders and deletes the files that an earlier process of the same owner left there. */
+    public SpillFiles(SpillSettings settings, SpillQuota quota) {
         this.settings = settings;
+        this.quota = quota;
         this.folders = settings.folders().stream()
                 .map(folder -> new SpillFolder(folder.resolve("mobula-" + settings.owner()), settings.disk()))
                 .toList();
@@ -58,6 +65,17 @@ public final class SpillFiles {
     public List<SpillRecord> write(List<MemorySegment> objects) throws SpillRefusedException {
         long bytes = objects.stream().mapToLong(MemorySegment::byteSize).sum();
         requireCapacity(bytes);
+        Optional<String> refusal = quota.reserve(bytes);
+        if (refusal.isPresent()) throw new SpillRefusedException(refusal.get());
+        try {
+            return writeToAnyFolder(bytes, objects);
+        } catch (SpillRefusedException | RuntimeException | Error failed) {
+            quota.release(bytes);
+            throw failed;
+        }
+    }
+
+    private List<SpillRecord> writeToAnyFolder(long bytes, List<MemorySegment> objects) throws SpillRefusedException {
         long now = System.nanoTime();
         long[] room = new long[folders.size()];
         for (int i = 0; i < room.length; i++) room[i] = room(i, now);
@@ -230,6 +248,7 @@ public final class SpillFiles {
     public void deleteReleased() {
         for (SpillFile file = released.poll(); file != null; file = released.poll()) {
             remove(file.path);
+            quota.release(file.sizeBytes);
             synchronized (this) {
                 fileBytes -= file.sizeBytes;
                 files--;
