@@ -29,7 +29,7 @@ public final class CompilerFlags {
             List.of("-XX:Tier4InvocationThreshold=50000", "-XX:Tier4CompileThreshold=75000");
 
     /**
-     * For a node that runs no tasks itself. Most of its methods are called a few times for each request, and so never leave
+     * For the control API, and a node that runs no tasks itself. Most of their methods are called a few times for each request, and so never leave
      * the stage in which they count their branches and calls. That counting would double their time.
      */
     public static final List<String> WITHOUT_USER_CODE = List.of(

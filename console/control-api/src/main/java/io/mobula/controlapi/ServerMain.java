@@ -9,6 +9,7 @@ import io.mobula.config.LoginConfig;
 import io.mobula.controlapi.http.ServerSettings;
 import io.mobula.controlapi.metrics.Collector;
 import io.mobula.driver.ConnectTarget;
+import io.mobula.system.NativeHeap;
 import io.mobula.tls.BadCertificateException;
 import io.mobula.tls.Credentials;
 import io.mobula.tls.TlsFiles;
@@ -39,6 +40,7 @@ public final class ServerMain {
 
     public static void main(String[] arguments) throws IOException, BadCertificateException {
         hideSession();
+        NativeHeap.keepSmall();
         Map<String, String> environment = System.getenv();
         var target = new Target(
                 environment.get("MOBULA_ADDRESS"),

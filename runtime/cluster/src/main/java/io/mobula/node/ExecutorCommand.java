@@ -93,9 +93,10 @@ record ExecutorCommand(
         return in(folder, config.executor().heapBytes(), Optional.empty());
     }
 
-    /** The command for the server of the control API, which needs the same flags and classes as an executor. */
+    /** The command for the server of the control API, which needs the same classes as an executor, but runs no tasks. */
     List<String> forServer(String mainClass, long heapBytes) {
-        var command = new ArrayList<>(List.of(java.toString()));
+        var command = new ArrayList<>(List.of(java.toString(), "-XX:+UnlockDiagnosticVMOptions"));
+        command.addAll(CompilerFlags.WITHOUT_USER_CODE);
         command.addAll(ownFlags(heapBytes));
         command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-cp", absolute(classPath), mainClass));
         return command;

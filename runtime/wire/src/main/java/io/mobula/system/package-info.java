@@ -1,5 +1,5 @@
 /**
- * Helpers for threads and folders that all parts of the runtime use.
+ * Helpers for threads, memory and folders that all parts of the runtime use.
  *
  * <p>Depends only on the JDK. Concurrency: no state.
  */
