@@ -51,9 +51,9 @@ public interface RunStorage {
 
     /**
      * Checks that the project's limits have room for a new detached actor, which keeps these values and the job's code.
-     * Failure: {@code DURABLE_STORE_FULL}. Cost: one read.
+     * Failure: {@code DURABLE_STORE_FULL}. Cost: one read; without values, only the first call has one.
      *
-     * @param values a value that is not saved yet has an empty hash
+     * @param values one with an empty hash counts as new
      */
     default void checkRoomForActor(List<SavedValue.File> values) {}
 

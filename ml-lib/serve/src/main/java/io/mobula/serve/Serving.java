@@ -8,7 +8,6 @@ import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.api.error.WaitInterruptedException;
-import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.ShutdownTask;
 import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.serve.http.HttpLimits;
@@ -242,13 +241,11 @@ final class Serving implements Serve {
         List<ObjectRef<?>> refs = blueprints.refs();
         if (!refs.isEmpty()) mobula.await(refs, refs.size(), FOREVER);
         for (ObjectRef<?> ref : refs) if (ref.state() != Future.State.SUCCESS) ref.get();
-        boolean readsSavedCopies = !FunctionCheck.isEmbedded(mobula);
-        // The runtime checks the code only together with large values.
-        if (readsSavedCopies) RunStorage.of(mobula).checkRoomForActor(List.of());
         Mobula session = mobula;
         var room =
                 new Starter.Room(blueprints.each(), blueprints.maxOngoing(), blueprints.variablesOfProcesses(mobula));
         ObjectRef<Blueprints> made = blueprints.put(mobula);
+        boolean readsSavedCopies = !FunctionCheck.isEmbedded(mobula);
         try {
             return namespace
                     .actor()

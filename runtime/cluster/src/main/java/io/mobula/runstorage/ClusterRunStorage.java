@@ -71,6 +71,7 @@ public final class ClusterRunStorage extends JobRunStorage {
     private final Supplier<Manifest> present;
     private final List<SavedValue.File> shippedJars;
     private final String program;
+    private volatile boolean codeHasRoom;
 
     // Guarded by this.
     private @Nullable SavedValue savedCode;
@@ -123,8 +124,10 @@ public final class ClusterRunStorage extends JobRunStorage {
 
     @Override
     public void checkRoomForActor(List<SavedValue.File> values) {
+        if (values.isEmpty() && codeHasRoom) return;
         files.checkRoomForActor(
                 Stream.concat(shippedJars.stream(), values.stream()).toList());
+        codeHasRoom = true;
     }
 
     @Override

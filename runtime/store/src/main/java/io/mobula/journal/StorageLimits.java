@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 
 /**
  * Checks the transactions of one batch against the projects' quotas and fair shares of storage (ADR 96). At either limit a
- * project can start no run, deployment or detached actor with values. Other changes may use a reserve beyond it. Deletions, small changes and the changes of started
+ * project can start no run, and no actor that keeps new files. Other changes may use a reserve beyond it. Deletions, small changes and the changes of started
  * runs are accepted, so that work can be stopped; runs ask for room before they save a value.
  */
 final class StorageLimits {
@@ -99,7 +99,7 @@ final class StorageLimits {
 
     /** The reason to refuse bytes that are not on the disks yet. */
     Optional<String> refusal(ProjectName project, long bytes, boolean isNewWork) {
-        return (bytes == 0 && !isNewWork)
+        return bytes == 0
                 ? Optional.empty()
                 : refusal(new Growth(project, use().of(project), bytes, freeBytes - bytes, isNewWork));
     }
@@ -110,11 +110,10 @@ final class StorageLimits {
     }
 
     private Optional<String> refusal(Growth growth) {
-        String action =
-                growth.neededBytes == 0 ? "start more work" : "store %,d more bytes".formatted(growth.neededBytes);
         return beyondQuota(growth)
                 .or(() -> beyondShare(growth))
-                .map(reason -> "Project %s cannot %s: %s".formatted(growth.project, action, reason));
+                .map(reason -> "Project %s cannot store %,d more bytes: %s"
+                        .formatted(growth.project, growth.neededBytes, reason));
     }
 
     private Optional<String> admit(ProjectName project, Transaction own) {
@@ -153,10 +152,10 @@ final class StorageLimits {
                 .storageBytes()
                 .filter(growth::exceeds)
                 .map(quota -> (growth.neededBytes > quota
-                                ? "that is more than its whole quota of %,d. A workflow counts with its jars, also those of Mobula. Raise"
+                                ? "that is more than its whole quota of %,d. Code counts with its jars, also those of Mobula. Raise"
                                         .formatted(quota)
-                                : "it uses %s of its quota of %,d. Delete runs, workflows or deployments, or raise"
-                                        .formatted(used(growth), quota))
+                                : "it uses %s of its quota of %,d. %s, or raise"
+                                        .formatted(used(growth), quota, waysToFree(growth.project)))
                         + " the quota with `mobula project set %s --storage SIZE`.".formatted(growth.project));
     }
 
@@ -169,8 +168,8 @@ final class StorageLimits {
         long share = totalBytes / allWeights * weight;
         if (weight == allWeights || !growth.exceeds(share)) return Optional.empty();
         return Optional.of(
-                "it uses %s, and its fair share is %,d of the cluster's %,d. The remaining space is kept for other projects. Delete runs, workflows or deployments, raise the weight with `mobula project set %s --weight N`, or add disk space and durable.capacity."
-                        .formatted(used(growth), share, totalBytes, growth.project));
+                "it uses %s, and its fair share is %,d of the cluster's %,d. The remaining space is kept for other projects. %s, raise the weight with `mobula project set %s --weight N`, or add disk space and durable.capacity."
+                        .formatted(used(growth), share, totalBytes, waysToFree(growth.project), growth.project));
     }
 
     /** Names the parts that deleting runs does not free. */
@@ -181,6 +180,12 @@ final class StorageLimits {
         if (actors > 0) parts.add("%,d for deployments and detached actors".formatted(actors));
         if (objects > 0) parts.add("%,d for objects on disk".formatted(objects));
         return "%,d%s".formatted(growth.usedBytes, parts);
+    }
+
+    private String waysToFree(ProjectName project) {
+        return "Delete runs or workflows"
+                + (use().ofActors(project) > 0 ? ", remove deployments, kill detached actors" : "")
+                + (use().ofObjects(project) > 0 ? ", release objects" : "");
     }
 
     private int allWeights() {

@@ -5,7 +5,6 @@ import io.mobula.api.spi.SavedValue;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The bytes that count toward the projects' quotas and shares of storage (ADR 96). A file counts once for each project.
@@ -37,14 +36,10 @@ record StorageUse(
                 + spilledBytes.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** The size of those files that the project does not keep yet. One without a hash counts as kept if an actor has one of its size. */
+    /** The size of those files that the project does not keep yet. */
     long newBytes(ProjectName project, Collection<SavedValue.File> files) {
-        Set<SavedValue.File> ofActors = filesOfActors(project);
-        Set<Long> sizes = ofActors.stream().map(SavedValue.File::sizeBytes).collect(Collectors.toSet());
         return files.stream()
-                .filter(file -> file.sha256().isEmpty()
-                        ? !sizes.contains(file.sizeBytes())
-                        : !ofActors.contains(file) && !store.keeps(project, file))
+                .filter(file -> !filesOfActors(project).contains(file) && !store.keeps(project, file))
                 .mapToLong(SavedValue.File::sizeBytes)
                 .sum();
     }

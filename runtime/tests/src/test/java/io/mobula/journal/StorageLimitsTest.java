@@ -167,11 +167,11 @@ class StorageLimitsTest {
     }
 
     @Test
-    void aValueOfTheSameSizeIsRefusedOnceItsHashIsKnown() throws IOException {
+    void onlyAValueThatAnActorKeepsAlreadyNeedsNoRoom() throws IOException {
         setQuota("sales", RUN_BYTES * 3 / 2);
         actorFiles.put(SALES, Set.of(new SavedValue.File("old", RUN_BYTES)));
 
-        Map.of("", false, "old", false, "new", true)
+        Map.of("", true, "old", false, "new", true)
                 .forEach((hash, isRefused) -> assertEquals(
                         isRefused,
                         limits(TOTAL_BYTES)

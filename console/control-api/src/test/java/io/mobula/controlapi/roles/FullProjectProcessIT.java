@@ -113,10 +113,38 @@ class FullProjectProcessIT {
         ObjectRef<byte[]> others = TeamWork.zerosOnNode(sales, 11 * MIB);
         assertRefused("for deployments and detached actors", () -> TeamWork.startModel(sales, "third", others));
 
+        long onDisk = durableBytes();
+        var sameSize = new byte[10 * MIB];
+        sameSize[0] = 1;
+        assertRefused("kill detached actors", () -> TeamWork.startModel(sales, "third", sales.put(sameSize)));
+        assertEquals(onDisk, durableBytes(), "a refused value was written");
+
         first.kill();
         second.kill();
         awaitStoredBelow(before + MIB);
         TeamWork.startModel(sales, "third", others).kill();
+    }
+
+    private long durableBytes() throws IOException {
+        try (var files = Files.list(output.resolveSibling("durable"))) {
+            return files.mapToLong(file -> file.toFile().length()).sum();
+        }
+    }
+
+    @Test
+    void refusedWorkLeavesNoActorThatKeepsItsCode() throws Exception {
+        teams.run(TwoTeams.TOKEN, "project set ads --storage 5m").ok();
+        try (Mobula ads = Mobula.connect(teams.as(TwoTeams.TOKEN).withProject("ads"))) {
+            for (Executable work : List.<Executable>of(
+                    () -> Serve.on(ads).close(),
+                    () -> Workflows.on(ads).start(TeamWork.ZEROS, 1),
+                    () -> TeamWork.startModel(ads, "tiny", ads.put(new byte[1])))) {
+                String message = assertThrows(MobulaException.class, work).getMessage();
+                assertTrue(message.contains("more than its whole quota"), message);
+            }
+            long stored = RunStorage.of(ads).storedBytes(RunStorage.of(ads).project());
+            assertTrue(stored < 1_000, stored + " bytes");
+        }
     }
 
     @Test
@@ -127,7 +155,6 @@ class FullProjectProcessIT {
             assertRefused("for deployments", () -> TeamWork.deployModel(serve, "large", new byte[11 * MIB]));
 
             teams.run(TwoTeams.TOKEN, "project set sales --storage 0").ok();
-            assertRefused("cannot start more work", () -> TeamWork.deployModel(serve, "tiny", new byte[1]));
             String replica = serve.status()
                     .deployments()
                     .getFirst()

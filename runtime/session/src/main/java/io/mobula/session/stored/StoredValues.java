@@ -15,6 +15,7 @@ import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
 import io.mobula.core.process.Port;
 import io.mobula.durable.DurableValues;
+import io.mobula.durable.ProcessValues;
 import io.mobula.process.Arguments;
 import io.mobula.session.error.InterruptedWaits;
 import io.mobula.store.BulkPeer;
@@ -103,12 +104,26 @@ public final class StoredValues implements Arguments {
      * @param key an unused key, under which the store keeps the bytes while they are sent
      */
     public DurableValue save(CopyKey key, Layout value, String maker) {
+        return withBytes(key, value, maker, durable()::save);
+    }
+
+    /** The hash under which {@link #save(CopyKey, Layout, String)} would save the value. */
+    public String hash(CopyKey key, Layout value, String maker) {
+        return withBytes(key, value, maker, ProcessValues::hash);
+    }
+
+    private <T> T withBytes(CopyKey key, Layout value, String maker, Function<Blob, T> how) {
         put(key, value, maker);
         try (Pin pin = store.pin(key).orElseThrow()) {
-            return durable().save(new Blob.InSegment(pin.bytes()));
+            return how.apply(new Blob.InSegment(pin.bytes()));
         } finally {
             store.free(key);
         }
+    }
+
+    /** The hash under which {@link #save(Outcome.Stored)} would save the object. Fetches it like {@link #read}. */
+    public String hash(Outcome.Stored stored) {
+        return withPin(stored, pin -> ProcessValues.hash(new Blob.InSegment(pin.bytes())));
     }
 
     /** Has the process that holds the object save it as a durable value, so that its bytes are not copied here. Throws {@link MissedCopy} if that process does not have them. */
@@ -157,9 +172,13 @@ public final class StoredValues implements Arguments {
      * missing.
      */
     public <T extends @Nullable Object> T read(Outcome.Stored stored, Function<ValueMemory, T> how) {
+        return withPin(stored, pin -> how.apply(place(pin, stored)));
+    }
+
+    private <T extends @Nullable Object> T withPin(Outcome.Stored stored, Function<Pin, T> how) {
         CompletableFuture<Pin> fetch = fetch(stored);
         try (Pin pin = fetch.get()) {
-            return how.apply(place(pin, stored));
+            return how.apply(pin);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof MobulaException worded) throw worded;
             if (isMissed(e.getCause())) throw new MissedCopy(stored, e.getCause());

@@ -1,6 +1,8 @@
 package io.mobula.session.value;
 
+import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.SavedValue;
+import io.mobula.code.Sha256;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Outcome;
@@ -20,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.LongStream;
+import java.util.function.Supplier;
 
 /**
  * Saves the values behind the refs that a detached actor's factory captures, and those behind the refs within them. Small values travel with the factory, large ones become durable values.
@@ -30,6 +32,17 @@ import java.util.stream.LongStream;
 final class DurableCaptures {
     /** Larger values are saved one after the other, because a store may have no room for several. */
     private static final long MAX_TOGETHER_BYTES = 32L << 20;
+
+    private record Unsaved(long sizeBytes, Supplier<String> hash) {
+        /** A value that this process cannot read counts as new. */
+        SavedValue.File hashed() {
+            try {
+                return new SavedValue.File(hash.get(), sizeBytes);
+            } catch (ObjectStoreFullException | MissedCopy unreadable) {
+                return new SavedValue.File("", sizeBytes);
+            }
+        }
+    }
 
     private final JobRuntime runtime;
     private final StoredValues store;
@@ -55,31 +68,46 @@ final class DurableCaptures {
         return saved.values();
     }
 
-    /** All values that were saved as durable values. Checks the room again, because only now their hashes are known. */
+    /** All values that were saved as durable values. Fails unless the project has room for them and for the job's code. */
     List<DurableValue> durable() {
-        if (announcedBytes > 0) checkRoom();
+        checkRoom(List.of());
         return List.copyOf(durable);
     }
 
     /** Saves the factory's captures as a durable value, because they are too large to travel with the factory. */
     DurableValue save(Layout captures, String name) {
-        announce(captures.sizeBytes());
+        announce(List.of(new Unsaved(
+                captures.sizeBytes(), () -> store.hash(runtime.unusedKey(), captures, name + " captures"))));
         return large(store.save(runtime.unusedKey(), captures, name + " captures"))
                 .value();
     }
 
-    /** Announces values before they are saved. A check names all earlier ones too, so it waits until their size has grown by a tenth. */
-    private void announce(long... sizes) {
-        announcedBytes += LongStream.of(sizes).sum();
-        if (announcedBytes > checkedBytes + checkedBytes / 10) checkRoom(sizes);
+    /**
+     * Checks the room for values before they are saved. A check names all earlier ones too, so it waits until their size has grown
+     * by a tenth. Values that the project has already need no room, but their hashes are worth computing only after a refusal.
+     */
+    private void announce(List<Unsaved> values) {
+        announcedBytes += values.stream().mapToLong(Unsaved::sizeBytes).sum();
+        if (announcedBytes <= checkedBytes + checkedBytes / 10) return;
+        try {
+            checkRoom(values.stream()
+                    .map(value -> new SavedValue.File("", value.sizeBytes))
+                    .toList());
+        } catch (ObjectStoreFullException refused) {
+            checkRoom(values.stream().map(Unsaved::hashed).toList());
+        }
+        checkedBytes = announcedBytes;
     }
 
-    private void checkRoom(long... unsavedSizes) {
-        var files = new ArrayList<SavedValue.File>();
-        for (DurableValue value : durable) files.add(new SavedValue.File(value.sha256(), value.sizeBytes()));
-        for (long bytes : unsavedSizes) files.add(new SavedValue.File("", bytes));
+    private Unsaved unsaved(Outcome.Stored stored) {
+        return new Unsaved(stored.sizeBytes(), () -> store.hash(stored));
+    }
+
+    private void checkRoom(List<SavedValue.File> unsaved) {
+        var files = new ArrayList<>(unsaved);
+        if (announcedBytes > 0)
+            for (DurableValue value : durable) files.add(new SavedValue.File(value.sha256(), value.sizeBytes()));
         runtime.runStorage(runtime.project()).checkRoomForActor(files);
-        checkedBytes = announcedBytes;
     }
 
     private DurableRef.Large large(DurableValue value) {
@@ -116,7 +144,7 @@ final class DurableCaptures {
 
     /** Saves these stored values at the same time. A copy that is missing is left to {@link #save(RefKey, CellRef)}, which recovers it. */
     private void saveTogether(List<Outcome.Stored> values) {
-        announce(values.stream().distinct().mapToLong(Outcome.Stored::sizeBytes).toArray());
+        announce(values.stream().distinct().map(this::unsaved).toList());
         try {
             Concurrently.forEach("mobula-save-value", values, value -> {
                 try {
@@ -148,7 +176,7 @@ final class DurableCaptures {
             case Outcome.Inline inline -> {
                 var value = (Encoded) inline.value();
                 if (value.sizeBytes() > smallBytesLeft) {
-                    announce(value.sizeBytes());
+                    announce(List.of(new Unsaved(value.sizeBytes(), () -> Sha256.of(value.bytes()))));
                     yield large(store.save(value.bytes()));
                 }
                 smallBytesLeft -= value.sizeBytes();
@@ -156,7 +184,7 @@ final class DurableCaptures {
             }
             case Outcome.Stored stored -> {
                 DurableValue known = savedAhead.get(stored);
-                if (known == null) announce(stored.sizeBytes());
+                if (known == null) announce(List.of(unsaved(stored)));
                 yield large(known == null ? store.save(stored) : known);
             }
             case Outcome.Failed failed -> throw new IllegalStateException("no value: " + failed);
