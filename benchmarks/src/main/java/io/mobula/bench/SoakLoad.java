@@ -8,6 +8,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.cli.text.Console;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.serve.Serve;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
@@ -158,7 +159,7 @@ final class SoakLoad implements AutoCloseable {
 
     /** Prints how much was done so far, and why runs have failed since the last call. */
     void report(Console console) {
-        RunFeed.Page page = new RunFeed(RunStorage.of(mobula).journal()).after(cursor, Optional.empty());
+        RunFeed.Page page = new RunFeed(RecordJournal.of(RunStorage.of(mobula))).after(cursor, Optional.empty());
         cursor = page.cursor();
         for (RunFeed.Event event : page.events()) {
             if (!event.isEnd()) continue;

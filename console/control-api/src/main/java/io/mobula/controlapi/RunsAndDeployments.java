@@ -9,6 +9,7 @@ import io.mobula.cli.cluster.StoredWork;
 import io.mobula.cli.job.ActorSource.Actor;
 import io.mobula.cli.job.ActorSource.State;
 import io.mobula.cli.job.Target;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.serve.Serve;
 import io.mobula.serve.ServeStatus;
 import io.mobula.serve.ServeStatus.DeploymentStatus;
@@ -42,7 +43,8 @@ public final class RunsAndDeployments implements StoredWork {
             for (; ; Thread.sleep(INTERVAL)) {
                 try {
                     Mobula session = backend.session();
-                    var _ = RunStorage.of(session).journal().find("any"); // blocks until the journal has a leader
+                    var _ = RecordJournal.of(RunStorage.of(session))
+                            .find("any"); // blocks until the journal has a leader
                     List<Actor> actors = services.actors().get().actors(target);
                     Optional<String> missing = missingActor(actors).or(() -> missingInAnyProject(session, actors));
                     if (missing.isEmpty()) return;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.compatibility.EarlierSweep.Config;
 import io.mobula.compatibility.EarlierSweep.Epoch;
 import io.mobula.run.progress.ProgressReader;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.train.progress.TrainProgress;
 import io.mobula.tune.Domain;
 import io.mobula.tune.Result;
@@ -56,7 +56,7 @@ class StoredSweepTest {
     void aSweepAndATrainingRunOfTheLastReleaseShowTheirProgressAndContinue(@TempDir Path folder) throws IOException {
         StoredData.unpack("4427cfea-progress.zip", folder);
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
-            Journal journal = RunStorage.of(mobula).journal();
+            RecordJournal journal = RecordJournal.of(RunStorage.of(mobula));
             var sweep = new ProgressReader<>("sweep.earlier-1", SweepProgress::new);
             var training = new ProgressReader<>("train.earlier-1", TrainProgress::new);
             assertEquals(

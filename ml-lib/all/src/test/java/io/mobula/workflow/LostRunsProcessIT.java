@@ -11,6 +11,7 @@ import io.mobula.cluster.TestCluster;
 import io.mobula.run.cli.TextTerminal;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunSummary.State;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.train.Trainer;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
@@ -123,7 +124,7 @@ class LostRunsProcessIT {
     }
 
     private static List<RunFeed.Event> feed(String workflow) {
-        return new RunFeed(RunStorage.of(mobula).journal())
+        return new RunFeed(RecordJournal.of(RunStorage.of(mobula)))
                 .after(Journal.ABSENT, Optional.of(workflow))
                 .events();
     }

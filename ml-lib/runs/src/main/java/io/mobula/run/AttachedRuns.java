@@ -13,7 +13,6 @@ import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
-import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunStore;
@@ -22,6 +21,8 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,7 +65,7 @@ public final class AttachedRuns {
     public AttachedRuns(Mobula mobula, RunStorage storage) {
         this.mobula = mobula;
         this.storage = storage;
-        this.store = new RunStore(storage.journal());
+        this.store = new RunStore(RecordJournal.of(storage));
     }
 
     public static boolean isAttached(RunSummary run) {
@@ -208,7 +209,7 @@ public final class AttachedRuns {
             RunCommand command = known.isPresent()
                     ? new RunCommand.Restart(List.of(), List.of())
                     : new RunCommand.Start(Value.NOTHING, now);
-            change.append(Streams.COMMANDS.of(run.id()), RunCodec.bytes(command))
+            change.append(Streams.COMMANDS.of(run.id()), RecordCodec.bytes(command))
                     .delete(Streams.EVENTS.of(run.id()));
             RunStore.setSummary(change, new RunSummary(run, PREFIX + holder, State.RUNNING, now, ""));
             var data = new RunData(storage, run.id());

@@ -24,6 +24,7 @@ import io.mobula.run.log.Retention;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashSet;
@@ -82,7 +83,7 @@ public final class Decider implements AutoCloseable {
     private Decider(Setup setup, String program, Runnable exit) {
         this.setup = setup;
         this.program = program;
-        this.store = new RunStore(setup.storage().journal().monotonic());
+        this.store = new RunStore(RecordJournal.of(setup.storage()).monotonic());
         this.timers = new Timers(setup.clock(), setup.hooks());
         this.exit = exit;
     }

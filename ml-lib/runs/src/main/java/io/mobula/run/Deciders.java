@@ -14,6 +14,7 @@ import io.mobula.run.host.Threads;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -149,7 +150,7 @@ sealed interface Deciders {
                 try {
                     return token.get(PATIENCE);
                 } catch (GetTimeoutException late) {
-                    new RunStore(setup.storage().journal()).checkRoom();
+                    new RunStore(RecordJournal.of(setup.storage())).checkRoom();
                     if (waits % WAITS_PER_WARNING == 0)
                         LOG.warn(
                                 "The decider of the runs has not answered for {} s. `mobula actors` shows its state",

@@ -17,6 +17,7 @@ import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepHistory;
+import io.mobula.run.record.RecordJournal;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -66,7 +67,7 @@ public final class DryRun extends IdleWatch {
     private Outcome execute(Decider.Setup setup, Class<?> owner, RunProgram program) {
         RunSummary summary = copy.summary();
         var journal = new DryRunJournal(copy);
-        var store = new RunStore(journal);
+        var store = new RunStore(RecordJournal.ofPrivate(journal));
         // The clock stays at the start of the run, so that no open timer is due.
         var timers = new Timers(
                 InstantSource.fixed(Instant.ofEpochMilli(summary.identity().startedMillis())), this);

@@ -3,10 +3,10 @@ package io.mobula.run;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.Ending;
-import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunCopy;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ final class DryRunJournal implements Journal {
         String id = run.summary().id();
         List<byte[]> commands = run.commands().all().stream()
                 .filter(command -> !HIDDEN.contains(command))
-                .map(RunCodec::bytes)
+                .map(RecordCodec::bytes)
                 .toList();
         streams = Map.of(Streams.COMMANDS.of(id), commands, Streams.EVENTS.of(id), run.events());
     }
@@ -38,7 +38,7 @@ final class DryRunJournal implements Journal {
     public CompletableFuture<OptionalLong> write(Transaction transaction) {
         for (Transaction.Part part : transaction.parts())
             if (part instanceof Transaction.Append append && part.stream().startsWith(Streams.RUN.of()))
-                ending = Optional.of(RunCodec.ending(append.record()));
+                ending = Optional.of(RecordCodec.read(append.record(), Ending.class));
         return CompletableFuture.completedFuture(OptionalLong.of(1));
     }
 

@@ -18,6 +18,7 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Values;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -87,7 +88,7 @@ final class LiveRuns {
         this.setup = setup;
         this.program = program;
         this.services = services;
-        this.store = new RunStore(services.storage().journal().monotonic());
+        this.store = new RunStore(RecordJournal.of(services.storage()).monotonic());
     }
 
     /** Reads all runs before it executes one, so that their running steps and their slots in pools are known. */

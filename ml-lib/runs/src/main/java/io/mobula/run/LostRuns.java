@@ -12,6 +12,7 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.StreamChanges;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +47,7 @@ public final class LostRuns {
 
     private LostRuns(RunStorage storage) {
         this.storage = storage;
-        this.store = new RunStore(storage.journal().monotonic());
+        this.store = new RunStore(RecordJournal.of(storage).monotonic());
     }
 
     /**

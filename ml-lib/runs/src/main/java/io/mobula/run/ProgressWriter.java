@@ -4,7 +4,6 @@ import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
-import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
@@ -15,6 +14,7 @@ import io.mobula.run.progress.ProgressHeader;
 import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.ProgressReader;
 import io.mobula.run.progress.ProgressSource;
+import io.mobula.run.record.RecordCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -157,7 +157,7 @@ final class ProgressWriter {
         if (runVersion == Journal.ABSENT)
             change.append(
                     Streams.COMMANDS.of(run.id()),
-                    RunCodec.bytes(new RunCommand.Start(Value.NOTHING, run.startedMillis())));
+                    RecordCodec.bytes(new RunCommand.Start(Value.NOTHING, run.startedMillis())));
         RunSummary summary = UnsavedRuns.running(run, unsaved.process);
         if (end.isPresent()) AttachedRuns.release(change, summary, end.get().state, end.get().problem);
         else RunStore.setSummary(change, summary);

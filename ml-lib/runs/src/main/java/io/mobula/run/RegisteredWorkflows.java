@@ -1,6 +1,5 @@
 package io.mobula.run;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.StoredSlice;
@@ -11,12 +10,13 @@ import io.mobula.run.exec.JsonShape;
 import io.mobula.run.log.Metadata;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.Registration;
-import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -87,15 +87,12 @@ public record RegisteredWorkflows(RunClient client) {
     }
 
     public Optional<Registration> find(String workflow) {
-        return client.storage()
-                .journal()
-                .find(Streams.WORKFLOW.of(workflow))
-                .map(stream -> Registration.read(stream.header()));
+        return client.journal().find(Streams.WORKFLOW.of(workflow)).map(stream -> Registration.read(stream.header()));
     }
 
     /** The text of the fingerprint. A registration of an early release has only its first and its last record. */
     public Optional<String> fingerprint(String workflow) {
-        List<byte[]> records = client.storage().journal().read(Streams.WORKFLOW.of(workflow), 0);
+        List<byte[]> records = client.journal().read(Streams.WORKFLOW.of(workflow), 0);
         if (records.size() < 3) return Optional.empty();
         return Optional.ofNullable((String) values().load(new RecordReader(records.get(1)).value()));
     }
@@ -124,7 +121,7 @@ public record RegisteredWorkflows(RunClient client) {
     /** Starts a run of a part of the graph. If the graph lacks that part, the run fails before its first step. */
     public Started start(String workflow, String json, Optional<String> key, StoredSlice slice) {
         key.ifPresent(RunClient::checkKey);
-        Entry entry = read(client.storage().journal(), workflow);
+        Entry entry = read(client.journal(), workflow);
         Registration registration = entry.registration();
         Values values = values();
         while (true) {
@@ -155,12 +152,12 @@ public record RegisteredWorkflows(RunClient client) {
      * {@link Refusal} if no workflow has the name.
      */
     public void checkInput(String workflow, String json) {
-        checkInput(read(client.storage().journal(), workflow), json);
+        checkInput(read(client.journal(), workflow), json);
     }
 
     /** The form that asks for the input. Throws {@link Refusal} if no workflow has the name. */
     public FormField inputForm(String workflow) {
-        Entry entry = read(client.storage().journal(), workflow);
+        Entry entry = read(client.journal(), workflow);
         return JsonChecks.load(entry.code().checks(), values())
                 .form(JsonChecks.INPUT)
                 .orElseGet(() ->
@@ -182,7 +179,7 @@ public record RegisteredWorkflows(RunClient client) {
      * @param otherChanges gets the id of the run
      */
     public Optional<String> tryStart(CausedRun run, Function<String, Transaction> otherChanges) {
-        Entry entry = read(client.storage().journal().monotonic(), run.workflow());
+        Entry entry = read(client.journal().monotonic(), run.workflow());
         Registration registration = entry.registration();
         checkStartable(registration);
         var start = new RunCommand.Start(
@@ -198,7 +195,7 @@ public record RegisteredWorkflows(RunClient client) {
 
     /** Starts the workflow's decider, so that its next run begins at once. Throws {@link Refusal} if it cannot start. */
     public void prepare(String workflow) {
-        Entry entry = read(client.storage().journal().monotonic(), workflow);
+        Entry entry = read(client.journal().monotonic(), workflow);
         checkStartable(entry.registration());
         client.requireDecider(entry.registration().program(), entry.code());
     }
@@ -212,26 +209,26 @@ public record RegisteredWorkflows(RunClient client) {
 
     /** The {@linkplain RunCommand.Define#build build} of the registered code. */
     public Optional<String> build(String workflow) {
-        return entry(client.storage().journal(), workflow)
+        return entry(client.journal(), workflow)
                 .map(entry -> entry.code().build(entry.registration().program()));
     }
 
     /** The registered code. Throws {@link Refusal} if the workflow cannot be started. */
     public Entry latest(String workflow) {
-        Entry entry = read(client.storage().journal(), workflow);
+        Entry entry = read(client.journal(), workflow);
         checkStartable(entry.registration());
         return entry;
     }
 
-    private static Entry read(Journal journal, String workflow) {
+    private static Entry read(RecordJournal journal, String workflow) {
         return entry(journal, workflow).orElseThrow(() -> unknown(workflow));
     }
 
-    private static Optional<Entry> entry(Journal journal, String workflow) {
+    private static Optional<Entry> entry(RecordJournal journal, String workflow) {
         List<byte[]> records = journal.read(Streams.WORKFLOW.of(workflow), 0);
         if (records.isEmpty()) return Optional.empty();
         return Optional.of(new Entry(
-                Registration.read(records.getFirst()), (RunCommand.Define) RunCodec.command(records.getLast())));
+                Registration.read(records.getFirst()), RecordCodec.read(records.getLast(), RunCommand.Define.class)));
     }
 
     void checkStartable(Registration registration) {

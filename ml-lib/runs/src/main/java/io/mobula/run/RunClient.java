@@ -19,6 +19,7 @@ import io.mobula.run.log.RunStore.Stored;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.RecordJournal;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,7 @@ public final class RunClient {
     private RunClient(
             Mobula mobula, RunStorage storage, InstantSource clock, RunProgram.Loader programs, RunHooks hooks) {
         this.storage = storage;
-        this.store = new RunStore(storage.journal());
+        this.store = new RunStore(RecordJournal.of(storage));
         this.clock = clock;
         this.setup = new Decider.Setup(
                 mobula, storage, clock, programs, name -> Objects.requireNonNull(classes.get(name), name), hooks);
@@ -97,6 +98,10 @@ public final class RunClient {
 
     public RunStore store() {
         return store;
+    }
+
+    public RecordJournal journal() {
+        return store.journal();
     }
 
     public RunStorage storage() {
@@ -145,7 +150,9 @@ public final class RunClient {
 
     /** The id of the run that was started with this key. */
     public Optional<String> findKey(String workflow, String key) {
-        return storage.journal().find(Streams.KEY.of(workflow, key)).map(stream -> new String(stream.header(), UTF_8));
+        return RecordJournal.of(storage)
+                .find(Streams.KEY.of(workflow, key))
+                .map(stream -> new String(stream.header(), UTF_8));
     }
 
     /**
@@ -177,7 +184,7 @@ public final class RunClient {
         var change = new Transaction();
         deciders.require(run.program(), run::code, change);
         String counter = Streams.NUMBER.of(run.workflow());
-        long stored = storage.journal()
+        long stored = RecordJournal.of(storage)
                 .monotonic()
                 .find(counter)
                 .map(stream -> new RecordReader(stream.header()).number())

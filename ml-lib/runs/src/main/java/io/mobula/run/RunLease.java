@@ -8,6 +8,7 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunStore.Stored;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
@@ -40,7 +41,7 @@ public final class RunLease {
         this.isDetached = isDetached;
         this.data = data;
         this.step = step;
-        this.store = new RunStore(data.storage().journal());
+        this.store = new RunStore(RecordJournal.of(data.storage()));
         this.version = version;
         this.endHolder = endHolder;
     }

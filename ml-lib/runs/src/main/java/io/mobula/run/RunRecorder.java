@@ -13,6 +13,7 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.progress.PlainValues;
 import io.mobula.run.progress.ProgressSource;
+import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -100,7 +101,7 @@ public final class RunRecorder {
         boolean cleansUp = session.begunRuns.getAndIncrement() % CLEAN_UP_EVERY_RUNS == 0;
         Threads.start(() -> {
             try {
-                var store = new RunStore(storage.journal());
+                var store = new RunStore(RecordJournal.of(storage));
                 if (cleansUp) Threads.start(() -> deleteOld(store));
                 record(new ProgressWriter(store, target, source, storage.job()));
                 if (sessionClosed) lease.ifPresent(RunLease::leave);

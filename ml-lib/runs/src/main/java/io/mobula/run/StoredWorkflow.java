@@ -6,10 +6,10 @@ import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Registration;
-import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.RecordCodec;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,14 +42,14 @@ public record StoredWorkflow(
                                 .value(files)
                                 .list(recipes, AssetRecipe::write)
                                 .toBytes())
-                .append(stream, RunCodec.bytes(code))
+                .append(stream, RecordCodec.bytes(code))
                 .keep(stream, files.saved().files());
     }
 
     /** Makes this the version that new runs get. */
     void writeCurrent(Transaction change) {
         String stream = Streams.WORKFLOW.of(registration.workflow());
-        begin(change, stream).append(stream, RunCodec.bytes(code));
+        begin(change, stream).append(stream, RecordCodec.bytes(code));
         RecipeStore.set(change, registration.workflow(), recipes);
     }
 
@@ -67,7 +67,7 @@ public record StoredWorkflow(
         var rest = new RecordReader(records.get(2));
         return new StoredWorkflow(
                 Registration.read(records.getFirst()),
-                (RunCommand.Define) RunCodec.command(records.getLast()),
+                RecordCodec.read(records.getLast(), RunCommand.Define.class),
                 new RecordReader(records.get(1)).value(),
                 rest.value(),
                 rest.list(AssetRecipe::read));

@@ -1,12 +1,12 @@
 package io.mobula.run;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.run.log.CleanupClock;
 import io.mobula.run.log.Retention;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
 import io.mobula.run.progress.ProgressHeader;
+import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -56,14 +56,14 @@ public final class UnsavedRuns {
     }
 
     /** A run whose program is gone has ended at its last report. */
-    public static long lostAtMillis(Journal journal, RunSummary run) {
+    public static long lostAtMillis(RecordJournal journal, RunSummary run) {
         return ProgressHeader.find(journal, run.id())
                 .map(ProgressHeader::writtenMillis)
                 .orElse(run.changedMillis());
     }
 
     /** Whether the run's recorder has written recently. */
-    static boolean isReporting(Journal journal, String run, long nowMillis) {
+    static boolean isReporting(RecordJournal journal, String run, long nowMillis) {
         return ProgressHeader.find(journal, run)
                 .filter(header -> nowMillis - header.writtenMillis() < SILENCE.toMillis())
                 .isPresent();

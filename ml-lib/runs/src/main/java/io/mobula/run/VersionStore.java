@@ -10,6 +10,7 @@ import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +27,7 @@ public record VersionStore(RunClient client) {
         return list(journal(), workflow);
     }
 
-    private static List<Registration> list(Journal journal, String workflow) {
+    private static List<Registration> list(RecordJournal journal, String workflow) {
         return journal.listAll(Streams.WORKFLOW_VERSION.of(workflow, "")).stream()
                 .map(stream -> Registration.read(stream.header()))
                 .toList();
@@ -49,11 +50,11 @@ public record VersionStore(RunClient client) {
      */
     public void register(StoredWorkflow contents) {
         // The write expects what was read, so the first try may use the cheaper reads.
-        Journal reads = journal().monotonic();
+        RecordJournal reads = journal().monotonic();
         while (!tryRegister(contents, reads)) reads = journal();
     }
 
-    private boolean tryRegister(StoredWorkflow contents, Journal reads) {
+    private boolean tryRegister(StoredWorkflow contents, RecordJournal reads) {
         String workflow = contents.registration().workflow();
         var change = new Transaction();
         int highest = expectCounter(change, reads, workflow);
@@ -186,7 +187,7 @@ public record VersionStore(RunClient client) {
     }
 
     /** Returns the highest number so far. The transaction then fails if another version is added first. */
-    private static int expectCounter(Transaction change, Journal reads, String workflow) {
+    private static int expectCounter(Transaction change, RecordJournal reads, String workflow) {
         String stream = Streams.VERSION_NUMBER.of(workflow);
         Optional<Journal.Stream> counter = reads.find(stream);
         change.expect(stream, counter.map(Journal.Stream::version).orElse(Journal.ABSENT));
@@ -204,7 +205,7 @@ public record VersionStore(RunClient client) {
         return Streams.WORKFLOW_VERSION.of(workflow, String.format(Locale.ROOT, "%010d", number));
     }
 
-    private Journal journal() {
-        return client.storage().journal();
+    private RecordJournal journal() {
+        return client.journal();
     }
 }

@@ -5,6 +5,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.asset.ModelStore;
+import io.mobula.run.record.RecordJournal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,7 @@ record ModelPins(Mobula mobula, ActorHandle<Controller> controller) {
             Set<Integer> ofModel = numbers.computeIfAbsent(reference.substring(0, at), _ -> new TreeSet<>());
             if (wanted.contains(reference)) ofModel.add(Integer.valueOf(reference.substring(at + 1)));
         }
-        var store = new ModelStore(RunStorage.of(mobula).journal());
+        var store = new ModelStore(RecordJournal.of(RunStorage.of(mobula)));
         numbers.forEach((model, pinned) -> store.setDeployed(model, deployment, pinned, System.currentTimeMillis()));
     }
 }

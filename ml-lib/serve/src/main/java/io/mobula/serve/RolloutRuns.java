@@ -8,6 +8,7 @@ import io.mobula.run.RolloutNames;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.serve.RolloutWorkflow.Decision;
 import io.mobula.serve.RolloutWorkflow.Verdict;
 import io.mobula.serve.core.DeploymentState;
@@ -213,7 +214,7 @@ final class RolloutRuns implements AutoCloseable {
                     RolloutNames.workflow(deployment), RolloutWorkflow.Version.class, new RolloutWorkflow());
             Run<@Nullable Void> run = Workflows.on(mobula).startOnce(key, workflow, input);
             LOG.info("Deployment {}: run {} rolls out version {}", deployment, run.id(), ordinal);
-            for (RunCommand.Send signal : new RunStore(RunStorage.of(mobula).journal())
+            for (RunCommand.Send signal : new RunStore(RecordJournal.of(RunStorage.of(mobula)))
                     .commands(run.id())
                     .ofType(RunCommand.Send.class)) if (signal.id().startsWith(REPORT)) entry.reports.incrementAndGet();
             entry.run.complete(run);
@@ -253,7 +254,7 @@ final class RolloutRuns implements AutoCloseable {
         RunStorage storage = RunStorage.of(mobula);
         var lost = new RolloutEnd.Failed(
                 Reason.ROLLED_BACK, "the controller ended before it had reported why; see `mobula serve status`");
-        for (RunStore.Stored stored : new RunStore(storage.journal()).list()) {
+        for (RunStore.Stored stored : new RunStore(RecordJournal.of(storage)).list()) {
             RunSummary summary = stored.summary();
             String key = summary.identity().key();
             if (summary.state().hasEnded() || !RolloutNames.isRollout(summary.identity()) || inProgress.contains(key))

@@ -10,6 +10,7 @@ import io.mobula.api.error.ActorUnavailableException;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.workflow.CodeTask;
@@ -74,7 +75,7 @@ record RolloutWorkflow() implements Workflow.Durable<RolloutWorkflow.Version, @N
 
     /** Whether somebody has cancelled or killed the run. No other end of a run may change the deployment. */
     static boolean wasStopped(Mobula mobula, String run) {
-        return new RunStore(RunStorage.of(mobula).journal())
+        return new RunStore(RecordJournal.of(RunStorage.of(mobula)))
                 .commands(run)
                 .stop()
                 .isPresent();

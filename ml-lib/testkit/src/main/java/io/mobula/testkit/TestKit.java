@@ -8,6 +8,7 @@ import io.mobula.run.DeciderControl;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.Retention;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Comparison;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.StepStatus;
@@ -47,7 +48,7 @@ public final class TestKit implements AutoCloseable {
         decider = RunClient.takeControl(mobula, this::now, hooks);
         // Moving the clock must not delete ended runs.
         new Retention(Duration.ofSeconds(Long.MAX_VALUE), Long.MAX_VALUE)
-                .write(new RunStore(RunStorage.of(mobula).journal()));
+                .write(new RunStore(RecordJournal.of(RunStorage.of(mobula))));
     }
 
     /** Starts a kit without {@link MobulaTest}. The caller closes it. */

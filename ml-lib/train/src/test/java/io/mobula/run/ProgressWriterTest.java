@@ -26,6 +26,7 @@ import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.ProgressReader;
 import io.mobula.run.progress.ProgressSource;
 import io.mobula.run.progress.Series;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.train.progress.TrainProgress;
 import io.mobula.train.progress.TrainUpdate;
 import io.mobula.workflow.FaultyStorage;
@@ -87,7 +88,7 @@ class ProgressWriterTest {
     void open(@TempDir Path folder) {
         mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder));
         storage = RunStorage.of(mobula);
-        store = new RunStore(storage.journal());
+        store = new RunStore(RecordJournal.of(storage));
     }
 
     @AfterEach
@@ -95,7 +96,7 @@ class ProgressWriterTest {
         mobula.close();
     }
 
-    private ProgressWriter writer(Journal journal, int points) {
+    private ProgressWriter writer(RecordJournal journal, int points) {
         return new ProgressWriter(
                 new RunStore(journal),
                 new Target.Unsaved(run, storage.process(), () -> cancelled.set(true)),
@@ -132,11 +133,11 @@ class ProgressWriterTest {
         int[] writes = {0};
         RunStorage faulty = FaultyStorage.of(storage, change -> {
             int number = writes[0]++;
-            if (number > 2) return storage.journal().write(change);
-            if (number != 1) storage.journal().write(change).join();
+            if (number > 2) return RecordJournal.of(storage).write(change);
+            if (number != 1) RecordJournal.of(storage).write(change).join();
             return CompletableFuture.failedFuture(new IllegalStateException("no answer"));
         });
-        ProgressWriter writer = writer(faulty.journal(), 1);
+        ProgressWriter writer = writer(RecordJournal.ofPrivate(faulty.journal()), 1);
         for (int i = 0; i < 3; i++) assertThrows(IllegalStateException.class, () -> writer.write(GOES_ON));
         assertTrue(writer.write(Optional.of(new End(State.SUCCEEDED, ""))));
         assertEquals(
@@ -220,11 +221,11 @@ class ProgressWriterTest {
     void anEndWhoseAnswerIsLostIsNotWrittenAgain() {
         RunStorage faulty = FaultyStorage.of(
                 storage,
-                change -> storage.journal().write(change).thenApply(version -> {
+                change -> RecordJournal.of(storage).write(change).thenApply(version -> {
                     if (version.isPresent()) throw new IllegalStateException("no answer");
                     return version;
                 }));
-        ProgressWriter writer = writer(faulty.journal(), 1);
+        ProgressWriter writer = writer(RecordJournal.ofPrivate(faulty.journal()), 1);
         var end = Optional.of(new End(State.SUCCEEDED, ""));
         assertThrows(IllegalStateException.class, () -> writer.write(end));
         assertFalse(writer.write(end));

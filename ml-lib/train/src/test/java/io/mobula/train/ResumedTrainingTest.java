@@ -8,6 +8,7 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.train.collective.Op;
 import io.mobula.workflow.Run;
@@ -101,7 +102,7 @@ class ResumedTrainingTest {
         assertComplete(PLAIN.resume().fit(mobula, "t", _ -> 0.0));
         assertEquals(8, trace.count("epoch"));
         run().delete();
-        assertEquals(List.of(), RunStorage.of(mobula).journal().list("data/", ""));
+        assertEquals(List.of(), RecordJournal.of(RunStorage.of(mobula)).list("data/", ""));
     }
 
     @Test

@@ -43,7 +43,7 @@ public final class Notifications {
 
     private Notifications(RunClient client) {
         this.client = client;
-        this.store = new NotificationStore(client.storage().journal());
+        this.store = new NotificationStore(client.journal());
     }
 
     public static Notifications on(Mobula mobula) {

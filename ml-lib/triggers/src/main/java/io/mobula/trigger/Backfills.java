@@ -61,7 +61,7 @@ public final class Backfills {
 
     private Backfills(RunClient client) {
         this.client = client;
-        this.store = new BackfillStore(client.storage().journal());
+        this.store = new BackfillStore(client.journal());
     }
 
     public static Backfills on(Mobula mobula) {
@@ -148,10 +148,7 @@ public final class Backfills {
             reported = backfill.version();
             if (backfill.hasEnded()) return backfill.status();
             try {
-                client.storage()
-                        .journal()
-                        .changed(Streams.BACKFILL.of(id), reported)
-                        .get();
+                client.journal().changed(Streams.BACKFILL.of(id), reported).get();
             } catch (ExecutionException failed) {
                 throw failed.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failed);
             }
@@ -207,7 +204,7 @@ public final class Backfills {
                 && registered.find(workflow).isEmpty())
             throw new IllegalArgumentException(
                     "'" + workflow + "' is neither a trigger with a schedule nor a registered"
-                            + " workflow. " + new TriggerStore(client.storage().journal()).advice(workflow)
+                            + " workflow. " + new TriggerStore(client.journal()).advice(workflow)
                             + ", and `mobula runs workflows` lists the workflows");
         ZoneId zone = registered.requireStartable(workflow).zone();
         String input = settings.inputJson()
@@ -251,7 +248,7 @@ public final class Backfills {
     private Optional<TriggerDefinition> schedule(Backfill.Settings settings) {
         String name = settings.target();
         boolean hasDates = settings.range() instanceof Backfill.Dates;
-        List<TriggerDefinition> schedules = new TriggerStore(client.storage().journal())
+        List<TriggerDefinition> schedules = new TriggerStore(client.journal())
                 .list().stream()
                         .map(StoredTrigger::definition)
                         .filter(trigger -> trigger.source() instanceof Source.Times)

@@ -66,7 +66,7 @@ public final class Triggers {
     private Triggers(Mobula mobula) {
         this.workflows = Workflows.on(mobula);
         this.client = RunClient.of(mobula);
-        this.store = new TriggerStore(client.storage().journal());
+        this.store = new TriggerStore(client.journal());
         this.registered = new RegisteredWorkflows(client);
     }
 

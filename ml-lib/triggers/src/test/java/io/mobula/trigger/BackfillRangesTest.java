@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.run.duty.Wake;
 import io.mobula.run.duty.Worker;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.exec.BackfillWorker;
 import io.mobula.trigger.log.BackfillItems;
 import io.mobula.trigger.log.BackfillPlan;
@@ -100,7 +101,7 @@ class BackfillRangesTest {
     /** Stores a backfill of one partition, which does nothing until {@link #work} is called. */
     private String add(String input, Backfill.Only only) {
         var plan = new BackfillPlan("waits", input, new BackfillItems.Partitions(List.of("a")), 1, only, 1);
-        String id = new BackfillStore(rig.client.storage().journal()).add(plan, rig.clock.get());
+        String id = new BackfillStore(RecordJournal.of(rig.client.storage())).add(plan, rig.clock.get());
         rig.clock.incrementAndGet();
         return id;
     }

@@ -13,6 +13,7 @@ import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.cli.TextTerminal;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.cli.BackfillCommand;
 import io.mobula.trigger.cli.TriggersCommand;
 import io.mobula.workflow.Cause;
@@ -64,7 +65,7 @@ class EmbeddedTriggersTest {
     }
 
     private Run<?> awaitRun(String id) {
-        Journal journal = RunStorage.of(mobula).journal();
+        RecordJournal journal = RecordJournal.of(RunStorage.of(mobula));
         while (Workflows.on(mobula).find(id).isEmpty())
             journal.changed(Streams.RUN.of(id), Journal.ABSENT).join();
         return Workflows.on(mobula).find(id).orElseThrow();
@@ -194,7 +195,7 @@ class EmbeddedTriggersTest {
         assertEquals(100_000, backfills.status(id).total());
         backfills.cancel(id);
         assertEquals(BackfillStatus.State.CANCELLED, backfills.status(id).state());
-        assertEquals(List.of(), RunStorage.of(mobula).journal().listAll(Streams.DUTY.of()));
+        assertEquals(List.of(), RecordJournal.of(RunStorage.of(mobula)).listAll(Streams.DUTY.of()));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duty;
 import io.mobula.run.duty.Worker;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.exec.BackfillWorker;
 import io.mobula.trigger.exec.TriggerWorker;
 import io.mobula.trigger.log.BackfillItems;
@@ -70,7 +71,7 @@ class ExactlyOnceSimTest {
                     IntStream.range(0, ROUNDS).mapToObj(i -> "part " + i).toList();
             var plan = new BackfillPlan(
                     "echo", "null", new BackfillItems.Partitions(partitions), ROUNDS, Backfill.Only.ALL, 2);
-            String backfill = new BackfillStore(rig.client.storage().journal()).add(plan, 0);
+            String backfill = new BackfillStore(RecordJournal.of(rig.client.storage())).add(plan, 0);
             RunClient faulty =
                     rig.client(storage -> FaultyStorage.of(storage, change -> write(storage, change, random)));
 
@@ -100,7 +101,7 @@ class ExactlyOnceSimTest {
     private CompletableFuture<OptionalLong> write(RunStorage storage, Transaction change, Random random) {
         if (random.nextInt(5) == 0) throw new Crash();
         if (random.nextInt(3) == 0) rival.run();
-        OptionalLong written = storage.journal().write(change).join();
+        OptionalLong written = RecordJournal.of(storage).write(change).join();
         if (random.nextInt(5) == 0) throw new Crash();
         return CompletableFuture.completedFuture(written);
     }

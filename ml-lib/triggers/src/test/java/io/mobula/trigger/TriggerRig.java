@@ -76,7 +76,7 @@ final class TriggerRig implements AutoCloseable {
 
     /** Stores a trigger without starting the program's own evaluation. */
     void set(Trigger trigger, Workflow<?, ?> workflow) {
-        new TriggerStore(client.storage().journal())
+        new TriggerStore(client.journal())
                 .set(
                         new TriggerDefinition(
                                 trigger.name(), trigger.source(), trigger.overlap(), workflow.name(), Optional.empty()),

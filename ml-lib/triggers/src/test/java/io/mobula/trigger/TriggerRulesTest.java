@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.duty.Worker;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.core.Admission;
 import io.mobula.trigger.exec.BackfillWorker;
 import io.mobula.trigger.log.BackfillItems;
@@ -288,7 +289,7 @@ class TriggerRulesTest {
     void aBackfillCountsTheEndOfARunThatWasDeletedSince() {
         var plan =
                 new BackfillPlan("echo", "null", new BackfillItems.Partitions(List.of("a")), 1, Backfill.Only.ALL, 1);
-        String backfill = new BackfillStore(rig.client.storage().journal()).add(plan, 0);
+        String backfill = new BackfillStore(RecordJournal.of(rig.client.storage())).add(plan, 0);
         Worker worker = BackfillWorker.DUTY.workers().apply(rig.client, backfill);
         worker.work();
         assertEquals(1, rig.causes().size());
@@ -378,7 +379,7 @@ class TriggerRulesTest {
         assertEquals(TriggerException.Code.TRIGGER_QUEUE_FULL, full.code());
         assertTrue(rig.triggers.remove("t"));
         for (Streams kind : List.of(Streams.TRIGGER_DATA, Streams.DUTY, Streams.STANDBY))
-            assertEquals(List.of(), rig.client.storage().journal().listAll(kind.of()));
+            assertEquals(List.of(), RecordJournal.of(rig.client.storage()).listAll(kind.of()));
     }
 
     @Test

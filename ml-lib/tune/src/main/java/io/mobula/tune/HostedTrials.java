@@ -11,6 +11,7 @@ import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.tune.TrialHost.Order;
 import io.mobula.tune.core.Event;
 import io.mobula.tune.exec.TaskFailure;
@@ -103,7 +104,7 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
     @Override
     public void open() {
         RunData data = lease.data();
-        generation = new RunStore(data.storage().journal())
+        generation = new RunStore(RecordJournal.of(data.storage()))
                 .commands(data.id())
                 .restarts()
                 .size();

@@ -14,6 +14,7 @@ import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Values;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.tune.core.Event;
 import io.mobula.tune.exec.TaskFailure;
 import io.mobula.tune.exec.TaskId;
@@ -273,7 +274,7 @@ final class TrialHost<C, M> extends ReportInbox implements AutoCloseable {
 
     private boolean isNeeded() {
         return data.get(identity.slot).isPresent()
-                && new RunStore(data.storage().journal())
+                && new RunStore(RecordJournal.of(data.storage()))
                         .find(identity.run)
                         .map(RunStore.Stored::summary)
                         .filter(run -> !run.state().hasEnded() && !AttachedRuns.isAttached(run))

@@ -16,6 +16,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.tune.SweepException.Code;
 import io.mobula.tune.Sweeps.Config;
 import io.mobula.tune.Sweeps.Epoch;
@@ -126,7 +127,7 @@ class ResumedSweepTest {
         Results<Config, Epoch> first = tuner.fit(mobula, "s", constant);
         assertEquals(limit.equals("none"), Sweeps.reports(first) == 6);
 
-        var feed = new RunFeed(RunStorage.of(mobula).journal());
+        var feed = new RunFeed(RecordJournal.of(RunStorage.of(mobula)));
         long cursor = feed.present();
         assertEquals(outcome(first), outcome(tuner.fit(mobula, "s", constant)));
         assertEquals(List.of(), feed.after(cursor, Optional.empty()).events());
@@ -228,7 +229,7 @@ class ResumedSweepTest {
         run().delete();
         assertEquals(
                 List.of("number/sweep.s"),
-                RunStorage.of(mobula).journal().list("", "").stream()
+                RecordJournal.of(RunStorage.of(mobula)).list("", "").stream()
                         .map(Journal.Stream::name)
                         .filter(name -> !name.startsWith("fields/") && !name.startsWith("feed/"))
                         .toList());
@@ -321,7 +322,7 @@ class ResumedSweepTest {
             for (int epoch = 0; epoch < 2; epoch++)
                 trial.report(new Epoch(epoch, config.rate()), new byte[1_000_000 + epoch]);
         });
-        long kept = RunStorage.of(mobula).journal().list("data/", "").stream()
+        long kept = RecordJournal.of(RunStorage.of(mobula)).list("data/", "").stream()
                 .mapToLong(Journal.Stream::sizeBytes)
                 .sum();
         assertEquals(1, kept / 1_000_000);

@@ -14,6 +14,7 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.Retry;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.cluster.TestCluster;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.tune.SweepException.Code;
 import io.mobula.tune.Sweeps.Config;
 import io.mobula.tune.Sweeps.Epoch;
@@ -237,7 +238,7 @@ class SavedSweepProcessIT {
                     Sweeps.reports(expected) + 4,
                     Sweeps.reports(TUNER.trials(4).detached().fit(mobula, "turns", learning(4))));
             run.delete();
-            assertEquals(List.of(), RunStorage.of(mobula).journal().list("data/sweep.turns", ""));
+            assertEquals(List.of(), RecordJournal.of(RunStorage.of(mobula)).list("data/sweep.turns", ""));
         }
     }
 }

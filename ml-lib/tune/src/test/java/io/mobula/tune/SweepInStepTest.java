@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.RunStatus;
 import io.mobula.workflow.Signal;
@@ -133,6 +134,6 @@ class SweepInStepTest {
         workflows.find("sweep.s-1").orElseThrow().delete();
         assertTrue(tuner().find(mobula, "s", first).isEmpty());
         first.delete();
-        assertEquals(List.of(), RunStorage.of(mobula).journal().list("data/", ""));
+        assertEquals(List.of(), RecordJournal.of(RunStorage.of(mobula)).list("data/", ""));
     }
 }

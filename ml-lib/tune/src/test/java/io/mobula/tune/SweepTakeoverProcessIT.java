@@ -13,6 +13,7 @@ import io.mobula.cluster.TestCluster;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.tune.Sweeps.Config;
 import io.mobula.tune.Sweeps.Epoch;
 import io.mobula.workflow.Trace;
@@ -61,7 +62,7 @@ class SweepTakeoverProcessIT {
 
     /** Returns the node of the sweep's step, once all four trials wait. */
     private static String steeringNode(Mobula mobula, String run, Trace trace) throws InterruptedException {
-        var store = new RunStore(RunStorage.of(mobula).journal());
+        var store = new RunStore(RecordJournal.of(RunStorage.of(mobula)));
         var nodes = new ArrayList<String>();
         Trace.until(() -> trace.count("held") == 4);
         Trace.until(() -> {

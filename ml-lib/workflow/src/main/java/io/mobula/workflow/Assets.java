@@ -39,7 +39,7 @@ public final class Assets {
 
     Assets(RunClient client) {
         this.client = client;
-        this.store = new AssetStore(client.storage().journal());
+        this.store = new AssetStore(client.journal());
     }
 
     public static Assets on(Mobula mobula) {

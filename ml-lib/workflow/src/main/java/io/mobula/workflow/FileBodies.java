@@ -10,6 +10,7 @@ import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.folder.FileGlob;
 import io.mobula.workflow.folder.FileMerge;
 import io.mobula.workflow.folder.FilePlan;
@@ -58,7 +59,7 @@ final class FileBodies {
             implements StepBody {
         @Override
         public Planned run(Values values, AttemptId attempt) throws IOException {
-            var assets = new AssetStore(values.storage().journal());
+            var assets = new AssetStore(RecordJournal.of(values.storage()));
             var versions = new TreeMap<>(
                     ArtifactTracker.find().orElseThrow().partitions().versions());
             String source = partitions.asset();

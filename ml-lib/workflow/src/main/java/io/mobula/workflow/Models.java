@@ -44,7 +44,7 @@ public final class Models {
 
     private Models(RunClient client) {
         this.client = client;
-        this.store = new ModelStore(client.storage().journal());
+        this.store = new ModelStore(client.journal());
         this.pins = new AssetPins(store.journal());
     }
 

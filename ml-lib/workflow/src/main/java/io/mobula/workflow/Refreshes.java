@@ -46,7 +46,7 @@ public final class Refreshes {
 
     Refreshes(RunClient client) {
         this.client = client;
-        this.store = new RefreshStore(client.storage().journal());
+        this.store = new RefreshStore(client.journal());
     }
 
     public static Refreshes on(Mobula mobula) {

@@ -57,7 +57,7 @@ public final class VersionedFolder {
             throw new IllegalArgumentException(
                     "Asset " + asset.name() + " has partitions, and a folder has none. Give each folder its own asset");
         this.client = client;
-        this.versions = new AssetStore(client.storage().journal());
+        this.versions = new AssetStore(client.journal());
         this.pins = new AssetPins(versions.journal());
         this.asset = asset;
         this.store = store;

@@ -10,6 +10,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -297,7 +298,7 @@ class AssetsTest {
         List<AssetVersion> kept = assets.versions("hot");
         assertTrue(kept.size() >= 100 && kept.size() <= 200, "kept: " + kept.size());
         assertEquals(kept.getFirst(), latest("hot"));
-        assertEquals(List.of(), RunStorage.of(mobula).journal().listAll(Streams.ASSET_CHECK.of()));
+        assertEquals(List.of(), RecordJournal.of(RunStorage.of(mobula)).listAll(Streams.ASSET_CHECK.of()));
     }
 
     @Test

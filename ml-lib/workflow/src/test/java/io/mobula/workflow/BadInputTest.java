@@ -18,6 +18,7 @@ import io.mobula.run.RunClient;
 import io.mobula.run.log.CleanupClock;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.StepStatus.State;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -159,7 +160,7 @@ class BadInputTest {
         String id = waiting(Workflows.on(mobula)).id();
         close();
         connect();
-        new RunStore(RunStorage.of(mobula).journal())
+        new RunStore(RecordJournal.of(RunStorage.of(mobula)))
                 .commit(new Transaction().append(Streams.EVENTS.of(id), new byte[] {99}));
         assertFails(
                 "it is in format 99. If a newer release",
@@ -232,7 +233,7 @@ class BadInputTest {
 
     @Test
     void theCleanupFollowsAJumpOfTheClockOnlyAfterADay() {
-        var store = new RunStore(RunStorage.of(mobula).journal());
+        var store = new RunStore(RecordJournal.of(RunStorage.of(mobula)));
         long day = Duration.ofDays(1).toMillis();
         List<Long> clock = List.of(10L, 11L, 12L, 400L, 400L, 13L, 14L, 400L, 401L);
         assertEquals(

@@ -13,6 +13,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.run.host.ByteTail;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.RecordJournal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -122,7 +123,7 @@ class CommandEndTest {
             assertThrows(WorkflowException.class, run::result);
             assertFalse(Trace.isRunning(Trace.in(folder).words().getFirst()));
             var log = new StringBuilder();
-            new RunStore(RunStorage.of(mobula).journal()).events(run.id(), 0, event -> {
+            new RunStore(RecordJournal.of(RunStorage.of(mobula))).events(run.id(), 0, event -> {
                 if (event instanceof RunEvent.Printed printed) log.append(printed.text());
             });
             assertTrue(log.toString().startsWith("unbuffered=1\nlast words\n"), log.toString());

@@ -14,6 +14,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.run.host.StepTimeout;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.io.Spool;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -155,7 +156,7 @@ class CommandStepsTest {
         Command talk = Command.of("sh", "-c", "echo begun; exec sleep 600");
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
             Run<?> run = Workflows.on(mobula).start(Workflow.durable("talk", (w, _) -> w.task("talk", talk)), null);
-            var store = new RunStore(RunStorage.of(mobula).journal());
+            var store = new RunStore(RecordJournal.of(RunStorage.of(mobula)));
             Trace.until(() -> {
                 var events = new ArrayList<RunEvent>();
                 store.events(run.id(), 0, events::add);

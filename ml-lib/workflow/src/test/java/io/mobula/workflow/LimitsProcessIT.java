@@ -15,6 +15,7 @@ import io.mobula.cluster.TestCluster;
 import io.mobula.run.Decider;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.StepStatus.State;
 import java.io.File;
 import java.io.FileFilter;
@@ -120,8 +121,7 @@ class LimitsProcessIT {
                 assertEquals(1_000_000_008, output.sizeBytes());
                 assertEquals(
                         Content.of("x\nthe end\n"), new Content(output.memory().asSlice(999_999_998)));
-                assertTrue(RunStorage.of(mobula)
-                                .journal()
+                assertTrue(RecordJournal.of(RunStorage.of(mobula))
                                 .find(Streams.EVENTS.of(id))
                                 .orElseThrow()
                                 .sizeBytes()

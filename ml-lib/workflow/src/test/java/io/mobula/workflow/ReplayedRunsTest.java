@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -62,7 +62,7 @@ class ReplayedRunsTest {
         Run<Integer> replay = old.replayFrom("add");
         assertEquals(before, List.of(old.status(), old.steps()));
         old.delete();
-        Journal journal = RunStorage.of(mobula).journal();
+        RecordJournal journal = RecordJournal.of(RunStorage.of(mobula));
         assertTrue(
                 journal.find(Streams.EVENTS.of(replay.id())).orElseThrow().sizeBytes() > 100_000,
                 "it keeps the file of the result");
@@ -100,7 +100,7 @@ class ReplayedRunsTest {
         try (Mobula other = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
             RunStorage storage = RunStorage.of(other);
             RunStorage dying = FaultyStorage.of(storage, change -> {
-                storage.journal().write(change).join();
+                RecordJournal.of(storage).write(change).join();
                 throw new IllegalStateException("died");
             });
             var client = new RunClient(other, dying, InstantSource.system(), WorkflowLoader.INSTANCE);

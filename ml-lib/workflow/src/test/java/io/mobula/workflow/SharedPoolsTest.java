@@ -10,6 +10,7 @@ import io.mobula.api.Priority;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.PoolShares;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.StepStatus.State;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -134,8 +135,7 @@ class SharedPoolsTest {
     }
 
     private PoolShares shares() {
-        return RunStorage.of(programs.getFirst())
-                .journal()
+        return RecordJournal.of(RunStorage.of(programs.getFirst()))
                 .find(Streams.POOL.of("db"))
                 .map(stream -> PoolShares.read(stream.header()))
                 .orElse(PoolShares.UNUSED);

@@ -17,6 +17,6 @@ public final class ThisRelease {
     }
 
     public static int newestProtocol() {
-        return 5;
+        return 6;
     }
 }

@@ -1,11 +1,11 @@
 package io.mobula.controlapi.backup;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.backup.BackupStreams;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.core.Cron;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The schedule and the last backup in the journal of the whole cluster, each as JSON in the header of a stream. */
-public record BackupRecords(Journal journal) {
+public record BackupRecords(RecordJournal journal) {
     public record Last(String file, Instant time, long sizeBytes) {}
 
     /** @param project the project whose secrets have the keys for S3 */
@@ -30,7 +30,7 @@ public record BackupRecords(Journal journal) {
     record Stored(Schedule schedule, long version) {}
 
     public static BackupRecords of(Mobula session) {
-        return new BackupRecords(RunStorage.of(session).wholeJournal());
+        return new BackupRecords(RecordJournal.ofAllProjects(RunStorage.of(session)));
     }
 
     public Optional<Last> last() {

@@ -10,6 +10,7 @@ import io.mobula.report.NodeUse;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -79,7 +80,7 @@ public record LoadHistory(Journal whole) {
                 .collect(Collectors.toCollection(ArrayList::new));
         if (ofHour.stream().anyMatch(earlier -> earlier.time.equals(load.time))) return;
         ofHour.add(load);
-        new RunStore(whole)
+        new RunStore(RecordJournal.ofPrivate(whole))
                 .commit(new Transaction()
                         .expect(name, stream.map(Journal.Stream::version).orElse(Journal.ABSENT))
                         .setHeader(

@@ -1,11 +1,11 @@
 package io.mobula.controlapi.operation;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.cli.Services;
 import io.mobula.cli.job.Target;
+import io.mobula.run.record.RecordJournal;
 import java.util.Optional;
 
 /** The cluster or embedded node that the operations work on. Thread safety: any thread. */
@@ -36,7 +36,7 @@ public interface Backend {
                                 "This operation needs a cluster, but the server belongs to an embedded node. Start a cluster with `mobula cluster up`."));
     }
 
-    default Journal journal() {
-        return RunStorage.of(session()).journal();
+    default RecordJournal journal() {
+        return RecordJournal.of(RunStorage.of(session()));
     }
 }

@@ -9,6 +9,7 @@ import io.mobula.controlapi.operation.ApiException;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.submit.WorkingDirectory;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,7 +50,7 @@ final class Packages {
 
     /** Whether the package exists. If so, it becomes the last one to be deleted. */
     boolean renew(String name) {
-        Journal journal = storage.get().journal();
+        RecordJournal journal = RecordJournal.of(storage.get());
         while (true) {
             Optional<Journal.Stream> found = journal.find(STREAMS + name);
             if (found.isEmpty()) return false;
@@ -94,11 +95,11 @@ final class Packages {
                         .keep(STREAMS + name, part.saved().files());
             }
         }
-        values.journal().write(change).join();
+        RecordJournal.of(values).write(change).join();
     }
 
     private void deleteOldest() {
-        Journal journal = storage.get().journal();
+        RecordJournal journal = RecordJournal.of(storage.get());
         var newestFirst = new ArrayList<>(journal.listAll(STREAMS));
         newestFirst.sort(Comparator.comparingLong(Journal.Stream::version).reversed());
         var change = new Transaction();
@@ -114,7 +115,7 @@ final class Packages {
     /** Writes the package to a file in this folder. Empty if the cluster does not have it, or has lost a part of it. */
     Optional<Path> copyTo(Path folder, String name) {
         RunStorage values = storage.get();
-        Journal journal = values.journal();
+        RecordJournal journal = RecordJournal.of(values);
         Optional<Journal.Stream> found = journal.find(STREAMS + name);
         if (found.isEmpty()) return Optional.empty();
         Path file = folder.resolve("working-directory.zip");

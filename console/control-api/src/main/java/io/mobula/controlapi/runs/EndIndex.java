@@ -4,6 +4,7 @@ import io.mobula.api.spi.Journal;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
+import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,7 +51,7 @@ final class EndIndex {
     private long cursor = Journal.ABSENT;
 
     /** @param isChosenSlice may be slow, so it is asked only for the newest successes */
-    EndIndex(Journal journal, long countsFromMillis, Predicate<RunSummary> isChosenSlice) {
+    EndIndex(RecordJournal journal, long countsFromMillis, Predicate<RunSummary> isChosenSlice) {
         this.feed = new RunFeed(journal);
         this.countsFromMillis = countsFromMillis;
         this.isChosenSlice = isChosenSlice;

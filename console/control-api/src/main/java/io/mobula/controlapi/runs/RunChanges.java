@@ -7,6 +7,7 @@ import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StreamChanges;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -95,7 +96,7 @@ record RunChanges(RunReader reader) {
         return StreamChanges.since(journal(), folder.of(), transaction);
     }
 
-    private Journal journal() {
+    private RecordJournal journal() {
         return reader.store().journal();
     }
 }

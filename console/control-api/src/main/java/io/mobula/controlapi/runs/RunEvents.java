@@ -5,6 +5,7 @@ import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ record RunEvents(RunReader reader, RunFeed feed) {
     private static final int MAX_EVENTS = 1_000;
 
     RunEvents(RunReader reader) {
-        this(reader, new RunFeed(reader.client().storage().journal()));
+        this(reader, new RunFeed(RecordJournal.of(reader.client().storage())));
     }
 
     record EventJson(String run, String workflow, String state, Instant since, boolean deleted) {

@@ -4,6 +4,7 @@ import io.mobula.api.spi.Journal;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.log.TriggerStore;
 import java.time.Instant;
 import java.util.Comparator;
@@ -49,7 +50,7 @@ final class RunIndex {
     private long unreportedDeletions;
     private long cursor = Journal.ABSENT;
 
-    RunIndex(Journal journal, int mostRuns) {
+    RunIndex(RecordJournal journal, int mostRuns) {
         this.feed = new RunFeed(journal);
         this.mostRuns = mostRuns;
     }

@@ -3,10 +3,11 @@ package io.mobula.controlapi.runs;
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Texts;
 import io.mobula.controlapi.runs.IndexedStep.Records;
-import io.mobula.run.log.RunCodec;
+import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.run.view.RunProgress;
 import io.mobula.run.view.StepLog;
 import java.time.Instant;
@@ -83,9 +84,9 @@ record RunLogs(RunReader reader) {
             List<byte[]> page = reader.store().journal().read(Streams.EVENTS.of(id), first);
             while (next < Math.min(run.records(), first + page.size()) && !isFull(entries, chars)) {
                 int before = entries.size();
-                RunCodec.readEvents(
-                        page.get(next - first),
-                        event -> StepLog.of(event)
+                RecordCodec.read(page.get(next - first), EventBatch.class)
+                        .events()
+                        .forEach(event -> StepLog.of(event)
                                 .filter(entry -> StepLog.isSelected(entry.step(), step))
                                 .ifPresent(entry -> entries.add(Entry.of(entry).at(event))));
                 for (Entry entry : entries.subList(before, entries.size()))

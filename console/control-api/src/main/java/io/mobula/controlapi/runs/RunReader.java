@@ -7,12 +7,13 @@ import io.mobula.controlapi.operation.ApiException;
 import io.mobula.run.LostRuns;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.StoredSlice;
-import io.mobula.run.log.RunCodec;
+import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.run.view.RunView;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.WorkflowException;
@@ -62,12 +63,10 @@ final class RunReader {
         this.session = session;
         this.workflows = Workflows.on(session);
         this.client = RunClient.of(session);
-        this.store = new RunStore(client.storage().journal().monotonic());
-        this.index = new RunIndex(client.storage().journal(), RunIndex.MOST_RUNS);
+        this.store = new RunStore(client.journal().monotonic());
+        this.index = new RunIndex(client.journal(), RunIndex.MOST_RUNS);
         this.ends = new EndIndex(
-                client.storage().journal(),
-                countsFromMillis,
-                run -> StoredSlice.isChosenFor(run.id(), client.storage()));
+                client.journal(), countsFromMillis, run -> StoredSlice.isChosenFor(run.id(), client.storage()));
         this.causes = new RunCauses(store, client.storage());
         this.errors = new RunErrors(store);
     }
@@ -206,7 +205,8 @@ final class RunReader {
         var events = new ArrayList<RunEvent>();
         store.journal().read(Streams.EVENTS.of(id), attempt.endRecord()).stream()
                 .limit(1)
-                .forEach(record -> RunCodec.readEvents(record, events::add));
+                .forEach(record ->
+                        RecordCodec.read(record, EventBatch.class).events().forEach(events::add));
         return events.reversed().stream()
                 .filter(event -> event.path().equals(attempt.began().path()))
                 .filter(event -> switch (event) {

@@ -3,7 +3,7 @@ package io.mobula.controlapi.runs;
 import io.mobula.api.spi.Journal;
 import io.mobula.controlapi.runs.StepSnapshot.Row;
 import io.mobula.run.exec.TaskAssets;
-import io.mobula.run.log.RunCodec;
+import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunHistory;
@@ -11,6 +11,7 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.run.view.RunView;
 import io.mobula.run.view.StepLog;
 import io.mobula.run.view.StepView;
@@ -163,7 +164,7 @@ final class RunSteps {
         }
 
         private void add(byte[] record, @Nullable RunHistory history) {
-            RunCodec.readEvents(record, event -> {
+            RecordCodec.read(record, EventBatch.class).events().forEach(event -> {
                 add(event);
                 if (history != null) history.add(IndexedStep.withoutValues(event, event.path()));
             });

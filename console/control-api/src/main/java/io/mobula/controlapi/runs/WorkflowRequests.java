@@ -50,13 +50,13 @@ record WorkflowRequests(RunClient client, Workflows workflows) {
                 .filter(one -> text.test(one.workflow())
                         || one.metadata().description().filter(text).isPresent())
                 .toList();
-        Map<String, Claim.Stored> claims = Claim.all(client.storage().journal(), Claim.Kind.WORKFLOW);
+        Map<String, Claim.Stored> claims = Claim.all(client.journal(), Claim.Kind.WORKFLOW);
         return Page.of(found, request.paging()).map(one -> json(one, Optional.ofNullable(claims.get(one.workflow()))));
     }
 
     Registered get(ApiRequest request) {
         String name = request.path("name");
-        return json(registered().require(name), Claim.find(client.storage().journal(), Claim.Kind.WORKFLOW, name));
+        return json(registered().require(name), Claim.find(client.journal(), Claim.Kind.WORKFLOW, name));
     }
 
     Page<WorkflowVersions.Version> listVersions(ApiRequest request) {

@@ -1,6 +1,5 @@
 package io.mobula.controlapi.sweeps;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Backend;
 import io.mobula.controlapi.operation.Handler;
@@ -9,6 +8,7 @@ import io.mobula.controlapi.operation.Reply;
 import io.mobula.controlapi.runs.RunOperations;
 import io.mobula.run.progress.Headline;
 import io.mobula.run.progress.ProgressHeader;
+import io.mobula.run.record.RecordJournal;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ public record HeadlineOperations(Backend backend, RunOperations runs) implements
     }
 
     private Reply list(ApiRequest request, String kind) {
-        Journal journal = backend.journal().monotonic();
+        RecordJournal journal = backend.journal().monotonic();
         return Reply.json(runs.list(request, kind, (id, run) -> {
             Optional<Headline> figures = ProgressHeader.find(journal, id).map(ProgressHeader::headline);
             return new RunHeadline(

@@ -8,6 +8,7 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.controlapi.ApiFixture;
 import io.mobula.run.log.Claim;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Asset;
 import io.mobula.workflow.AssetOutput;
 import io.mobula.workflow.Assets;
@@ -79,7 +80,7 @@ class AssetOperationsTest {
         try (ApiFixture api = ApiFixture.embedded(folder)) {
             var sizes = new TreeMap<>(Map.of("api", "a start every 1m0.5s", "db", "4 slots", "lock", "1 slot"));
             byte[] claim = new Claim("team", Optional.of("flow.yaml"), sizes).toBytes();
-            var store = new RunStore(RunStorage.of(api.session()).journal());
+            var store = new RunStore(RecordJournal.of(RunStorage.of(api.session())));
             for (String workflow : List.of("sales", "stock"))
                 store.commit(new Transaction().setHeader(Claim.Kind.WORKFLOW.stream(workflow), claim));
 

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
@@ -26,6 +25,7 @@ import io.mobula.controlapi.backup.BackupRecords.Schedule;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.journal.KeptFiles;
 import io.mobula.node.NodeDaemon;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.runstorage.ClusterRunStorage;
 import io.mobula.trigger.files.SeaweedServer;
 import java.io.IOException;
@@ -110,7 +110,7 @@ class BackupProcessIT {
     void aNodeOfAnotherNameGetsStreamsValuesAndSecretsButNoSchedule(@TempDir Path target) throws IOException {
         RunStorage storage = RunStorage.of(mobula);
         SavedValue value = storage.save("x".repeat(100_000), "a text");
-        long version = storage.journal()
+        long version = RecordJournal.of(storage)
                 .write(new Transaction().keep("test/kept", value.files()))
                 .join()
                 .orElseThrow();
@@ -251,7 +251,7 @@ class BackupProcessIT {
 
     @Test
     void aLostValueFailsTheBackupUnlessItIsGivenUp(@TempDir Path target) throws IOException {
-        Journal journal = RunStorage.of(mobula).journal();
+        RecordJournal journal = RecordJournal.of(RunStorage.of(mobula));
         journal.write(new Transaction().keep("test/lost", List.of(new SavedValue.File("ab".repeat(32), 5))))
                 .join();
         try {

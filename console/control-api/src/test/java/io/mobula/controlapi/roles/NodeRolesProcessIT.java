@@ -34,6 +34,7 @@ import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.credential.JobToken;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Workflows;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -241,7 +242,7 @@ class NodeRolesProcessIT {
     void aRevokedTokenLosesItsOpenSession() throws Exception {
         String token = teams.token("leaver", "ads=viewer");
         try (Mobula session = Mobula.connect(teams.as(token))) {
-            Journal journal = RunStorage.of(session).journal();
+            RecordJournal journal = RecordJournal.of(RunStorage.of(session));
             assertEquals(List.of(), journal.listAll("run/"));
             teams.tokens().revoke("leaver");
             assertThrows(MobulaException.class, () -> {

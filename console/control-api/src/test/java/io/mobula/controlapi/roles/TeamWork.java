@@ -8,6 +8,7 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.Secret;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.serve.Handle;
 import io.mobula.serve.Serve;
 import io.mobula.workflow.Command;
@@ -72,8 +73,9 @@ final class TeamWork {
     }
 
     static int runs(Mobula session, String project) {
-        return session.submit(() ->
-                        RunStorage.of(view(project)).journal().listAll("run/").size())
+        return session.submit(() -> RecordJournal.of(RunStorage.of(view(project)))
+                        .listAll("run/")
+                        .size())
                 .get();
     }
 

@@ -12,6 +12,7 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
 import io.mobula.run.progress.Headline;
 import io.mobula.run.progress.ProgressHeader;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ class RunChangesTest {
     @BeforeEach
     void start() {
         api = ApiFixture.embedded(folder);
-        store = new RunStore(RunStorage.of(api.session()).journal());
+        store = new RunStore(RecordJournal.of(RunStorage.of(api.session())));
         assertEquals("all", follow(api.get(CHANGES).ok()));
     }
 

@@ -15,6 +15,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.controlapi.ApiFixture;
 import io.mobula.controlapi.operation.ApiJson;
 import io.mobula.run.log.RunCopy;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.tune.Display;
 import io.mobula.tune.SearchSpace;
 import io.mobula.tune.Tuner;
@@ -362,7 +363,7 @@ class RunOperationsTest {
     }
 
     private static void awaitSteps(Run<?> run, Predicate<List<StepStatus>> condition) {
-        Journal journal = RunStorage.of(api.session()).journal();
+        RecordJournal journal = RecordJournal.of(RunStorage.of(api.session()));
         String events = "events/" + run.id();
         while (true) {
             long version = journal.find(events).map(Journal.Stream::version).orElse(Journal.ABSENT);

@@ -6,15 +6,16 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.controlapi.operation.Paging;
 import io.mobula.controlapi.operation.Texts;
 import io.mobula.journal.FolderJournal;
+import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.Failure;
-import io.mobula.run.log.RecordWriter;
-import io.mobula.run.log.RunCodec;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.run.view.RunView;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ class RunStepsTest {
     @BeforeEach
     void open(@TempDir Path folder) {
         journal = FolderJournal.open(folder);
-        store = new RunStore(journal);
+        store = new RunStore(RecordJournal.ofPrivate(journal));
         steps = new RunSteps(store, "job-1", 20);
     }
 
@@ -50,9 +51,8 @@ class RunStepsTest {
     }
 
     private void write(RunEvent... events) {
-        var record = new RecordWriter();
-        for (RunEvent event : events) RunCodec.write(record, event);
-        store.commit(new Transaction().append(EVENTS, record.toBytes()));
+        byte[] record = RecordCodec.bytes(EventBatch.of(events));
+        store.commit(new Transaction().append(EVENTS, record));
     }
 
     private static RunEvent began(String path, int retry, int attempt, long at) {
@@ -119,7 +119,7 @@ class RunStepsTest {
                 "retry 170", wait.awaited() + " " + wait.dueAt().orElseThrow().toEpochMilli());
         write(began("b", 0, 2, 170), failed("b", OptionalLong.empty(), 180));
         store.commit(new Transaction()
-                .append("commands/job-1", RunCodec.bytes(new RunCommand.Restart(List.of("b"), List.of()))));
+                .append("commands/job-1", RecordCodec.bytes(new RunCommand.Restart(List.of("b"), List.of()))));
         assertEquals(List.of("a succeeded"), states());
         write(began("b", 1, 1, 9_000));
         assertEquals(List.of("a succeeded", "b queued"), states());

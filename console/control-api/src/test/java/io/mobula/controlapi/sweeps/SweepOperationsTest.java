@@ -11,6 +11,7 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.controlapi.ApiFixture;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.session.JobRuntime;
 import io.mobula.train.Trainer;
 import io.mobula.train.collective.Op;
@@ -123,7 +124,7 @@ class SweepOperationsTest {
         var run = new RunSummary.Identity("train.lost", 1, "", 0);
         var change = new Transaction();
         RunStore.setSummary(change, new RunSummary(run, "attached.unsaved.@gone", RunSummary.State.RUNNING, 0, ""));
-        long started = new RunStore(RunStorage.of(api.session()).journal())
+        long started = new RunStore(RecordJournal.of(RunStorage.of(api.session())))
                 .commit(change)
                 .orElseThrow();
         assertEquals(List.of("failed"), column(api.get(events + started).ok().get("events"), "/state"));

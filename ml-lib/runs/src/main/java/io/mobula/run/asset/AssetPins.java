@@ -5,6 +5,7 @@ import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.Optional;
 /**
  * Reads and moves the {@linkplain Pin pins} of assets: branches, aliases of models, and deployments. Methods block.
  */
-public record AssetPins(Journal journal) {
+public record AssetPins(RecordJournal journal) {
     /**
      * A pin as it was read.
      *

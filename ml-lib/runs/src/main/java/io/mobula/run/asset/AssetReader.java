@@ -1,11 +1,11 @@
 package io.mobula.run.asset;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.run.record.RecordJournal;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class AssetReader implements Staleness.Records {
     private @Nullable Map<String, Map<String, String>> code;
     private @Nullable Map<String, RecipeStore.Registered> recipes;
 
-    public AssetReader(Journal journal, long nowMillis) {
+    public AssetReader(RecordJournal journal, long nowMillis) {
         this.store = new AssetStore(journal);
         this.sets = new PartitionStore(journal);
         this.nowMillis = nowMillis;

@@ -8,6 +8,7 @@ import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  * <p>In place of the name of an asset, all methods but {@link #forget} also take the {@linkplain AssetAddress address} of a
  * partition.
  */
-public record AssetStore(Journal journal) {
+public record AssetStore(RecordJournal journal) {
     /** When an asset has more than twice these limits, its oldest versions are dropped until it is within them. */
     static final int KEPT_VERSIONS = 100;
 

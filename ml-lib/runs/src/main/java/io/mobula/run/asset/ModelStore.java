@@ -1,11 +1,11 @@
 package io.mobula.run.asset;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * <p>Each recorded version of a model also appends to a stream of numbers, without a condition. The number of a version
  * is the rank of its first record there, so the journal's order decides, and writers never compete.
  */
-public record ModelStore(Journal journal) {
+public record ModelStore(RecordJournal journal) {
     /** The key of the metadata that makes a version one of a model. */
     public static final String MARK = "mobula.model";
 

@@ -1,19 +1,19 @@
 package io.mobula.run.asset;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
 import io.mobula.run.partition.PartitionSet;
+import io.mobula.run.record.RecordJournal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Stores how assets are partitioned, and the names that were added to sets. {@link AssetStore} has the versions. */
-public record PartitionStore(Journal journal) {
+public record PartitionStore(RecordJournal journal) {
     private static final int NAMES_PER_COMMIT = 1_000;
 
     /** Empty for an asset without partitions. */

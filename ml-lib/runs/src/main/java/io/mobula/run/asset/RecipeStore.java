@@ -5,13 +5,14 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Stores the {@linkplain AssetRecipe recipes} of the registered workflows. */
-public record RecipeStore(Journal journal) {
+public record RecipeStore(RecordJournal journal) {
     /** A recipe and its workflow. */
     public record Registered(String workflow, AssetRecipe recipe) {}
 

@@ -4,6 +4,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ public record StoredSlice(List<String> upTo, List<String> from, List<String> onl
      * refresh are slices too, but they are the usual way in which their workflows run.
      */
     public static boolean isChosenFor(String run, RunStorage storage) {
-        return new RunFeed(storage.journal().monotonic())
+        return new RunFeed(RecordJournal.of(storage).monotonic())
                 .start(run)
                 .map(start -> StoredCause.detailsOf(start, storage))
                 .filter(details -> isIn(details) && !details.containsKey(StoredPartition.ASSET_DETAIL))

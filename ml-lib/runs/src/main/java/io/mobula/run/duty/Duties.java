@@ -7,6 +7,7 @@ import io.mobula.run.host.Threads;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.StreamChanges;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +29,14 @@ public final class Duties implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Duties.class);
 
     private final RunClient client;
-    private final Journal journal;
+    private final RecordJournal journal;
     private final WorkerTable workers;
     private final Set<String> kinds = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     private Duties(RunClient client) {
         this.client = client;
-        this.journal = client.storage().journal().monotonic();
+        this.journal = client.journal().monotonic();
         this.workers = new WorkerTable(client::now);
     }
 

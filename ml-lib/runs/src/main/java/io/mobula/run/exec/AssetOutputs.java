@@ -1,6 +1,5 @@
 package io.mobula.run.exec;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetReport;
@@ -19,6 +18,7 @@ import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,7 +126,7 @@ final class AssetOutputs {
 
     /** A registration has the last word, because this run may have older code. */
     private void declare(Transaction change, TaskAssets.Output output) {
-        Journal journal = run.assets.store.journal().monotonic();
+        RecordJournal journal = run.assets.store.journal().monotonic();
         Optional<PartitionSet> known = new PartitionStore(journal).find(output.name());
         if (known.equals(output.partitions())) return;
         if (known.isEmpty() || !new RecipeStore(journal).byAsset().containsKey(output.name()))

@@ -11,6 +11,7 @@ import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -155,7 +156,7 @@ public final class LeftOutSteps {
 
     /** The steps of a run by their paths; none if it is deleted or stands for another partition. */
     private static Map<String, StepHistory> history(Scope scope, String run) {
-        var store = new RunStore(scope.run.services.storage().journal());
+        var store = new RunStore(RecordJournal.of(scope.run.services.storage()));
         var steps = new HashMap<String, StepHistory>();
         if (store.find(run).isEmpty()) return steps;
         Commands commands = store.commands(run);

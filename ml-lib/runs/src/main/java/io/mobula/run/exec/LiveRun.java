@@ -20,6 +20,7 @@ import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.run.record.RecordJournal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,7 +81,7 @@ public final class LiveRun {
         this.identity = stored.summary().identity();
         this.id = identity.id();
         this.program = stored.summary().program();
-        this.assets = new RunAssets(services.storage().journal());
+        this.assets = new RunAssets(RecordJournal.of(services.storage()));
         Commands commands = store.commands(id);
         if (commands.origin().isPresent() && !services.hooks().isDryRun())
             new CopiedEvents(store, services.storage()).finish(id);

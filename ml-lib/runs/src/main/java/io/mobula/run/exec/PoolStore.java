@@ -6,6 +6,7 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.PoolShares;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,7 @@ public record PoolStore(RunStorage storage, String program, long token) {
     record Stored(String name, long version, PoolShares written, PoolShares living) {}
 
     Stored read(String name) {
-        return storage.journal()
+        return RecordJournal.of(storage)
                 .find(Streams.POOL.of(name))
                 .map(this::stored)
                 .orElseGet(() -> new Stored(name, Journal.ABSENT, PoolShares.UNUSED, PoolShares.UNUSED));
@@ -67,7 +68,8 @@ public record PoolStore(RunStorage storage, String program, long token) {
 
     /** Completes when the pool should be read again. */
     CompletableFuture<Void> changed(Stored pool) {
-        CompletableFuture<Void> changed = storage.journal().changed(Streams.POOL.of(pool.name()), pool.version());
+        CompletableFuture<Void> changed =
+                RecordJournal.of(storage).changed(Streams.POOL.of(pool.name()), pool.version());
         return storage.isEmbedded() && pool.living().programs().size() > 1
                 ? changed.completeOnTimeout(null, EMBEDDED_POLL_MILLIS, TimeUnit.MILLISECONDS)
                 : changed;
@@ -90,6 +92,6 @@ public record PoolStore(RunStorage storage, String program, long token) {
     }
 
     private RunStore store() {
-        return new RunStore(storage.journal());
+        return new RunStore(RecordJournal.of(storage));
     }
 }

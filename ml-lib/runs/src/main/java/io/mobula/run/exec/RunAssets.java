@@ -1,9 +1,9 @@
 package io.mobula.run.exec;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.record.RecordJournal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -34,7 +34,7 @@ final class RunAssets {
 
     private final Map<String, Timed<String>> made = new ConcurrentHashMap<>();
 
-    RunAssets(Journal journal) {
+    RunAssets(RecordJournal journal) {
         this.store = new AssetStore(journal);
     }
 

@@ -6,13 +6,14 @@ import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.host.Threads;
 import io.mobula.run.log.Ending;
-import io.mobula.run.log.RecordWriter;
-import io.mobula.run.log.RunCodec;
+import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunHistory;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.GrowingRecord;
+import io.mobula.run.record.RecordCodec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -59,7 +60,7 @@ final class RunWriter {
     private static final Logger LOG = LoggerFactory.getLogger(RunWriter.class);
 
     private static final class Batch {
-        final RecordWriter record = new RecordWriter();
+        final GrowingRecord<EventBatch> record = new GrowingRecord<>(EventBatch.class);
         final Set<SavedValue.File> files = new LinkedHashSet<>();
         final CompletableFuture<Boolean> written = new CompletableFuture<>();
 
@@ -81,7 +82,7 @@ final class RunWriter {
         boolean endsRound;
 
         void add(RunEvent event) {
-            RunCodec.write(record, event);
+            record.add(EventBatch.of(event));
             files.addAll(event.files());
             endsRound |= event instanceof RunEvent.Rounds;
             events++;
@@ -211,7 +212,8 @@ final class RunWriter {
     }
 
     private Batch openBatch() {
-        if (batches.isEmpty() || batches.getLast().record.size() + batches.getLast().otherBytes >= MOST_RECORD_BYTES) {
+        if (batches.isEmpty()
+                || batches.getLast().record.sizeBytes() + batches.getLast().otherBytes >= MOST_RECORD_BYTES) {
             batches.add(new Batch());
             hooks.pending(batches.getLast().written);
         }
@@ -283,7 +285,7 @@ final class RunWriter {
         batch.others.forEach(change::add);
         if (batch.summary != null) RunStore.setSummary(change, batch.summary);
         if (batch.ending != null)
-            change.append(Streams.RUN.of(stored.summary().id()), RunCodec.bytes(batch.ending))
+            change.append(Streams.RUN.of(stored.summary().id()), RecordCodec.bytes(batch.ending))
                     .keep(stream, batch.ending.files());
         OptionalLong number = commitWithRetries(change);
         if (number.isEmpty()) return false;
@@ -332,7 +334,7 @@ final class RunWriter {
         events.forEach(history::add);
         var needed = new Batch();
         events.stream().filter(history::needs).forEach(needed::add);
-        boolean replaced = needed.record.size() <= 2 * MOST_RECORD_BYTES && write(needed, fenced().delete(stream));
+        boolean replaced = needed.record.sizeBytes() <= 2 * MOST_RECORD_BYTES && write(needed, fenced().delete(stream));
         eventsUntilCompaction = Math.max(EVENTS_PER_COMPACTION, replaced ? needed.events : events.size());
         fileBytesUntilCompaction = FILE_BYTES_PER_COMPACTION;
     }

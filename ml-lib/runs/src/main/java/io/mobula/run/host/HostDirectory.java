@@ -8,6 +8,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,6 @@ record HostDirectory(Mobula mobula, RunStorage storage, String program, long tok
     }
 
     private RunStore store() {
-        return new RunStore(storage.journal());
+        return new RunStore(RecordJournal.of(storage));
     }
 }

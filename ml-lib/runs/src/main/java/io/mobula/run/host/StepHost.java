@@ -17,6 +17,7 @@ import io.mobula.run.core.Wait;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.RecordJournal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -231,7 +232,7 @@ final class StepHost implements AutoCloseable {
     private void endIfForgotten() {
         Threads.start(() -> {
             try {
-                if (storage.journal().find(identity.stream()).isEmpty())
+                if (RecordJournal.of(storage).find(identity.stream()).isEmpty())
                     context.self(StepHost.class).kill();
             } catch (RuntimeException unavailable) {
                 LOG.debug("Could not look up {} in the journal", identity.stream(), unavailable);

@@ -1,5 +1,7 @@
 package io.mobula.run.log;
 
+import io.mobula.run.record.Field;
+
 /**
  * An artifact that a step has saved or read.
  *
@@ -8,10 +10,16 @@ package io.mobula.run.log;
  * @param store the saved store if the step has saved the artifact, or the contents if the run keeps them;
  *     {@link Value#NOTHING} if it has read it
  */
-public record ArtifactUse(String name, String sha256, long sizeBytes, String location, Origin origin, Value store) {
+public record ArtifactUse(
+        @Field(1) String name,
+        @Field(2) String sha256,
+        @Field(3) long sizeBytes,
+        @Field(4) String location,
+        @Field(5) Origin origin,
+        @Field(6) Value store) {
 
     /** A step of a run. */
-    public record Origin(String run, String step) {
+    public record Origin(@Field(1) String run, @Field(2) String step) {
         public static final Origin UNKNOWN = new Origin("", "");
     }
 

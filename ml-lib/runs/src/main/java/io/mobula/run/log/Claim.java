@@ -1,6 +1,7 @@
 package io.mobula.run.log;
 
 import io.mobula.api.spi.Journal;
+import io.mobula.run.record.RecordJournal;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -37,25 +38,25 @@ public record Claim(String source, Optional<String> file, SortedMap<String, Stri
         }
     }
 
-    public static Optional<Stored> find(Journal journal, Kind kind, String name) {
+    public static Optional<Stored> find(RecordJournal journal, Kind kind, String name) {
         return journal.find(kind.stream(name)).map(Stored::of);
     }
 
     /** The claims of one kind, by the names of their definitions. */
-    public static SortedMap<String, Stored> all(Journal journal, Kind kind) {
+    public static SortedMap<String, Stored> all(RecordJournal journal, Kind kind) {
         var all = new TreeMap<String, Stored>();
         journal.forEach(kind.stream(""), stream -> all.put(Streams.lastPart(stream), Stored.of(stream)));
         return all;
     }
 
     /** The claim that a workflow had when it was last pruned or unregistered. It may have a new one. */
-    public static Optional<Claim> former(Journal journal, String workflow) {
+    public static Optional<Claim> former(RecordJournal journal, String workflow) {
         return journal.find(Streams.FORMER_CLAIM.of(workflow))
                 .map(stream -> Stored.of(stream).claim());
     }
 
     /** All {@linkplain #former former} claims, by the names of their workflows. */
-    public static SortedMap<String, Claim> allFormer(Journal journal) {
+    public static SortedMap<String, Claim> allFormer(RecordJournal journal) {
         var all = new TreeMap<String, Claim>();
         journal.forEach(
                 Streams.FORMER_CLAIM.of(),

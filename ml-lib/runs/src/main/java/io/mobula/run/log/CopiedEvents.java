@@ -4,6 +4,8 @@ import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.record.GrowingRecord;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,20 +31,23 @@ public record CopiedEvents(RunStore store, RunStorage storage) {
         public void giveTo(String run, Transaction change) {
             change.keep(Streams.EVENTS.of(run), files);
             for (Value record : records)
-                change.append(pending(run), new RecordWriter().value(record).toBytes())
+                RecordJournal.append(change, pending(run), record)
                         .keep(pending(run), record.saved().files());
         }
     }
 
     public Saved save(String run) {
         var saved = new Saved(new ArrayList<>(), new LinkedHashSet<>());
-        var record = new AtomicReference<>(new RecordWriter());
-        Runnable flush = () -> saved.records()
-                .add(new Value(
-                        storage.save(record.getAndSet(new RecordWriter()).toBytes(), "the steps of " + run), false));
+        var record = new AtomicReference<>(new GrowingRecord<>(EventBatch.class));
+        Runnable flush = () -> {
+            byte[] full =
+                    record.getAndSet(new GrowingRecord<>(EventBatch.class)).toBytes();
+            saved.records()
+                    .add(new Value(storage.save(store.journal().readableByAll(full), "the steps of " + run), false));
+        };
         store.events(run, 0, event -> {
-            if (record.get().size() >= RECORD_BYTES) flush.run();
-            RunCodec.write(record.get(), event);
+            if (record.get().sizeBytes() >= RECORD_BYTES) flush.run();
+            record.get().add(EventBatch.of(event));
             saved.files().addAll(event.files());
         });
         flush.run();
@@ -57,17 +62,16 @@ public record CopiedEvents(RunStore store, RunStorage storage) {
             if (pending.isEmpty()) return;
             Optional<Journal.Stream> events = store.journal().find(log);
             long next = events.isPresent() ? events.get().records() : 0;
-            List<byte[]> left = store.journal().read(pending(run), next);
+            Optional<Value> left = store.journal().record(pending(run), next, Value.class);
             Transaction change = new Transaction()
                     .expect(pending(run), pending.get().version())
                     .expect(log, events.map(Journal.Stream::version).orElse(Journal.ABSENT));
-            store.commit(left.isEmpty() ? change.delete(pending(run)) : change.append(log, load(left.getFirst())));
+            store.commit(left.isEmpty() ? change.delete(pending(run)) : change.append(log, load(left.get())));
         }
     }
 
-    private byte[] load(byte[] record) {
-        return (byte[]) Objects.requireNonNull(
-                storage.load(new RecordReader(record).value().saved(), ClassLoader.getPlatformClassLoader()));
+    private byte[] load(Value record) {
+        return (byte[]) Objects.requireNonNull(storage.load(record.saved(), ClassLoader.getPlatformClassLoader()));
     }
 
     private static String pending(String run) {

@@ -2,33 +2,39 @@ package io.mobula.run.log;
 
 import io.mobula.api.spi.RetryAdvice;
 import io.mobula.api.spi.RetryAfter;
+import io.mobula.run.record.Field;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 
 /**
  * The reason why a step has no result.
  *
  * @param step the path of the step; empty if the run failed outside its steps
  */
-public record Failure(String step, Reason reason, String message, Thrown thrown) {
+public record Failure(
+        @Field(1) String step,
+        @Field(2) Reason reason,
+        @Field(3) String message,
+        @Field(value = 4, as = StoredThrown.class) Thrown thrown) {
     private static final int MOST_MESSAGE_CHARS = 2_000;
     private static final int MOST_STACK_CHARS = 8_000;
 
-    /** Marks the failure of an asset's check among the thrown types. Earlier releases could not read a new reason. */
-    private static final String CHECK = "asset_check_failed";
+    /** Marks the failure of an asset's check among the thrown types. */
+    static final String CHECK = "asset_check_failed";
 
     /** Begins the entry among the thrown types that has the pause a server has asked for, in milliseconds. */
-    private static final String RETRY_AFTER = "retry_after:";
+    static final String RETRY_AFTER = "retry_after:";
 
     /** Marks among the thrown types an exception that advises against a retry. */
-    private static final String LASTING = "retry_cannot_help";
+    static final String LASTING = "retry_cannot_help";
 
     /** Marks among the thrown types a loss that the step's host has survived. */
-    private static final String CHILD = "child_process_died";
+    static final String CHILD = "child_process_died";
 
     /** Marks among the thrown types the end of a marked step, as a later one sees it. */
-    private static final String MARKED = "step_was_marked";
+    static final String MARKED = "step_was_marked";
 
     public enum Reason {
         THREW,
@@ -45,13 +51,21 @@ public record Failure(String step, Reason reason, String message, Thrown thrown)
     /**
      * An exception in a form that can be shown without its class.
      *
-     * @param types the names of its class and superclasses
+     * @param types the names of its class and superclasses, and then marks. A step host sends this class to a decider that
+     *     may be of release {@code f9ca2fbd}, so it can gain no component. The journal has the marks as fields
      */
     public record Thrown(List<String> types, String stack, Value exception) {
         static final Thrown NONE = new Thrown(List.of(), "", Value.NOTHING);
 
         public Thrown {
             stack = shorten(stack, MOST_STACK_CHARS);
+        }
+
+        OptionalLong retryAfterMillis() {
+            for (String type : types)
+                if (type.startsWith(RETRY_AFTER))
+                    return OptionalLong.of(Long.parseLong(type.substring(RETRY_AFTER.length())));
+            return OptionalLong.empty();
         }
     }
 
@@ -116,11 +130,7 @@ public record Failure(String step, Reason reason, String message, Thrown thrown)
 
     /** The least pause before the next attempt, which a server has asked for; zero if none has. */
     public Duration retryAfter() {
-        return thrown.types().stream()
-                .filter(type -> type.startsWith(RETRY_AFTER))
-                .map(mark -> Duration.ofMillis(Long.parseLong(mark.substring(RETRY_AFTER.length()))))
-                .findFirst()
-                .orElse(Duration.ZERO);
+        return Duration.ofMillis(thrown.retryAfterMillis().orElse(0));
     }
 
     /** A step that did not end within its time limit. */

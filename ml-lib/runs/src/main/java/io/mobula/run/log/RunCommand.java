@@ -1,6 +1,8 @@
 package io.mobula.run.log;
 
 import io.mobula.api.spi.TraceContext;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.StoredRecord;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -8,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A request from a user to a run. It is on disk before it is acknowledged, and the decider reads it from there. */
+@StoredRecord(3)
 public sealed interface RunCommand {
     /** The values whose files must exist for as long as the run does. */
     default List<Value> keptValues() {
@@ -21,8 +24,13 @@ public sealed interface RunCommand {
      * @param traceParent the span within which the run was started
      * @param cause a {@link StoredCause}; nothing if the run was started directly
      */
+    @Field(1)
     record Start(
-            Value input, long scheduledForMillis, String inputType, Optional<TraceContext> traceParent, Value cause)
+            @Field(1) Value input,
+            @Field(2) long scheduledForMillis,
+            @Field(3) String inputType,
+            @Field(value = 4, as = StoredTrace.class) Optional<TraceContext> traceParent,
+            @Field(5) Value cause)
             implements RunCommand {
         public Start(Value input, long scheduledForMillis, String inputType) {
             this(input, scheduledForMillis, inputType, Optional.empty(), Value.NOTHING);
@@ -61,14 +69,15 @@ public sealed interface RunCommand {
      * @param version the number of the registered version that has this code
      * @param sinceMillis when a live run has moved to this code; 0 if the code came with the start or a retry
      */
+    @Field(2)
     record Define(
-            String ownerClass,
-            Value definition,
-            Value outline,
-            Value classPath,
-            Value checks,
-            Optional<Integer> version,
-            long sinceMillis)
+            @Field(1) String ownerClass,
+            @Field(2) Value definition,
+            @Field(3) Value outline,
+            @Field(4) Value classPath,
+            @Field(5) Value checks,
+            @Field(6) Optional<Integer> version,
+            @Field(7) long sinceMillis)
             implements RunCommand {
         public Define(String ownerClass, Value definition, Value outline, Value classPath) {
             this(ownerClass, definition, outline, classPath, Value.NOTHING, Optional.empty(), 0);
@@ -108,7 +117,12 @@ public sealed interface RunCommand {
      * @param id a signal with the name and id of an earlier one is ignored
      * @param isJson whether the payload is JSON text that must be converted to the signal's type
      */
-    record Send(String name, String id, Value payload, boolean isJson) implements RunCommand {
+    @Field(3)
+    record Send(
+            @Field(1) String name,
+            @Field(2) String id,
+            @Field(3) Value payload,
+            @Field(4) boolean isJson) implements RunCommand {
         @Override
         public List<Value> keptValues() {
             return List.of(payload);
@@ -122,7 +136,11 @@ public sealed interface RunCommand {
      * @param from all steps within these paths run again
      * @param kept the results of these steps count even if the steps have other arguments now
      */
-    record Restart(List<String> causes, List<String> from, List<String> kept) implements RunCommand {
+    @Field(4)
+    record Restart(
+            @Field(1) List<String> causes,
+            @Field(2) List<String> from,
+            @Field(3) List<String> kept) implements RunCommand {
         public Restart(List<String> causes, List<String> from) {
             this(causes, from, List.of());
         }
@@ -138,14 +156,20 @@ public sealed interface RunCommand {
      *
      * @param failedAttempts for the path of each step, the number of the attempt that has failed
      */
-    record SkipPause(Map<String, Integer> failedAttempts) implements RunCommand {}
+    @Field(7)
+    record SkipPause(@Field(1) Map<String, Integer> failedAttempts) implements RunCommand {}
 
     /**
      * Ends steps without running them. It belongs to the {@link Restart} before it.
      *
      * @param steps their paths, without the numbers of blocks' attempts
      */
-    record Mark(List<String> steps, As as, String reason, long atMillis) implements RunCommand {
+    @Field(8)
+    record Mark(
+            @Field(1) List<String> steps,
+            @Field(2) As as,
+            @Field(3) String reason,
+            @Field(4) long atMillis) implements RunCommand {
         public enum As {
             DONE,
             SKIPPED;
@@ -170,8 +194,10 @@ public sealed interface RunCommand {
     }
 
     /** Says that the earlier commands, and the first events, are copies from another run. That run may be deleted. */
-    record CopiedFrom(String run, String step) implements RunCommand {}
+    @Field(9)
+    record CopiedFrom(@Field(1) String run, @Field(2) String step) implements RunCommand {}
 
+    @Field(5)
     enum Control implements RunCommand {
         PAUSE,
         RESUME,

@@ -1,5 +1,6 @@
 package io.mobula.run.log;
 
+import io.mobula.run.record.RecordCodec;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -57,12 +58,12 @@ public record RunCopy(RunSummary summary, Optional<Ending> ending, Commands comm
     /** Writes the archive, and closes the stream. */
     public void write(OutputStream out) throws IOException {
         try (var zip = new ZipOutputStream(new BufferedOutputStream(out))) {
-            writeEntry(zip, "summary", List.of(RunCodec.bytes(summary)));
-            writeEntry(zip, "ending", ending.stream().map(RunCodec::bytes).toList());
+            writeEntry(zip, "summary", List.of(RecordCodec.bytes(summary)));
+            writeEntry(zip, "ending", ending.stream().map(RecordCodec::bytes).toList());
             writeEntry(
                     zip,
                     "commands",
-                    commands.all().stream().map(RunCodec::bytes).toList());
+                    commands.all().stream().map(RecordCodec::bytes).toList());
             writeEntry(zip, "events", events);
         }
     }
@@ -74,11 +75,14 @@ public record RunCopy(RunSummary summary, Optional<Ending> ending, Commands comm
                 entries.put(entry.getName(), zip.readAllBytes());
         }
         return new RunCopy(
-                RunCodec.summary(
-                        records(entries.get("summary")).stream().findFirst().orElseThrow(RunCopy::malformed)),
-                records(entries.get("ending")).stream().findFirst().map(RunCodec::ending),
+                RecordCodec.read(
+                        records(entries.get("summary")).stream().findFirst().orElseThrow(RunCopy::malformed),
+                        RunSummary.class),
+                records(entries.get("ending")).stream()
+                        .findFirst()
+                        .map(record -> RecordCodec.read(record, Ending.class)),
                 new Commands(records(entries.get("commands")).stream()
-                        .map(RunCodec::command)
+                        .map(record -> RecordCodec.read(record, RunCommand.class))
                         .toList()),
                 records(entries.get("events")));
     }

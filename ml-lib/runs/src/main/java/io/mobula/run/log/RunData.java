@@ -3,6 +3,7 @@ package io.mobula.run.log;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -63,7 +64,7 @@ public record RunData(RunStorage storage, String id) {
     }
 
     public Optional<Slot> get(String slot) {
-        return storage.journal().read(log() + slot, 0).stream()
+        return RecordJournal.of(storage).read(log() + slot, 0).stream()
                 .findFirst()
                 .map(RecordReader::new)
                 .map(in -> new Slot(in.number(), in.value()));
@@ -85,6 +86,6 @@ public record RunData(RunStorage storage, String id) {
     }
 
     private RunStore store() {
-        return new RunStore(storage.journal());
+        return new RunStore(RecordJournal.of(storage));
     }
 }

@@ -1,6 +1,7 @@
 package io.mobula.run.log;
 
 import io.mobula.api.spi.SavedValue;
+import io.mobula.run.record.Field;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,12 @@ public sealed interface RunEvent {
      * @param repeats how often the step had succeeded before a retry of the run made it run again
      * @param arguments empty for steps without a body, and for those that an early release has recorded
      */
-    record Step(StepKind kind, long codeHash, String detail, int repeats, Optional<StepArguments> arguments) {
+    record Step(
+            @Field(1) StepKind kind,
+            @Field(2) long codeHash,
+            @Field(3) String detail,
+            @Field(4) int repeats,
+            @Field(5) Optional<StepArguments> arguments) {
         public Step(StepKind kind, long codeHash, String detail, int repeats) {
             this(kind, codeHash, detail, repeats, Optional.empty());
         }
@@ -39,16 +45,32 @@ public sealed interface RunEvent {
     }
 
     /** An attempt is due. It may wait for resources before it runs. */
-    record Began(String path, Step step, int generation, int attempt, long atMillis) implements RunEvent {}
+    @Field(1)
+    record Began(
+            @Field(1) String path,
+            @Field(2) Step step,
+            @Field(3) int generation,
+            @Field(4) int attempt,
+            @Field(5) long atMillis)
+            implements RunEvent {}
 
     /**
      * The body runs on this node, or a pool has given its slot. Not written for short bodies.
      *
      * @param node for a slot, the program that has given it
      */
-    record Running(String path, String node, long atMillis) implements RunEvent {}
+    @Field(2)
+    record Running(
+            @Field(1) String path,
+            @Field(2) String node,
+            @Field(3) long atMillis) implements RunEvent {}
 
-    record Succeeded(String path, Value value, boolean cached, long atMillis) implements RunEvent {
+    @Field(3)
+    record Succeeded(
+            @Field(1) String path,
+            @Field(2) Value value,
+            @Field(3) boolean cached,
+            @Field(4) long atMillis) implements RunEvent {
         @Override
         public List<SavedValue.File> files() {
             return value.saved().files();
@@ -60,7 +82,13 @@ public sealed interface RunEvent {
      *
      * @param retryAtMillis when the next attempt is due; empty if the step has failed for good
      */
-    record Failed(String path, Failure failure, OptionalLong retryAtMillis, long atMillis) implements RunEvent {
+    @Field(4)
+    record Failed(
+            @Field(1) String path,
+            @Field(2) Failure failure,
+            @Field(3) OptionalLong retryAtMillis,
+            @Field(4) long atMillis)
+            implements RunEvent {
         @Override
         public List<SavedValue.File> files() {
             return failure.thrown().exception().saved().files();
@@ -72,7 +100,11 @@ public sealed interface RunEvent {
      *
      * @param atMillis when the decider got it; empty for warnings, and in the records of earlier releases
      */
-    record Printed(String path, String text, OptionalLong atMillis) implements RunEvent {
+    @Field(5)
+    record Printed(
+            @Field(1) String path,
+            @Field(2) String text,
+            @Field(3) OptionalLong atMillis) implements RunEvent {
         public Printed(String path, String text) {
             this(path, text, OptionalLong.empty());
         }
@@ -84,10 +116,20 @@ public sealed interface RunEvent {
      * @param number the position of the signal among the run's signals of this name, from 0
      * @param problem why the signal was refused; empty if it was accepted
      */
-    record SignalTaken(String path, String name, long number, String problem) implements RunEvent {}
+    @Field(6)
+    record SignalTaken(
+            @Field(1) String path,
+            @Field(2) String name,
+            @Field(3) long number,
+            @Field(4) String problem) implements RunEvent {}
 
     /** A loop has finished this many rounds. Only the value that it carries on is needed of them. */
-    record Rounds(String path, long count, int generation, Value carried) implements RunEvent {
+    @Field(7)
+    record Rounds(
+            @Field(1) String path,
+            @Field(2) long count,
+            @Field(3) int generation,
+            @Field(4) Value carried) implements RunEvent {
         @Override
         public List<SavedValue.File> files() {
             return carried.saved().files();
@@ -95,7 +137,8 @@ public sealed interface RunEvent {
     }
 
     /** The attempt has saved or read an artifact. After a crash the event may be written twice. */
-    record Used(String path, ArtifactUse artifact) implements RunEvent {
+    @Field(9)
+    record Used(@Field(1) String path, @Field(2) ArtifactUse artifact) implements RunEvent {
         @Override
         public List<SavedValue.File> files() {
             return artifact.store().saved().files();
@@ -108,14 +151,25 @@ public sealed interface RunEvent {
      * @param cpuMillis the CPU time of the body's own thread
      * @param allocatedBytes the heap that this thread has allocated in all, including garbage
      */
-    record Usage(String path, Map<String, Double> reserved, long cpuMillis, long allocatedBytes) implements RunEvent {}
+    @Field(11)
+    record Usage(
+            @Field(1) String path,
+            @Field(2) Map<String, Double> reserved,
+            @Field(3) long cpuMillis,
+            @Field(4) long allocatedBytes)
+            implements RunEvent {}
 
     /** The largest number of attempts that the step's retry rule allows. Written for people only, when an attempt fails. */
-    record AttemptLimit(String path, int attempts) implements RunEvent {}
+    @Field(12)
+    record AttemptLimit(@Field(1) String path, @Field(2) int attempts) implements RunEvent {}
 
     /** A map has this many items. Written for people only, perhaps more than once. */
-    record Items(String path, int count) implements RunEvent {}
+    @Field(10)
+    record Items(@Field(1) String path, @Field(2) int count) implements RunEvent {}
 
     /** Keeps the files of a value that is not the result of a step, such as a large item of a map. */
-    record Kept(String path, List<SavedValue.File> files) implements RunEvent {}
+    @Field(8)
+    record Kept(
+            @Field(1) String path,
+            @Field(value = 2, as = StoredFile.class) List<SavedValue.File> files) implements RunEvent {}
 }

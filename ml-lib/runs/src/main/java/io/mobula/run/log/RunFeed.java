@@ -3,6 +3,10 @@ package io.mobula.run.log;
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -22,7 +26,7 @@ import java.util.stream.Stream;
  *
  * <p>Cost: two reads, which are linear in the number of new events. Methods block.
  */
-public record RunFeed(Journal journal) {
+public record RunFeed(RecordJournal journal) {
     private static final int DEFAULT_ENTRIES = 50_000;
     private static final int MIN_ENTRIES = 500;
     private static final int MAX_ENTRIES = 1_000_000;
@@ -43,21 +47,16 @@ public record RunFeed(Journal journal) {
     }
 
     /** The newest end of one workflow and state whose entry {@link #trim} has deleted. */
-    public record Dropped(long transaction, String workflow, RunSummary.State state, long endedMillis) {
-        byte[] toBytes() {
-            return new RecordWriter()
-                    .number(transaction)
-                    .text(workflow)
-                    .constant(state)
-                    .number(endedMillis)
-                    .toBytes();
-        }
+    @StoredRecord(8)
+    public record Dropped(
+            @Field(1) long transaction,
+            @Field(2) String workflow,
+            @Field(3) RunSummary.State state,
+            @Field(4) long endedMillis) {}
 
-        static Dropped read(byte[] header) {
-            var in = new RecordReader(header);
-            return new Dropped(in.number(), in.text(), in.constant(RunSummary.State.values()), in.number());
-        }
-    }
+    /** The number of entries that the feed keeps. */
+    @StoredRecord(9)
+    record Limit(@Field(1) int entries) {}
 
     /**
      * The events after a cursor.
@@ -79,19 +78,19 @@ public record RunFeed(Journal journal) {
     /** Adds the entry for the end of a run to the transaction that ends it. */
     public static void addEnd(Transaction change, RunSummary run) {
         String unique = Long.toHexString(ThreadLocalRandom.current().nextLong());
-        change.setHeader(Streams.FEED.of(run.id(), unique), RunCodec.bytes(run));
+        change.setHeader(Streams.FEED.of(run.id(), unique), RecordCodec.bytes(run));
     }
 
     /** Adds the entry for the deletion of a run, with the scheduled time and the cause that dependent runs inherit. */
     static void addDeletion(Transaction change, RunSummary run, Optional<RunCommand.Start> start) {
         String stream = Streams.FEED.of(run.id(), DELETED);
-        change.delete(stream).setHeader(stream, RunCodec.bytes(run.withNote("")));
+        change.delete(stream).setHeader(stream, RecordCodec.bytes(run.withNote("")));
         start.ifPresent(whole -> {
             var saved = whole.cause().saved();
             Value cause =
                     saved.files().isEmpty() && saved.bytes().length <= MAX_CAUSE_BYTES ? whole.cause() : Value.NOTHING;
             var part = new RunCommand.Start(Value.NOTHING, whole.scheduledForMillis(), "", Optional.empty(), cause);
-            change.append(stream, RunCodec.bytes(part));
+            change.append(stream, RecordCodec.bytes(part));
         });
     }
 
@@ -113,7 +112,7 @@ public record RunFeed(Journal journal) {
         var all = new LinkedHashSet<Event>(); // an end is in both, until its run changes again
         var dropped = new ArrayList<Dropped>();
         for (Journal.Stream entry : entries.changed()) {
-            if (isDropMark(entry)) dropped.add(Dropped.read(entry.header()));
+            if (isDropMark(entry)) dropped.add(RecordCodec.read(entry.header(), Dropped.class));
             else if (entry.version() <= summaries.upTo()) all.add(event(entry));
         }
         summaries.changed().forEach(summary -> all.add(event(summary)));
@@ -148,12 +147,9 @@ public record RunFeed(Journal journal) {
     }
 
     private Optional<RunCommand.Start> startIn(String stream) {
-        return journal.read(stream, 0).stream()
-                .limit(1)
-                .map(RunCodec::command)
+        return journal.record(stream, 0, RunCommand.class)
                 .filter(RunCommand.Start.class::isInstance)
-                .map(RunCommand.Start.class::cast)
-                .findFirst();
+                .map(RunCommand.Start.class::cast);
     }
 
     /** Sets the number of entries that {@link #trim()} keeps in all processes. */
@@ -162,17 +158,13 @@ public record RunFeed(Journal journal) {
             throw new IllegalArgumentException(
                     "The feed of runs cannot keep %,d events. Choose a number from %,d to %,d"
                             .formatted(entries, MIN_ENTRIES, MAX_ENTRIES));
-        new RunStore(journal)
-                .commit(new Transaction()
-                        .setHeader(SETTING, new RecordWriter().number(entries).toBytes()));
+        journal.commit(RecordJournal.setHeader(new Transaction(), SETTING, new Limit(entries)));
         trim(entries);
     }
 
     /** Deletes the oldest entries once there are a tenth too many. */
     public void trim() {
-        trim(journal.find(SETTING)
-                .map(setting -> (int) new RecordReader(setting.header()).number())
-                .orElse(DEFAULT_ENTRIES));
+        trim(journal.header(SETTING, Limit.class).value().map(Limit::entries).orElse(DEFAULT_ENTRIES));
     }
 
     /** Like {@link #trim()}, with another limit. */
@@ -206,9 +198,9 @@ public record RunFeed(Journal journal) {
                     event.run().state(),
                     event.run().changedMillis());
             String mark = Streams.FEED.of(end.workflow() + "-" + end.state(), DROPPED);
-            if (event.isEnd() && marks.add(mark)) change.setHeader(mark, end.toBytes());
+            if (event.isEnd() && marks.add(mark)) RecordJournal.setHeader(change, mark, end);
         }
-        return new RunStore(journal).commit(change).isPresent();
+        return journal.commit(change).isPresent();
     }
 
     /** Whether the stream is no entry, but the mark of a dropped one. */
@@ -219,7 +211,7 @@ public record RunFeed(Journal journal) {
     private static Event event(Journal.Stream stream) {
         return new Event(
                 stream.version(),
-                RunCodec.summary(stream.header()),
+                RecordCodec.read(stream.header(), RunSummary.class),
                 Streams.lastPart(stream).equals(DELETED));
     }
 

@@ -6,16 +6,17 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /** Reads runs from the journal, and builds the transactions that change them. Methods block. */
-public record RunStore(Journal journal) {
+public record RunStore(RecordJournal journal) {
     private static final int DELETES_PER_COMMIT = 5_000;
 
     /**
@@ -59,15 +60,17 @@ public record RunStore(Journal journal) {
     }
 
     public List<RunCommand> commands(String id, long from) {
-        var commands = new ArrayList<RunCommand>();
-        read(Streams.COMMANDS.of(id), from, record -> commands.add(RunCodec.command(record)));
-        return commands;
+        return journal.records(Streams.COMMANDS.of(id), from, RunCommand.class);
     }
 
     /** Reads the events from this record on, and returns the index of the next record. */
     @CanIgnoreReturnValue
     public long events(String id, long from, Consumer<RunEvent> each) {
-        return read(Streams.EVENTS.of(id), from, record -> RunCodec.readEvents(record, each));
+        return journal.read(
+                Streams.EVENTS.of(id),
+                from,
+                EventBatch.class,
+                batch -> batch.events().forEach(each));
     }
 
     public RunHistory history(String id, Commands commands) {
@@ -91,7 +94,7 @@ public record RunStore(Journal journal) {
 
     /** The run's result or failure; empty while the run has not ended. */
     public Optional<Ending> ending(String id) {
-        return journal.read(Streams.RUN.of(id), 0).stream().findFirst().map(RunCodec::ending);
+        return journal.record(Streams.RUN.of(id), 0, Ending.class);
     }
 
     /** Deletes a run with its data and its children. Returns false if it has changed since it was read. */
@@ -132,7 +135,7 @@ public record RunStore(Journal journal) {
     /** Replaces the run's summary, and removes its stored result or failure. An end gets an entry in the {@link RunFeed}. */
     public static void setSummary(Transaction change, RunSummary summary) {
         String stream = Streams.RUN.of(summary.id());
-        change.delete(stream).setHeader(stream, RunCodec.bytes(summary));
+        change.delete(stream).setHeader(stream, RecordCodec.bytes(summary));
         if (summary.state().hasEnded()) RunFeed.addEnd(change, summary);
     }
 
@@ -144,7 +147,7 @@ public record RunStore(Journal journal) {
                 failed && ending instanceof Ending.Failed(Failure failure, var _)
                         ? summary.withNote(failure.describe())
                         : summary);
-        change.append(Streams.RUN.of(summary.id()), RunCodec.bytes(ending));
+        change.append(Streams.RUN.of(summary.id()), RecordCodec.bytes(ending));
     }
 
     /** Stores commands for a run, and tells its decider of them. */
@@ -157,7 +160,7 @@ public record RunStore(Journal journal) {
     public static void appendCommands(Transaction change, String id, List<? extends RunCommand> commands) {
         String stream = Streams.COMMANDS.of(id);
         for (RunCommand command : commands) {
-            change.append(stream, RunCodec.bytes(command));
+            change.append(stream, RecordCodec.bytes(command));
             command.keptValues()
                     .forEach(value -> change.keep(stream, value.saved().files()));
         }
@@ -166,11 +169,7 @@ public record RunStore(Journal journal) {
     /** Writes a transaction and waits for the answer of {@link Journal#write}. */
     @CanIgnoreReturnValue
     public OptionalLong commit(Transaction change) {
-        try {
-            return journal.write(change).join();
-        } catch (CompletionException failed) {
-            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
-        }
+        return journal.commit(change);
     }
 
     /** Throws {@code ObjectStoreFullException} if the journal refuses to grow. Changes nothing. */
@@ -180,7 +179,7 @@ public record RunStore(Journal journal) {
     }
 
     public long version(String stream) {
-        return journal.find(stream).map(Journal.Stream::version).orElse(Journal.ABSENT);
+        return journal.version(stream);
     }
 
     public void forEach(String prefix, Consumer<Journal.Stream> each) {
@@ -190,19 +189,10 @@ public record RunStore(Journal journal) {
     /** Reads a stream from this record on, and returns the index of the next record. */
     @CanIgnoreReturnValue
     public long read(String stream, long from, Consumer<byte[]> each) {
-        for (long next = from; ; ) {
-            List<byte[]> page = journal.read(stream, next);
-            long bytes = 0;
-            for (byte[] record : page) {
-                bytes += record.length;
-                each.accept(record);
-            }
-            next += page.size();
-            if (page.size() < Journal.PAGE_ITEMS && bytes < Journal.PAGE_BYTES) return next;
-        }
+        return journal.readBytes(stream, from, each);
     }
 
     public static Stored stored(Journal.Stream stream) {
-        return new Stored(RunCodec.summary(stream.header()), stream.version());
+        return new Stored(RecordCodec.read(stream.header(), RunSummary.class), stream.version());
     }
 }

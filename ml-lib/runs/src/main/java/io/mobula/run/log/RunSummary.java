@@ -1,5 +1,7 @@
 package io.mobula.run.log;
 
+import io.mobula.run.record.Field;
+import io.mobula.run.record.StoredRecord;
 import java.util.Optional;
 
 /**
@@ -10,8 +12,14 @@ import java.util.Optional;
  * @param note why the run has failed, or why its steps wait; may be empty
  * @param version the version of the workflow that the run has now; empty if its code was not registered
  */
+@StoredRecord(1)
 public record RunSummary(
-        Identity identity, String program, State state, long changedMillis, String note, Optional<Integer> version) {
+        @Field(1) Identity identity,
+        @Field(2) String program,
+        @Field(3) State state,
+        @Field(4) long changedMillis,
+        @Field(5) String note,
+        @Field(6) Optional<Integer> version) {
     public RunSummary(Identity identity, String program, State state, long changedMillis, String note) {
         this(identity, program, state, changedMillis, note, Optional.empty());
     }
@@ -21,7 +29,11 @@ public record RunSummary(
      *
      * @param key a second start with this key returns the same run; empty if there is none
      */
-    public record Identity(String workflow, long number, String key, long startedMillis) {
+    public record Identity(
+            @Field(1) String workflow,
+            @Field(2) long number,
+            @Field(3) String key,
+            @Field(4) long startedMillis) {
         public String id() {
             return workflow + "-" + number;
         }

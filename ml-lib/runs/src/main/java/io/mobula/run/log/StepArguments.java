@@ -1,5 +1,6 @@
 package io.mobula.run.log;
 
+import io.mobula.run.record.Field;
 import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
@@ -12,16 +13,15 @@ import java.util.StringJoiner;
  * @param order the digest of the orders of the sets and maps in the values; 0 if none has an order by chance
  * @param values a digest for each captured value and each result that the body reads, in the order of the captures
  */
-public record StepArguments(long recipe, long order, List<Long> values) {
+public record StepArguments(
+        @Field(1) long recipe,
+        @Field(2) long order,
+        @Field(3) List<Long> values) {
     public StepArguments {
         values = List.copyOf(values);
     }
 
-    String toText() {
-        return toText(recipe) + "," + toText(order) + (values.isEmpty() ? "" : "," + toText(values));
-    }
-
-    /** The stored form of one or more digests. */
+    /** Digests as the text of a step's detail. */
     public static String toText(List<Long> digests) {
         var text = new StringJoiner(",");
         for (long digest : digests) text.add(toText(digest));
@@ -40,10 +40,5 @@ public record StepArguments(long recipe, long order, List<Long> values) {
         return Arrays.stream(text.split(",", 0))
                 .map(part -> Long.parseUnsignedLong(part, Character.MAX_RADIX))
                 .toList();
-    }
-
-    static StepArguments parse(String text) {
-        List<Long> all = parseDigests(text);
-        return new StepArguments(all.get(0), all.get(1), all.subList(2, all.size()));
     }
 }

@@ -3,6 +3,7 @@ package io.mobula.run.log;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,7 @@ public record StepCache(RunStorage storage) {
 
     /** The entry, if it is not older than {@code age} and its files exist. */
     public Optional<Entry> find(String key, Duration age, long nowMillis) {
-        for (byte[] record : storage.journal().monotonic().read(Streams.CACHE.of(key), 0)) {
+        for (byte[] record : RecordJournal.of(storage).monotonic().read(Streams.CACHE.of(key), 0)) {
             var in = new RecordReader(record);
             boolean fresh = nowMillis - in.number() <= age.toMillis();
             Value value = in.value();
@@ -34,7 +35,7 @@ public record StepCache(RunStorage storage) {
         change.setHeader(
                 stream, new RecordWriter().number(nowMillis + age.toMillis()).toBytes());
         change.append(stream, record.toBytes());
-        var _ = storage.journal().write(change);
+        var _ = RecordJournal.of(storage).write(change);
     }
 
     static boolean hasExpired(Journal.Stream entry, long nowMillis) {

@@ -1,6 +1,7 @@
 package io.mobula.run.log;
 
 import io.mobula.api.spi.Journal;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.List;
  */
 public record StreamChanges(List<Journal.Stream> changed, int streams, long upTo) {
     /** Cost: linear in the number of changes if they fit into one page, and otherwise in the streams with the prefix. */
-    public static StreamChanges since(Journal journal, String prefix, long transaction) {
+    public static StreamChanges since(RecordJournal journal, String prefix, long transaction) {
         Journal.Changes page = journal.changes(prefix, "", transaction);
         // Later pages may show newer changes. Those are left for the next search, so that none before them is skipped.
         long upTo = Math.max(transaction, page.lastTransaction());
@@ -31,7 +32,7 @@ public record StreamChanges(List<Journal.Stream> changed, int streams, long upTo
     }
 
     /** The number of the journal's newest transaction. */
-    static long lastTransaction(Journal journal) {
+    static long lastTransaction(RecordJournal journal) {
         return journal.changes(Streams.SETTING.of("never"), "", Long.MAX_VALUE).lastTransaction();
     }
 }

@@ -1,6 +1,8 @@
 package io.mobula.run.log;
 
 import io.mobula.api.spi.SavedValue;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.StoredRecord;
 import java.util.List;
 
 /**
@@ -9,7 +11,10 @@ import java.util.List;
  * @param isList whether {@code saved} holds a list of further values. The results of a map are gathered this way, so
  *     that the decider need not load them
  */
-public record Value(SavedValue saved, boolean isList) {
+@StoredRecord(5)
+public record Value(
+        @Field(value = 1, as = StoredBytes.class) SavedValue saved,
+        @Field(2) boolean isList) {
     /** Null, the result of a step that returns nothing. */
     public static final Value NOTHING = new Value(new SavedValue(new byte[0], List.of()), false);
 

@@ -4,6 +4,7 @@ import io.mobula.api.spi.Journal;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.Optional;
 
 /**
@@ -23,7 +24,7 @@ public record ProgressHeader(
      */
     public record Edition(long writer, long rewrites) {}
 
-    public static Optional<ProgressHeader> find(Journal journal, String run) {
+    public static Optional<ProgressHeader> find(RecordJournal journal, String run) {
         return journal.find(Streams.PROGRESS.of(run)).map(ProgressHeader::of);
     }
 

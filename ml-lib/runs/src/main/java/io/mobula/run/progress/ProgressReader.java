@@ -4,6 +4,7 @@ import io.mobula.api.spi.Journal;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public final class ProgressReader<M extends ProgressModel> {
     }
 
     /** Returns the model with all entries so far; empty if the run has no progress log. */
-    public Optional<M> refresh(Journal journal) {
+    public Optional<M> refresh(RecordJournal journal) {
         for (boolean first = true; ; first = false) {
             Optional<Journal.Stream> log = journal.find(stream);
             if (log.isEmpty()) return Optional.empty();

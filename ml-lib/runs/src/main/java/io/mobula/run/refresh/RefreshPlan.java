@@ -1,12 +1,12 @@
 package io.mobula.run.refresh;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetReader;
 import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.asset.Staleness;
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,7 +35,7 @@ public final class RefreshPlan {
     private final Map<String, String> obstacles = new HashMap<>();
 
     /** Throws {@link IllegalArgumentException} if the request cannot be carried out. */
-    public RefreshPlan(Journal journal, RefreshRequest request, long nowMillis) {
+    public RefreshPlan(RecordJournal journal, RefreshRequest request, long nowMillis) {
         this.request = request;
         this.reader = new AssetReader(journal, nowMillis);
         this.recipes = new RecipeStore(journal).byAsset();

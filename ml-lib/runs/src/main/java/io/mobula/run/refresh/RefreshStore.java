@@ -9,6 +9,7 @@ import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,7 +20,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** Reads and stores refreshes. Methods block. */
-public record RefreshStore(Journal journal) {
+public record RefreshStore(RecordJournal journal) {
     static final String KIND = "refresh";
 
     private static final String COUNTER = Streams.SETTING.of("refresh-number");

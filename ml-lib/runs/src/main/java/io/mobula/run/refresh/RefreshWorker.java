@@ -20,6 +20,7 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Streams;
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.run.refresh.RefreshProgress.Outcome;
 import io.mobula.run.refresh.RefreshProgress.Running;
 import java.time.ZoneId;
@@ -47,7 +48,7 @@ public final class RefreshWorker implements Worker {
 
     private final RunClient client;
     private final String id;
-    private final Journal journal;
+    private final RecordJournal journal;
     private final RefreshStore store;
     private final RunStore runs;
     /** For each run under way: completes when the run may have changed since it was read. */
@@ -59,7 +60,7 @@ public final class RefreshWorker implements Worker {
     RefreshWorker(RunClient client, String id) {
         this.client = client;
         this.id = id;
-        this.journal = client.storage().journal().monotonic();
+        this.journal = client.journal().monotonic();
         this.store = new RefreshStore(journal);
         this.runs = new RunStore(journal);
     }
@@ -72,7 +73,7 @@ public final class RefreshWorker implements Worker {
         if (planned == null) {
             RefreshRequest request = store.request(id);
             try {
-                var plan = new RefreshPlan(client.storage().journal(), request, client.now());
+                var plan = new RefreshPlan(client.journal(), request, client.now());
                 planned = new Planned(request, plan, plan.queue());
             } catch (IllegalArgumentException impossible) {
                 refresh.progress().note = String.valueOf(impossible.getMessage());
@@ -191,7 +192,7 @@ public final class RefreshWorker implements Worker {
             job.addresses().stream()
                     .map(AssetAddress::stream)
                     .forEach(stream -> read.expect(stream, runs.version(stream)));
-            if (!job.isDue(new AssetReader(client.storage().journal(), client.now()))) {
+            if (!job.isDue(new AssetReader(client.journal(), client.now()))) {
                 end(job.id(), Outcome.UNCHANGED, "");
                 return false;
             }

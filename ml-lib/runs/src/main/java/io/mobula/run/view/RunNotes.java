@@ -247,8 +247,7 @@ public record RunNotes(RunClient client) {
     }
 
     private boolean isShort(String id) {
-        return client.storage()
-                .journal()
+        return client.journal()
                 .find(Streams.EVENTS.of(id))
                 .filter(events -> events.records() <= MOST_RECORDS)
                 .isPresent();

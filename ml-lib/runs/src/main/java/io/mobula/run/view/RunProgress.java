@@ -1,14 +1,14 @@
 package io.mobula.run.view;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.ProgressReader;
+import io.mobula.run.record.RecordJournal;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
 /** Describes a sweep or training run in words, from its progress log. For other runs all results are empty. */
-public record RunProgress(Journal journal, String run) {
+public record RunProgress(RecordJournal journal, String run) {
     /** A few sentences about the present state. */
     public List<String> summary() {
         return read().map(ProgressModel::summary).orElse(List.of());

@@ -1,11 +1,11 @@
 package io.mobula.run.view;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RunClient;
 import io.mobula.run.SavedName;
 import io.mobula.run.UnsavedRuns;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.record.RecordJournal;
 import java.util.Optional;
 
 /**
@@ -24,7 +24,7 @@ public record RunView(RunSummary summary, boolean isOrphaned) {
     }
 
     /** When the run entered its {@link #state}. */
-    public long sinceMillis(Journal journal) {
+    public long sinceMillis(RecordJournal journal) {
         return isOrphaned && state().hasEnded() ? UnsavedRuns.lostAtMillis(journal, summary) : summary.changedMillis();
     }
 

@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.journal.FolderJournal;
+import io.mobula.run.earlier.EarlierBytes;
 import io.mobula.run.log.RunSummary.State;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -31,8 +33,8 @@ class RunFeedTest {
     @BeforeEach
     void open(@TempDir Path folder) {
         journal = FolderJournal.open(folder);
-        store = new RunStore(journal);
-        feed = new RunFeed(journal);
+        store = new RunStore(RecordJournal.ofPrivate(journal));
+        feed = new RunFeed(RecordJournal.ofPrivate(journal));
     }
 
     @AfterEach
@@ -79,7 +81,8 @@ class RunFeedTest {
         var seen = new ArrayList<RunFeed.Event>();
         long cursor = Journal.ABSENT;
         for (int reads = 30; reads >= 0; reads--) {
-            RunFeed.Page page = new RunFeed(reads > 0 ? raced : journal).after(cursor, Optional.empty());
+            RunFeed.Page page =
+                    new RunFeed(RecordJournal.ofPrivate(reads > 0 ? raced : journal)).after(cursor, Optional.empty());
             page.events().stream().filter(RunFeed.Event::isEnd).forEach(seen::add);
             cursor = page.cursor();
         }
@@ -90,7 +93,7 @@ class RunFeedTest {
     @Test
     void anEndWithoutAnEntryIsReadFromItsSummary() {
         write(run("job", 1, State.FAILED));
-        store.commit(new Transaction().setHeader("run/job-2", RunCodec.bytes(run("job", 2, State.FAILED))));
+        store.commit(new Transaction().setHeader("run/job-2", RecordCodec.bytes(run("job", 2, State.FAILED))));
         write(run("job-b", 1, State.FAILED));
         write(run("job", 1, State.RUNNING));
         assertEquals(List.of("job-1 FAILED", "job-2 FAILED", "job-1 RUNNING"), after(0));
@@ -136,7 +139,7 @@ class RunFeedTest {
         for (int number = 1; number <= 600; number++) RunFeed.addEnd(ends, run("job", number, State.SUCCEEDED));
         store.commit(ends);
 
-        new RunFeed(journal).trim();
+        new RunFeed(RecordJournal.ofPrivate(journal)).trim();
 
         assertEquals(500, after(0).size());
     }
@@ -144,7 +147,6 @@ class RunFeedTest {
     @Test
     void theMarkOfADroppedEndKeepsItsBytes() {
         var mark = new RunFeed.Dropped(300, "job", State.FAILED, 9);
-        assertEquals("01ac02036a6f620409", HexFormat.of().formatHex(mark.toBytes()));
-        assertEquals(mark, RunFeed.Dropped.read(mark.toBytes()));
+        EarlierBytes.assertTranslates("01ac02036a6f620409", mark);
     }
 }

@@ -90,6 +90,6 @@ record Attempts(RunClient client) {
     }
 
     private NotificationStore store() {
-        return new NotificationStore(client.storage().journal());
+        return new NotificationStore(client.journal());
     }
 }

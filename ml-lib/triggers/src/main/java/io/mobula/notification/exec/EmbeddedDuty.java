@@ -33,7 +33,7 @@ public final class EmbeddedDuty {
 
     private EmbeddedDuty(RunClient client) {
         this.client = client;
-        this.store = new NotificationStore(client.storage().journal());
+        this.store = new NotificationStore(client.journal());
     }
 
     /** Does nothing on a cluster, or if the program sends already. */

@@ -23,7 +23,7 @@ public final class NotificationWorker implements Worker {
     NotificationWorker(RunClient client, String name) {
         this.client = client;
         this.name = name;
-        this.store = new NotificationStore(client.storage().journal().monotonic());
+        this.store = new NotificationStore(client.journal().monotonic());
     }
 
     /** Makes at most one change in each call. */

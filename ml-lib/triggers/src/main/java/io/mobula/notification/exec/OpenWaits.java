@@ -1,10 +1,12 @@
 package io.mobula.notification.exec;
 
 import io.mobula.api.spi.Journal;
-import io.mobula.run.log.RunCodec;
+import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -16,7 +18,7 @@ final class OpenWaits {
     /** @param seenMillis when this process first read the beginning */
     record Wait(RunEvent.Began began, long seenMillis) {}
 
-    private final Journal journal;
+    private final RecordJournal journal;
     private final String stream;
     private final Map<String, Wait> byPath = new LinkedHashMap<>();
     private long version = Journal.ABSENT;
@@ -29,7 +31,7 @@ final class OpenWaits {
 
     private int anchorHash;
 
-    OpenWaits(Journal journal, String run) {
+    OpenWaits(RecordJournal journal, String run) {
         this.journal = journal;
         this.stream = Streams.EVENTS.of(run);
     }
@@ -69,7 +71,7 @@ final class OpenWaits {
     }
 
     private void read(byte[] record, long index, long nowMillis) {
-        RunCodec.readEvents(record, event -> {
+        RecordCodec.read(record, EventBatch.class).events().forEach(event -> {
             anchor = index;
             if (event instanceof RunEvent.Began began && waitsForUser(began.step()))
                 byPath.put(began.path(), new Wait(began, nowMillis));

@@ -39,7 +39,7 @@ final class RunWatch {
     RunWatch(RunClient client, Rule rule) {
         this.client = client;
         this.rule = rule;
-        this.feed = new RunFeed(client.storage().journal().monotonic());
+        this.feed = new RunFeed(client.journal().monotonic());
         this.store = new NotificationStore(feed.journal());
         if (rule.has(Event.WAITING)) checks.add(new WaitingRuns(client, rule));
         if (rule.has(Event.SLOW)) checks.add(new SlowRuns(client, rule));

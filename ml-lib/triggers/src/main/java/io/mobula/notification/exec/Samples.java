@@ -76,6 +76,6 @@ public record Samples(RunClient client) {
     }
 
     private NotificationStore store() {
-        return new NotificationStore(client.storage().journal());
+        return new NotificationStore(client.journal());
     }
 }

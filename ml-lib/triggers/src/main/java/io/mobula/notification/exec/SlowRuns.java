@@ -33,7 +33,7 @@ final class SlowRuns implements LiveCheck {
     SlowRuns(RunClient client, Rule rule) {
         this.client = client;
         this.rule = rule;
-        this.store = new NotificationStore(client.storage().journal().monotonic());
+        this.store = new NotificationStore(client.journal().monotonic());
     }
 
     @Override

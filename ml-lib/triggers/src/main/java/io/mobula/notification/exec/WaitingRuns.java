@@ -13,6 +13,7 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StreamChanges;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ final class WaitingRuns implements LiveCheck {
 
     private final RunClient client;
     private final Rule rule;
-    private final Journal journal;
+    private final RecordJournal journal;
     private final NotificationStore store;
     private final Map<String, Followed> live = new LinkedHashMap<>();
     /** The live runs whose logs were never read. */
@@ -49,7 +50,7 @@ final class WaitingRuns implements LiveCheck {
     WaitingRuns(RunClient client, Rule rule) {
         this.client = client;
         this.rule = rule;
-        this.journal = client.storage().journal().monotonic();
+        this.journal = client.journal().monotonic();
         this.store = new NotificationStore(journal);
     }
 

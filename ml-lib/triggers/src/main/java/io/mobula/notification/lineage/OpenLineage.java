@@ -23,7 +23,7 @@ public final class OpenLineage {
 
     private OpenLineage(RunClient client) {
         this.client = client;
-        this.store = new LineageStore(client.storage().journal());
+        this.store = new LineageStore(client.journal());
     }
 
     public static OpenLineage on(Mobula mobula) {

@@ -12,6 +12,7 @@ import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,7 @@ import java.util.function.UnaryOperator;
  * Reads and changes rules. A rule and its progress are the header of one stream, and each unsent event is the header of
  * another. Methods block.
  */
-public record NotificationStore(Journal journal) {
+public record NotificationStore(RecordJournal journal) {
     public static final String KIND = "notification";
 
     public static String stream(String name) {

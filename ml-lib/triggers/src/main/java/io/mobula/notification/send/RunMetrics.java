@@ -10,6 +10,7 @@ import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.Value;
 import io.mobula.run.mlflow.Experiment.Point;
+import io.mobula.run.record.RecordJournal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ final class RunMetrics {
         if (!(step.last() instanceof RunEvent.Succeeded end)) return List.of();
         Map<String, Double> numbers = numbers(end.value());
         versions.getOrDefault(step.path() + TaskAssets.MADE, Map.of())
-                .forEach((asset, version) -> new AssetStore(storage.journal())
+                .forEach((asset, version) -> new AssetStore(RecordJournal.of(storage))
                         .versions(asset).stream()
                                 .filter(made -> made.version().equals(version))
                                 .findFirst()

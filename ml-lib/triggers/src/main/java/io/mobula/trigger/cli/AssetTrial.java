@@ -1,10 +1,10 @@
 package io.mobula.trigger.cli;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.Journal;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.AssetReader;
 import io.mobula.run.cli.Console;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.log.SeenVersions;
 import io.mobula.trigger.log.Source;
 import io.mobula.workflow.Refresh;
@@ -20,7 +20,7 @@ record AssetTrial(Console console, Mobula mobula) {
 
     void changed(String trigger, Source.Changed source) {
         RunClient client = RunClient.of(mobula);
-        Journal journal = client.storage().journal();
+        RecordJournal journal = client.journal();
         SeenVersions seen = SeenVersions.stored(journal, trigger);
         SeenVersions current = SeenVersions.current(source.assets(), new AssetReader(journal, client.now()));
         console.table(

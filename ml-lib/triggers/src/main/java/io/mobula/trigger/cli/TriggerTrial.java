@@ -48,10 +48,7 @@ record TriggerTrial(Console console, Optional<String> from) {
             throw new IllegalArgumentException(
                     "--from is only for schedules, and trigger " + status.name() + " is none");
         RunClient client = RunClient.of(mobula);
-        switch (new TriggerStore(client.storage().journal())
-                .require(name)
-                .definition()
-                .source()) {
+        switch (new TriggerStore(client.journal()).require(name).definition().source()) {
             case Source.Times _ -> times(status.trigger());
             case Source.Once(Instant time) ->
                 new TriggerReports(console, Instant.now())

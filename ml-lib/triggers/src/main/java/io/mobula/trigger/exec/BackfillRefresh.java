@@ -1,6 +1,5 @@
 package io.mobula.trigger.exec;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetReader;
@@ -8,6 +7,7 @@ import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.duty.Wake;
 import io.mobula.run.partition.Periods;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.run.refresh.RefreshPlan;
 import io.mobula.run.refresh.RefreshProgress;
 import io.mobula.run.refresh.RefreshProgress.Outcome;
@@ -28,7 +28,7 @@ import java.util.Set;
 public record BackfillRefresh(RunClient client, String workflow, RefreshRequest request, RefreshPlan plan) {
     /** The assets of a workflow that have partitions by time or, for keys, all of these keys. Empty if runs must decide. */
     public static List<String> assets(RunClient client, String workflow, List<String> keys) {
-        Journal journal = client.storage().journal();
+        RecordJournal journal = client.journal();
         List<AssetRecipe> partitioned = new RecipeStore(journal)
                 .of(workflow).stream()
                         .filter(recipe -> recipe.partitions()
@@ -47,7 +47,7 @@ public record BackfillRefresh(RunClient client, String workflow, RefreshRequest 
 
     /** Throws {@link IllegalArgumentException} if the request cannot be carried out. */
     public static BackfillRefresh of(RunClient client, String workflow, RefreshRequest request) {
-        var plan = new RefreshPlan(client.storage().journal(), request, client.now());
+        var plan = new RefreshPlan(client.journal(), request, client.now());
         if (request.addresses(plan.reader()).isEmpty())
             throw new IllegalArgumentException("No period of " + request + " has ended. Choose other dates");
         RefreshStore.checkStartable(client, plan);
@@ -68,7 +68,7 @@ public record BackfillRefresh(RunClient client, String workflow, RefreshRequest 
 
     /** Stores the backfill and its refresh in one transaction, and returns the id of the backfill. */
     public String start() {
-        Journal journal = client.storage().journal();
+        RecordJournal journal = client.journal();
         var backfills = new BackfillStore(journal);
         var facts = new StoredBackfill.Facts(workflow, items(), total(), client.now());
         while (true) {

@@ -61,7 +61,7 @@ public final class BackfillWorker implements Worker {
     BackfillWorker(RunClient client, String id) {
         this.client = client;
         this.id = id;
-        this.store = new BackfillStore(client.storage().journal().monotonic());
+        this.store = new BackfillStore(client.journal().monotonic());
         this.runs = new RunStore(store.journal());
     }
 
@@ -199,7 +199,7 @@ public final class BackfillWorker implements Worker {
     /** Present if the item names a partition by time of one of the workflow's assets. */
     private Optional<StoredPartition.Span> period(String workflow, BackfillItems.Item item) {
         if (item.partition().isEmpty()) return Optional.empty();
-        return new RecipeStore(client.storage().journal())
+        return new RecipeStore(client.journal())
                 .of(workflow).stream()
                         .flatMap(recipe -> recipe.partitions().stream())
                         .flatMap(set -> set instanceof Periods periods

@@ -1,12 +1,12 @@
 package io.mobula.trigger.exec;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetReader;
 import io.mobula.run.duty.Wake;
 import io.mobula.run.log.StoredCause;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.log.PendingCause;
 import io.mobula.trigger.log.SeenVersions;
 import io.mobula.trigger.log.Source;
@@ -31,7 +31,7 @@ final class ChangedAssets implements CauseFinder {
 
     @Override
     public Optional<Wake> next(StoredTrigger trigger) {
-        Journal journal = client.storage().journal();
+        RecordJournal journal = client.journal();
         var reader = new AssetReader(journal, client.now());
         SeenVersions seen = SeenVersions.stored(journal, trigger.name());
         SeenVersions current = SeenVersions.current(source.assets(), reader);

@@ -85,7 +85,7 @@ public final class ChangedFiles implements CauseFinder {
 
     @Override
     public Optional<Wake> next(StoredTrigger trigger) {
-        if (known == null) known = new KnownFiles(client.storage().journal().monotonic(), trigger.name());
+        if (known == null) known = new KnownFiles(client.journal().monotonic(), trigger.name());
         known.refresh();
         while (!ready.isEmpty() && known.contains(ready.getFirst().fingerprint())) ready.removeFirst();
         if (!ready.isEmpty()) {
@@ -160,7 +160,7 @@ public final class ChangedFiles implements CauseFinder {
                 .filter(file -> file.changedMillis() < createdMillis)
                 .map(ListedFile::fingerprint)
                 .toList();
-        new TriggerStore(client.storage().journal())
+        new TriggerStore(client.journal())
                 .commit(trigger.write(
                         known.replace(trigger, old), trigger.state().at(TriggerState.LISTED)));
     }

@@ -33,7 +33,7 @@ public final class EarlierRuns {
     private EarlierRuns() {}
 
     static Latest latest(RunClient client, String workflow, String itemKey) {
-        var runs = new RunStore(client.storage().journal().monotonic());
+        var runs = new RunStore(client.journal().monotonic());
         Map.Entry<RepeatedKey, String> latest =
                 RepeatedKey.runs(runs, workflow, itemKey).lastEntry();
         return latest == null

@@ -35,7 +35,7 @@ final class EndedRuns implements CauseFinder {
         this.client = client;
         this.starter = starter;
         this.source = source;
-        this.feed = new RunFeed(client.storage().journal().monotonic());
+        this.feed = new RunFeed(client.journal().monotonic());
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.files.ListedFile;
 import io.mobula.trigger.log.StoredTrigger;
 import io.mobula.trigger.log.TriggerStore;
@@ -28,7 +29,7 @@ final class KnownFiles {
     /** The header of the stream, which changes when its records are replaced. */
     private byte[] edition = {};
 
-    KnownFiles(Journal journal, String trigger) {
+    KnownFiles(RecordJournal journal, String trigger) {
         this.store = new RunStore(journal);
         this.stream = TriggerStore.knownFiles(trigger);
     }

@@ -49,7 +49,7 @@ public record MissedDeadlines(RunClient client, Starter starter, Source.Deadline
     @Override
     public Optional<Wake> next(StoredTrigger trigger) {
         long now = client.now();
-        var triggers = new TriggerStore(client.storage().journal());
+        var triggers = new TriggerStore(client.journal());
         Wake recheck = Wake.NEVER.orAt(now + RECHECK_MILLIS);
         Optional<TriggerDefinition> watched = watched(triggers, source);
         if (watched.isEmpty()) return Optional.of(recheck);
@@ -80,7 +80,7 @@ public record MissedDeadlines(RunClient client, Starter starter, Source.Deadline
                 .map(RunStore.Stored::summary);
         // The feed also has the success of a run that was retried or deleted since.
         Optional<RunSummary> inTime = latest.filter(run -> isInTime(run, time))
-                .or(() -> new RunFeed(client.storage().journal())
+                .or(() -> new RunFeed(client.journal())
                         .after(Journal.ABSENT, Optional.of(workflow)).events().stream()
                                 .map(RunFeed.Event::run)
                                 .filter(run -> RepeatedKey.parse(run.identity().key())

@@ -74,7 +74,7 @@ record ScheduledTimes(RunClient client, Starter starter, Source.Times source, lo
                         .filter(other -> other.state().lastCauseMillis() >= Math.max(1, since))
                         .isPresent();
             case SUCCEEDED ->
-                new RunFeed(client.storage().journal())
+                new RunFeed(client.journal())
                         .after(Journal.ABSENT, Optional.of(expected.name())).events().stream()
                                 .map(RunFeed.Event::run)
                                 .filter(run ->
@@ -84,6 +84,6 @@ record ScheduledTimes(RunClient client, Starter starter, Source.Times source, lo
     }
 
     private TriggerStore triggers() {
-        return new TriggerStore(client.storage().journal());
+        return new TriggerStore(client.journal());
     }
 }

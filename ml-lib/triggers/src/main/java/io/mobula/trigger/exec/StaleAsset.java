@@ -36,7 +36,7 @@ final class StaleAsset implements CauseFinder {
     StaleAsset(RunClient client, Source.Stale source) {
         this.client = client;
         this.source = source;
-        this.refreshes = new RefreshStore(client.storage().journal().monotonic());
+        this.refreshes = new RefreshStore(client.journal().monotonic());
     }
 
     @Override
@@ -124,7 +124,7 @@ final class StaleAsset implements CauseFinder {
     }
 
     private RefreshPlan plan(RefreshRequest request) {
-        return new RefreshPlan(client.storage().journal(), request, client.now());
+        return new RefreshPlan(client.journal(), request, client.now());
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.mobula.trigger.exec;
 
 import io.mobula.api.CanIgnoreReturnValue;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
@@ -11,6 +10,7 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Values;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.Firing;
 import io.mobula.trigger.Overlap;
 import io.mobula.trigger.TriggerException;
@@ -52,7 +52,7 @@ public final class Starter {
     }
 
     public Starter(RunClient client) {
-        Journal journal = client.storage().journal().monotonic();
+        RecordJournal journal = client.journal().monotonic();
         this.client = client;
         this.workflows = new RegisteredWorkflows(client);
         this.triggers = new TriggerStore(journal);
@@ -91,7 +91,7 @@ public final class Starter {
     /** Starts a run as if the trigger had a cause now, also if it is paused. */
     public Firing fire(String name, Optional<String> inputJson) {
         while (true) {
-            StoredTrigger trigger = new TriggerStore(client.storage().journal()).require(name);
+            StoredTrigger trigger = new TriggerStore(client.journal()).require(name);
             workflows.checkInput(
                     trigger.definition().workflow(),
                     inputJson.or(trigger.definition()::inputJson).orElse("null"));

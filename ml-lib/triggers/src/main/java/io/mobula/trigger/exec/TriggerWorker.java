@@ -36,7 +36,7 @@ public final class TriggerWorker implements Worker {
     TriggerWorker(RunClient client, String name) {
         this.client = client;
         this.name = name;
-        this.store = new TriggerStore(client.storage().journal().monotonic());
+        this.store = new TriggerStore(client.journal().monotonic());
         this.starter = new Starter(client);
     }
 

@@ -45,7 +45,7 @@ final class WebhookUpkeep implements CauseFinder {
     }
 
     private void forgetOldRequests(String prefix) {
-        var store = new TriggerStore(client.storage().journal());
+        var store = new TriggerStore(client.journal());
         LongStream.Builder all = LongStream.builder();
         store.journal().forEach(prefix, request -> all.add(receivedMillis(request)));
         long[] times = all.build().sorted().toArray();

@@ -13,6 +13,7 @@ import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.StoredCause;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.run.view.JsonText;
 import io.mobula.trigger.Firing;
 import io.mobula.trigger.TriggerException;
@@ -157,7 +158,7 @@ public final class Webhooks {
         return Optional.of(request.body());
     }
 
-    private static StoredTrigger find(String name, Journal journal) {
+    private static StoredTrigger find(String name, RecordJournal journal) {
         // The caller has shown no right to learn the names of other triggers.
         return new TriggerStore(journal)
                 .find(name)
@@ -193,7 +194,7 @@ public final class Webhooks {
         }
     }
 
-    private Journal journal() {
-        return client.storage().journal();
+    private RecordJournal journal() {
+        return client.journal();
     }
 }

@@ -11,13 +11,14 @@ import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.TriggerException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Reads and stores backfills. Methods block. */
-public record BackfillStore(Journal journal) {
+public record BackfillStore(RecordJournal journal) {
     public static final String KIND = "backfill";
 
     private static final String COUNTER = Streams.SETTING.of("backfill-number");

@@ -1,12 +1,12 @@
 package io.mobula.trigger.log;
 
 import io.mobula.api.CanIgnoreReturnValue;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.AssetReader;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +23,7 @@ public record SeenVersions(Map<String, String> byAsset) {
         return new SeenVersions(versions);
     }
 
-    public static SeenVersions stored(Journal journal, String trigger) {
+    public static SeenVersions stored(RecordJournal journal, String trigger) {
         return new SeenVersions(journal.find(stream(trigger))
                 .<Map<String, String>>map(stream -> new RecordReader(stream.header()).map(RecordReader::text))
                 .orElse(Map.of()));

@@ -13,6 +13,7 @@ import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.TriggerException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -23,7 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads, stores and removes triggers, and names the streams of their data. Methods block. */
-public record TriggerStore(Journal journal) {
+public record TriggerStore(RecordJournal journal) {
     private static final Pattern TIMED_KEY = Pattern.compile("[^@]+@([0-9]{4}-[-0-9T:.]+Z)(?:~[0-9]+)?");
 
     public static final String KIND = "trigger";

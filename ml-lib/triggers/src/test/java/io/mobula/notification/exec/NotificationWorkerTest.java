@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.notification.Delivery;
@@ -21,8 +20,7 @@ import io.mobula.notification.log.StoredRule;
 import io.mobula.notification.log.Target;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Wake;
-import io.mobula.run.log.RecordWriter;
-import io.mobula.run.log.RunCodec;
+import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunStore;
@@ -31,6 +29,8 @@ import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.FaultyStorage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ class NotificationWorkerTest {
     private volatile long now = 1_700_000_000_000L;
     private Mobula mobula;
     private RunClient client;
-    private Journal journal;
+    private RecordJournal journal;
     private NotificationStore store;
     private Receiver receiver;
     private NotificationWorker worker;
@@ -71,7 +71,7 @@ class NotificationWorkerTest {
         receiver = new Receiver();
         mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder));
         client = client(RunStorage.of(mobula));
-        journal = client.storage().journal();
+        journal = client.journal();
         store = new NotificationStore(journal);
         replaceWorker();
     }
@@ -117,7 +117,7 @@ class NotificationWorkerTest {
         var change = new Transaction();
         for (RunSummary run : runs) {
             RunStore.setSummary(change, run);
-            change.append(Streams.COMMANDS.of(run.id()), RunCodec.bytes(RunCommand.Control.RESUME));
+            change.append(Streams.COMMANDS.of(run.id()), RecordCodec.bytes(RunCommand.Control.RESUME));
         }
         client.store().commit(change);
     }
@@ -133,9 +133,8 @@ class NotificationWorkerTest {
     }
 
     private void log(Transaction change, String run, RunEvent... events) {
-        var record = new RecordWriter();
-        for (RunEvent event : events) RunCodec.write(record, event);
-        client.store().commit(change.append(Streams.EVENTS.of(run), record.toBytes()));
+        byte[] record = RecordCodec.bytes(EventBatch.of(events));
+        client.store().commit(change.append(Streams.EVENTS.of(run), record));
     }
 
     private RunEvent.Began waits(String path, int generation) {
@@ -204,7 +203,8 @@ class NotificationWorkerTest {
         IntConsumer failWithoutEntry = number -> client.store()
                 .commit(new Transaction()
                         .setHeader(
-                                Streams.RUN.of("job-" + number), RunCodec.bytes(run("job", number, State.FAILED, 0))));
+                                Streams.RUN.of("job-" + number),
+                                RecordCodec.bytes(run("job", number, State.FAILED, 0))));
         failWithoutEntry.accept(1);
         setRule(Event.FAILED, Event.SLOW);
         failWithoutEntry.accept(2);
@@ -402,7 +402,7 @@ class NotificationWorkerTest {
         log(new Transaction(), "job-1", waits("a", 0));
         assertEquals(List.of("run.waiting job-1 a"), sentWithin(1_000));
         String before = state().deliveries().getFirst().id();
-        byte[] retry = RunCodec.bytes(new RunCommand.Restart(List.of(), List.of()));
+        byte[] retry = RecordCodec.bytes(new RunCommand.Restart(List.of(), List.of()));
         log(new Transaction().append(Streams.COMMANDS.of("job-1"), retry), "job-1", waits("old", 0), waits("a", 1));
         assertEquals(List.of("run.waiting job-1 a"), sentWithin(1_000));
         assertNotEquals(before, state().deliveries().getFirst().id());

@@ -17,6 +17,7 @@ import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.serve.Serve;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.TriggerStatus;
@@ -310,8 +311,9 @@ class ApplyTest extends FileTests {
         assertEquals(List.of(), triggers());
         assertEquals(
                 Optional.of(1), Workflows.on(mobula).find("old-1").orElseThrow().version());
-        assertTrue(
-                RunStorage.of(mobula).journal().find(Streams.ASSET.of("orders")).isPresent());
+        assertTrue(RecordJournal.of(RunStorage.of(mobula))
+                .find(Streams.ASSET.of("orders"))
+                .isPresent());
         run(0, "plan a --prune --check");
         Workflows.on(mobula).versions("old").rollBack(1);
         assertTrue(registered(mobula).contains("old"));

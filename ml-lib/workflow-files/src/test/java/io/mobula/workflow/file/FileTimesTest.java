@@ -8,6 +8,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.Backfill;
 import io.mobula.trigger.BackfillStatus;
 import io.mobula.trigger.Backfills;
@@ -76,7 +77,7 @@ class FileTimesTest extends FileTests {
         fill(Backfill.ofDates("job.west", DAY, DAY));
         assertEquals("03-02 2025-03-02T00:30:00+09:00", result("job-1"));
         assertEquals("03-02 2025-03-02T23:30:00-08:00", result("job-2"));
-        Journal journal = RunStorage.of(mobula()).journal();
+        RecordJournal journal = RecordJournal.of(RunStorage.of(mobula()));
         if (journal.find(Streams.RUN.of("next-1")).isEmpty())
             journal.changed(Streams.RUN.of("next-1"), Journal.ABSENT).join();
         assertEquals(result("job-1"), result("next-1"));

@@ -6,6 +6,7 @@ import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse.Origin;
 import io.mobula.run.log.RunHistory;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.ArtifactStatus;
 import java.io.IOException;
@@ -40,7 +41,7 @@ public final class ArtifactErrors {
         Origin origin = origin(artifact);
         Optional<ArtifactTracker> reader = ArtifactTracker.find();
         if (reader.isPresent()) {
-            var runs = new RunStore(reader.get().values().storage().journal());
+            var runs = new RunStore(RecordJournal.of(reader.get().values().storage()));
             String run = reader.get().step().run();
             // The step of this run comes first: with a cached result, the store names the step of an earlier run.
             for (ArtifactStatus saved : new ArtifactLineage(runs).artifacts(run).reversed())

@@ -10,6 +10,7 @@ import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.Located;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.exec.AssetPlaces;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.AssetLocation;
 import io.mobula.workflow.FolderSnapshot;
@@ -73,7 +74,7 @@ public sealed interface AssetData {
     }
 
     private static List<AssetData> newest(Mobula mobula, String asset) throws IOException {
-        var reader = new AssetReader(RunStorage.of(mobula).journal(), System.currentTimeMillis());
+        var reader = new AssetReader(RecordJournal.of(RunStorage.of(mobula)), System.currentTimeMillis());
         List<String> made = reader.addresses(asset).stream()
                 .filter(address -> reader.current(address).isPresent())
                 .toList();
@@ -84,7 +85,7 @@ public sealed interface AssetData {
     }
 
     private static AssetData version(Mobula mobula, String asset, String version) throws IOException {
-        List<String> fitting = new AssetStore(RunStorage.of(mobula).journal())
+        List<String> fitting = new AssetStore(RecordJournal.of(RunStorage.of(mobula)))
                 .versions(asset).stream()
                         .map(StoredVersion::version)
                         .filter(known -> known.startsWith(version))
@@ -103,7 +104,7 @@ public sealed interface AssetData {
             throws IOException {
         RunStorage storage = RunStorage.of(mobula);
         String name = "Asset '" + AssetAddress.describe(address) + "'";
-        StoredVersion made = new AssetStore(storage.journal())
+        StoredVersion made = new AssetStore(RecordJournal.of(storage))
                 .versions(address).stream()
                         .filter(chosen)
                         .findFirst()

@@ -6,6 +6,7 @@ import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.Located;
 import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.AssetLocation;
 import io.mobula.workflow.AssetVersion;
 import io.mobula.workflow.FolderSnapshot;
@@ -61,7 +62,7 @@ public final class LocatedData {
 
     /** Records a version of each source whose files have changed since a step read them, and returns the versions before. */
     public static List<StoredVersion> observe(RunStorage storage, long nowMillis) throws IOException {
-        var store = new AssetStore(storage.journal());
+        var store = new AssetStore(RecordJournal.of(storage));
         var changed = new ArrayList<StoredVersion>();
         for (StoredVersion made : store.newest()) {
             Optional<Located> before =

@@ -2,8 +2,8 @@ package io.mobula.workflow.folder;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.RecordJournal;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Set;
@@ -19,7 +19,7 @@ final class NamedHashes {
 
     private final Set<Long> beginnings = new HashSet<>();
 
-    void addAll(Journal journal) {
+    void addAll(RecordJournal journal) {
         journal.forEach("", stream -> {
             addAll(stream.header());
             if (stream.records() > 0) new RunStore(journal).read(stream.name(), 0, this::addAll);

@@ -2,6 +2,7 @@ package io.mobula.workflow.folder;
 
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.cache.SharedCache;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.ArtifactStore.StoredKey;
 import io.mobula.workflow.Prune;
 import java.io.IOException;
@@ -44,12 +45,12 @@ public final class Pruner {
         users.checkAlone(retired);
         List<StoredKey> contents = list(Blobs.contents(store));
         List<StoredKey> indexes = list(Blobs.indexes(store));
-        needed.addAll(storage.journal());
+        needed.addAll(RecordJournal.of(storage));
         List<StoredKey> expired = readSharedCache();
         for (StoredKey index : indexes) if (stays(index)) keep(index);
 
         // Meanwhile an old snapshot may have got a name, or its name may have moved to a stream that was read already.
-        needed.addAll(storage.journal());
+        needed.addAll(RecordJournal.of(storage));
         for (StoredKey index : indexes) if (stays(index)) keep(index);
         users.checkAlone(retired);
 

@@ -8,6 +8,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.ArtifactStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,12 +72,12 @@ public record StoreUsers(StoreKeys store, RunStorage storage) {
     }
 
     private Optional<String> ownId() {
-        return storage.journal().find(ID).map(stream -> new String(stream.header(), UTF_8));
+        return RecordJournal.of(storage).find(ID).map(stream -> new String(stream.header(), UTF_8));
     }
 
     private String createId() {
         byte[] id = UUID.randomUUID().toString().replace("-", "").getBytes(UTF_8);
-        new RunStore(storage.journal())
+        new RunStore(RecordJournal.of(storage))
                 .commit(new Transaction().expect(ID, Journal.ABSENT).setHeader(ID, id));
         return ownId().orElseThrow();
     }

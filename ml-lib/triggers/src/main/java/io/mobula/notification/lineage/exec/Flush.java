@@ -7,6 +7,7 @@ import io.mobula.run.duty.Duty;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.StreamChanges;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public final class Flush {
 
     /** Returns whether the events of all changes so far are sent. */
     public static boolean await(RunClient client, Duration limit) {
-        Journal journal = client.storage().journal();
+        RecordJournal journal = client.journal();
         var store = new LineageStore(journal);
         Optional<LineageStore.State> state = store.find();
         if (state.isEmpty()) return true;
@@ -59,7 +60,7 @@ public final class Flush {
     }
 
     /** The newest transaction that has changed a run or its log; at least the position. */
-    private static long lastChange(Journal journal, long position) {
+    private static long lastChange(RecordJournal journal, long position) {
         return Stream.of(Streams.RUN, Streams.FEED, Streams.EVENTS)
                 .flatMap(streams -> StreamChanges.since(journal, streams.of(), position).changed().stream())
                 .filter(stream -> !RunFeed.isDropMark(stream))

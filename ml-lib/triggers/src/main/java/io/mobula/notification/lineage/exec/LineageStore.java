@@ -9,12 +9,13 @@ import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Reads and changes the target and the progress of its delivery. Methods block. */
-public record LineageStore(Journal journal) {
+public record LineageStore(RecordJournal journal) {
     static final String KIND = "openlineage";
     private static final String STREAM = Duty.stream(KIND, "target");
 

@@ -1,6 +1,5 @@
 package io.mobula.notification.lineage.exec;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.notification.core.Outbox;
 import io.mobula.notification.send.Receipt;
 import io.mobula.run.RunClient;
@@ -10,6 +9,7 @@ import io.mobula.run.duty.Wake;
 import io.mobula.run.duty.Worker;
 import io.mobula.run.host.Threads;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public final class LineageWorker implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(LineageWorker.class);
 
     private final RunClient client;
-    private final Journal journal;
+    private final RecordJournal journal;
     private final LineageStore store;
     private @Nullable UnsentEvents unsent;
     private UnsentEvents.@Nullable Batch batch;
@@ -43,7 +43,7 @@ public final class LineageWorker implements Worker {
 
     public LineageWorker(RunClient client) {
         this.client = client;
-        this.journal = client.storage().journal().monotonic();
+        this.journal = client.journal().monotonic();
         this.store = new LineageStore(journal);
     }
 

@@ -1,14 +1,15 @@
 package io.mobula.notification.lineage.exec;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.run.RunClient;
-import io.mobula.run.log.RunCodec;
+import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.Optional;
 
 /** Reads the log of one run as it grows, and gives the events that are not sent yet. Methods block. */
 final class RunFollower {
-    private final Journal journal;
+    private final RecordJournal journal;
     private final String stream;
     private final RunEvents events;
 
@@ -27,7 +28,7 @@ final class RunFollower {
     private int lastHash;
 
     /** @param position the transaction up to which the feed is sent */
-    RunFollower(RunClient client, Journal journal, RunSummary run, long position) {
+    RunFollower(RunClient client, RecordJournal journal, RunSummary run, long position) {
         this.journal = journal;
         this.stream = Streams.EVENTS.of(run.id());
         RunMark mark = new LineageStore(journal).mark(run.id()).orElseGet(() -> firstMark(run.id(), position));
@@ -63,7 +64,7 @@ final class RunFollower {
         for (List<byte[]> page = journal.read(stream, next); !page.isEmpty(); page = journal.read(stream, next)) {
             for (byte[] bytes : page) {
                 var record = new ArrayList<RunEvent>();
-                RunCodec.readEvents(bytes, record::add);
+                RecordCodec.read(bytes, EventBatch.class).events().forEach(record::add);
                 events.read(record);
                 List<LineageEvent> made = events.take();
                 if (next++ < sent) continue;

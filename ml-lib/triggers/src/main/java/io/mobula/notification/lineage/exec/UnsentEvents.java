@@ -6,6 +6,7 @@ import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.StreamChanges;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,7 +36,7 @@ final class UnsentEvents {
     record Batch(List<LineageEvent> events, Map<String, Optional<RunMark>> marks, long position) {}
 
     private final RunClient client;
-    private final Journal journal;
+    private final RecordJournal journal;
     private final Map<String, RunFollower> followers = new HashMap<>();
 
     /** The runs that have changed between {@link #position} and {@link #searchedUpTo}, with their changes in the feed. */
@@ -45,7 +46,7 @@ final class UnsentEvents {
     private long position;
     private long searchedUpTo;
 
-    UnsentEvents(RunClient client, Journal journal, long position) {
+    UnsentEvents(RunClient client, RecordJournal journal, long position) {
         this.client = client;
         this.journal = journal;
         this.position = position;

@@ -2,7 +2,6 @@ package io.mobula.workflow.file.body;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.log.RunFeed;
@@ -10,6 +9,7 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.StepContext;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.FileZone;
@@ -45,7 +45,7 @@ public record OtherRunRecipe(
     }
 
     private Object look(Sources sources, RunStorage storage) {
-        Journal journal = storage.journal();
+        RecordJournal journal = RecordJournal.of(storage);
         long cursor = Round.PREVIOUS.evaluate(sources) instanceof Long number ? number : 0;
         Predicate<Instant> isWanted = zone.matcher(
                 scheduled.evaluate(sources),
@@ -83,7 +83,7 @@ public record OtherRunRecipe(
                 : Round.next(sources, false, cursor);
     }
 
-    private boolean isKnown(Journal journal) {
+    private boolean isKnown(RecordJournal journal) {
         return journal.find(Streams.NUMBER.of(workflow)).isPresent()
                 || journal.find(Streams.WORKFLOW.of(workflow)).isPresent();
     }

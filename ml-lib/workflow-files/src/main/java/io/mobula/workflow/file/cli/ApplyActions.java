@@ -5,6 +5,7 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.cli.Console;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.spi.DeploymentFiles;
 import io.mobula.yaml.Mistake;
 import java.io.IOException;
@@ -155,7 +156,7 @@ public record ApplyActions(Console console, WorkflowActions.Reader reader) {
             updates.add(ProjectUpdate.of(project.getKey(), project.getValue(), request, sessions, serving));
         var orphans = new Orphans(request, byProject, updates);
         for (ProjectName project : sessions.projects())
-            orphans.warning(project, RunStorage.of(sessions.view(project)).journal())
+            orphans.warning(project, RecordJournal.of(RunStorage.of(sessions.view(project))))
                     .ifPresent(console::warn);
         return updates;
     }

@@ -1,8 +1,8 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.SimilarWord;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.file.loaded.AttachedTrigger;
 import io.mobula.workflow.file.loaded.Attachment;
 import io.mobula.workflow.file.loaded.Reference;
@@ -25,7 +25,7 @@ final class BrokenReferences {
     /** @param removals by the names of the pruned workflows */
     BrokenReferences(
             ProjectState state,
-            Journal journal,
+            RecordJournal journal,
             Collection<WorkflowChange> changes,
             Map<String, AttachmentChanges> removals) {
         workflows = new TreeSet<>(state.workflows().keySet());
@@ -57,7 +57,7 @@ final class BrokenReferences {
         return one.kind() == Reference.Kind.TRIGGER ? triggers : workflows;
     }
 
-    private static boolean isRunByProgram(Reference one, Journal journal) {
+    private static boolean isRunByProgram(Reference one, RecordJournal journal) {
         return one.kind() == Reference.Kind.WATCHED_WORKFLOW
                 && journal.find(Streams.NUMBER.of(one.name())).isPresent();
     }

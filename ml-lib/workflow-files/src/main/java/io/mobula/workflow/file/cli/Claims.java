@@ -6,6 +6,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.Claim;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.RecordJournal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,7 +22,7 @@ final class Claims {
     private final SortedMap<String, Claim.Stored> known;
 
     Claims(Mobula mobula, Claim.Kind kind) {
-        this.store = new RunStore(RunStorage.of(mobula).journal());
+        this.store = new RunStore(RecordJournal.of(RunStorage.of(mobula)));
         this.kind = kind;
         this.known = Claim.all(store.journal(), kind);
     }

@@ -3,6 +3,7 @@ package io.mobula.workflow.file.cli;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.Claim;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ record InnerWorkflows(List<SourceFolder> folders, Sessions sessions) {
     }
 
     private boolean isRegistered(LoadedFile file, String source, ProjectName project) {
-        return Claim.find(RunStorage.of(sessions.view(project)).journal(), Claim.Kind.WORKFLOW, file.name())
+        return Claim.find(RecordJournal.of(RunStorage.of(sessions.view(project))), Claim.Kind.WORKFLOW, file.name())
                 .map(Claim.Stored::claim)
                 .filter(claim -> claim.file().isPresent()
                         && Origin.of(source, file.path()).owns(claim))

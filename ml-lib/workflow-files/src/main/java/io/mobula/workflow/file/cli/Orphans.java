@@ -1,8 +1,8 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.run.log.Claim;
+import io.mobula.run.record.RecordJournal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 record Orphans(FolderRequest request, Map<ProjectName, List<SourceFolder>> folders, List<ProjectUpdate> updates) {
     /** @param journal that of the project */
-    Optional<String> warning(ProjectName project, Journal journal) {
+    Optional<String> warning(ProjectName project, RecordJournal journal) {
         String place = Places.of(request.folder());
         String prefix = place + "/";
         var titles = new ArrayList<String>();

@@ -11,6 +11,7 @@ import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.log.Claim;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.file.loaded.AttachedNotification;
 import io.mobula.workflow.file.loaded.AttachedTrigger;
 import io.mobula.workflow.file.loaded.Attachment;
@@ -42,7 +43,7 @@ record ProjectState(
         AttachedNotification.all(mobula).forEach(one -> attachments.put(AttachmentChanges.title(one), one));
         var workflows = new TreeMap<String, Registration>();
         new RegisteredWorkflows(RunClient.of(mobula)).list().forEach(one -> workflows.put(one.workflow(), one));
-        var recipes = new RecipeStore(RunStorage.of(mobula).journal().monotonic());
+        var recipes = new RecipeStore(RecordJournal.of(RunStorage.of(mobula)).monotonic());
         Map<String, List<String>> assets = recipes.journal().listAll(Streams.RECIPES.of()).stream()
                 .map(Streams::lastPart)
                 .collect(Collectors.toMap(

@@ -4,6 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.cli.Console;
 import io.mobula.run.log.Claim;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.Triggers;
 import io.mobula.workflow.Fingerprint;
 import io.mobula.workflow.file.loaded.LoadedFile;
@@ -92,7 +93,7 @@ record Registrar(Console console, Optional<String> source, boolean takesOver) {
     }
 
     private BrokenReferences brokenReferences(ProjectState state, List<WorkflowChange> changes) {
-        return new BrokenReferences(state, RunStorage.of(mobula()).journal(), changes, Map.of());
+        return new BrokenReferences(state, RecordJournal.of(RunStorage.of(mobula())), changes, Map.of());
     }
 
     private Origin origin(LoadedFile file) {

@@ -6,6 +6,7 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.run.VersionStore;
 import io.mobula.run.log.Claim;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.TriggerStatus;
 import io.mobula.trigger.Triggers;
 import io.mobula.workflow.file.loaded.AttachedTrigger;
@@ -96,7 +97,7 @@ final class WorkflowUpdate {
 
     /** Call it after all additions and removals. */
     BrokenReferences brokenReferences() {
-        return new BrokenReferences(state, RunStorage.of(mobula).journal(), changes.values(), removals);
+        return new BrokenReferences(state, RecordJournal.of(RunStorage.of(mobula)), changes.values(), removals);
     }
 
     /** Under a new name, a trigger {@code once} would repeat its run. Call it after all additions. */
@@ -209,7 +210,7 @@ final class WorkflowUpdate {
             claims().check(name);
             attached.apply(mobula, audit);
             VersionStore.keepClaim(
-                    new RunStore(RunStorage.of(mobula).journal()),
+                    new RunStore(RecordJournal.of(RunStorage.of(mobula))),
                     name,
                     claims().find(name)
                             .or(() -> Optional.ofNullable(state.removed().get(name))));

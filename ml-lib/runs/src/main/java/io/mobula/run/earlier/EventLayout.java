@@ -1,0 +1,131 @@
+package io.mobula.run.earlier;
+
+import static io.mobula.run.earlier.Form.DOUBLE_BITS;
+import static io.mobula.run.earlier.Form.NUMBER;
+import static io.mobula.run.earlier.Form.message;
+import static io.mobula.run.earlier.Layout.field;
+import static io.mobula.run.earlier.Layout.list;
+import static io.mobula.run.earlier.Layout.map;
+import static io.mobula.run.earlier.Layout.number;
+import static io.mobula.run.earlier.Layout.text;
+import static io.mobula.run.earlier.ValueForms.FAILURE;
+import static io.mobula.run.earlier.ValueForms.FILE;
+import static io.mobula.run.earlier.ValueForms.VALUE;
+
+import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.WireReader;
+import io.mobula.run.record.WireWriter;
+import java.util.List;
+import java.util.StringJoiner;
+
+/**
+ * The earlier layout of a run's events. They followed each other until the record ended, each as its path, its kind and
+ * its other fields. The kinds had the numbers of today's variants.
+ */
+final class EventLayout {
+    private static final int PATH = 1;
+
+    private static final int STEP_KIND = 1;
+    private static final int STEP_DETAIL = 3;
+    private static final int STEP_ARGUMENTS = 5;
+    private static final int LAST_KIND_WITH_BODY = 1;
+
+    /** The arguments of a step with a body followed this character in the text of its detail. */
+    private static final char ARGUMENTS_MARK = '\0';
+
+    private static final int PRINTED = 5;
+    private static final int PRINTED_AT = 3;
+    private static final int USAGE = 11;
+    private static final int USAGE_CPU = 3;
+
+    /** The time of printed output was the CPU time of a usage before it, whose path had this ending. */
+    private static final String TIME_MARK = "!at";
+
+    private static final Form STEP = message(Layout.of(number(STEP_KIND), number(2), text(STEP_DETAIL), number(4))
+            .disguised(EventLayout::argumentsFromDetail, EventLayout::argumentsInDetail));
+
+    private static final Form ARTIFACT =
+            message(text(1), text(2), number(3), text(4), field(5, message(text(1), text(2))), field(6, VALUE));
+
+    /** The fields after the path, for the kinds from 1 on. */
+    private static final List<Layout> KINDS = List.of(
+            Layout.of(field(2, STEP), number(3), number(4), number(5)), // Began
+            Layout.of(text(2), number(3)), // Running
+            Layout.of(field(2, VALUE), number(3), number(4)), // Succeeded
+            Layout.of(field(2, FAILURE), list(3, NUMBER), number(4)), // Failed
+            text(2), // Printed
+            Layout.of(text(2), number(3), text(4)), // SignalTaken
+            Layout.of(number(2), number(3), field(4, VALUE)), // Rounds
+            list(2, FILE), // Kept
+            field(2, ARTIFACT), // Used
+            number(2), // Items
+            Layout.of(map(2, DOUBLE_BITS), number(USAGE_CPU), number(4)), // Usage
+            number(2)); // AttemptLimit
+
+    static final Layout EVENTS = new Layout(
+            List.of(1),
+            (in, record) -> {
+                while (in.hasMore()) record.add(1, readWithTime(in));
+            },
+            (record, out) -> record.messages(1).forEach(event -> writeWithTime(event, out)));
+
+    private EventLayout() {}
+
+    private static Fields readWithTime(WireReader in) {
+        Fields first = read(in);
+        Fields usage = first.message(USAGE);
+        if (!usage.text(PATH).endsWith(TIME_MARK)) return first;
+        Fields next = read(in);
+        if (!next.has(PRINTED)) throw new UnreadableRecordException("it has a time without output");
+        return new Fields().add(PRINTED, next.message(PRINTED).add(PRINTED_AT, usage.number(USAGE_CPU)));
+    }
+
+    private static Fields read(WireReader in) {
+        String path = in.text();
+        int kind = in.smallVarint();
+        if (kind < 1 || kind > KINDS.size())
+            throw new UnreadableRecordException("it has an event of the unknown kind " + kind);
+        return new Fields().add(kind, KINDS.get(kind - 1).read(in).add(PATH, path));
+    }
+
+    /** Leaves out kinds of event that are newer, as a reader with a schema would. */
+    private static void writeWithTime(Fields event, WireWriter out) {
+        Fields printed = event.message(PRINTED);
+        if (printed.has(PRINTED_AT))
+            write(
+                    USAGE,
+                    new Fields().add(PATH, printed.text(PATH) + TIME_MARK).add(USAGE_CPU, printed.number(PRINTED_AT)),
+                    out);
+        for (int kind = 1; kind <= KINDS.size(); kind++) if (event.has(kind)) write(kind, event.message(kind), out);
+    }
+
+    private static void write(int kind, Fields event, WireWriter out) {
+        text(PATH).write(event, out);
+        out.varint(kind);
+        KINDS.get(kind - 1).write(event, out);
+    }
+
+    /** The arguments were digests in base 36 between commas: that of the recipe, that of the order, and one for each value. */
+    private static Fields argumentsFromDetail(Fields step) {
+        String detail = step.text(STEP_DETAIL);
+        int mark = step.number(STEP_KIND) <= LAST_KIND_WITH_BODY ? detail.indexOf(ARGUMENTS_MARK) : -1;
+        if (mark < 0) return step;
+        var arguments = new Fields();
+        String[] digests = detail.substring(mark + 1).split(",", 0);
+        for (int i = 0; i < digests.length; i++)
+            arguments.add(Math.min(i + 1, 3), Long.parseUnsignedLong(digests[i], Character.MAX_RADIX));
+        return step.remove(STEP_DETAIL)
+                .add(STEP_DETAIL, detail.substring(0, mark))
+                .add(STEP_ARGUMENTS, arguments);
+    }
+
+    private static Fields argumentsInDetail(Fields step) {
+        if (!step.has(STEP_ARGUMENTS)) return step;
+        Fields arguments = step.message(STEP_ARGUMENTS);
+        var detail = new StringJoiner(",", step.text(STEP_DETAIL) + ARGUMENTS_MARK, "");
+        for (long digest : List.of(arguments.number(1), arguments.number(2)))
+            detail.add(Long.toUnsignedString(digest, Character.MAX_RADIX));
+        for (Object digest : arguments.all(3)) detail.add(Long.toUnsignedString((Long) digest, Character.MAX_RADIX));
+        return step.remove(STEP_DETAIL).add(STEP_DETAIL, detail.toString());
+    }
+}

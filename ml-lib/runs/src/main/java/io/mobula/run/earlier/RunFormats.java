@@ -1,0 +1,90 @@
+package io.mobula.run.earlier;
+
+import static io.mobula.run.earlier.Form.NUMBER;
+import static io.mobula.run.earlier.Form.TEXT;
+import static io.mobula.run.earlier.Form.message;
+import static io.mobula.run.earlier.Format.positional;
+import static io.mobula.run.earlier.Layout.field;
+import static io.mobula.run.earlier.Layout.ifMore;
+import static io.mobula.run.earlier.Layout.list;
+import static io.mobula.run.earlier.Layout.map;
+import static io.mobula.run.earlier.Layout.number;
+import static io.mobula.run.earlier.Layout.oneOf;
+import static io.mobula.run.earlier.Layout.text;
+import static io.mobula.run.earlier.ValueForms.FAILURE;
+import static io.mobula.run.earlier.ValueForms.VALUE;
+
+import io.mobula.run.earlier.Layout.Variant;
+import java.util.Map;
+
+/** The earlier formats of a run's summary, ending, commands and events, and of the feed of runs. */
+final class RunFormats {
+    private static final Format SUMMARY = positional(
+            field(1, message(text(1), number(2), text(3), number(4))),
+            text(2),
+            number(3),
+            number(4),
+            text(5),
+            ifMore(number(6)));
+
+    private static final Format ENDING = positional(oneOf(
+            new Variant(1, 1, message(field(1, VALUE))), new Variant(0, 2, message(field(1, FAILURE), list(2, TEXT)))));
+
+    private static final int START = 1;
+    private static final int START_INPUT_TYPE = 3;
+    private static final int START_TRACE = 4;
+
+    /** A start with an input type was a kind of its own. It has this number only until it is revealed. */
+    private static final int JSON_START = 6;
+
+    /** A start with a cause and without a trace had two empty texts in the trace's place. */
+    private static final Layout TRACE_AND_CAUSE =
+            ifMore(field(START_TRACE, message(text(1), text(2))), ifMore(field(5, VALUE)));
+
+    private static final Form DEFINE = message(
+            text(1),
+            field(2, VALUE),
+            field(3, VALUE),
+            field(4, VALUE),
+            ifMore(field(5, VALUE), ifMore(list(6, NUMBER), number(7))));
+
+    private static final Format COMMAND = positional(oneOf(
+                    new Variant(1, START, message(field(1, VALUE), number(2), TRACE_AND_CAUSE)),
+                    new Variant(
+                            6,
+                            JSON_START,
+                            message(field(1, VALUE), number(2), text(START_INPUT_TYPE), TRACE_AND_CAUSE)),
+                    new Variant(2, 2, DEFINE),
+                    new Variant(3, 3, message(text(1), text(2), field(3, VALUE), number(4))), // Send
+                    new Variant(4, 4, message(list(1, TEXT), list(2, TEXT), ifMore(list(3, TEXT)))), // Restart
+                    new Variant(5, 5, NUMBER), // Control
+                    new Variant(7, 7, message(map(1, NUMBER))), // SkipPause
+                    new Variant(8, 8, message(list(1, TEXT), number(2), text(3), number(4))), // Mark
+                    new Variant(9, 9, message(text(1), text(2)))) // CopiedFrom
+            .disguised(RunFormats::joinStarts, RunFormats::splitStarts));
+
+    static final Map<Integer, Format> ALL = Map.of(
+            1, SUMMARY,
+            2, ENDING,
+            3, COMMAND,
+            4, positional(EventLayout.EVENTS),
+            5, positional(ValueForms.VALUE_FIELDS),
+            6, Format.PLAIN_TEXT, // RunId
+            7, positional(number(1)), // Counter
+            8, positional(number(1), text(2), number(3), number(4)), // RunFeed.Dropped
+            9, positional(number(1))); // RunFeed.Limit
+
+    private RunFormats() {}
+
+    private static Fields joinStarts(Fields command) {
+        if (!command.has(START) && !command.has(JSON_START)) return command;
+        Fields start = command.message(command.has(START) ? START : JSON_START);
+        if (start.message(START_TRACE).text(1).isEmpty()) start.remove(START_TRACE);
+        return new Fields().add(START, start);
+    }
+
+    private static Fields splitStarts(Fields command) {
+        Fields start = command.message(START);
+        return start.text(START_INPUT_TYPE).isEmpty() ? command : new Fields().add(JSON_START, start);
+    }
+}

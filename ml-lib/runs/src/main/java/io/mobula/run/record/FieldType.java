@@ -1,0 +1,112 @@
+package io.mobula.run.record;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** One field of a {@link MessageType}. */
+record FieldType(int number, String name, Holder holder, ValueType type) {
+    private static final byte[] ZEROS = new byte[Long.BYTES];
+
+    /** The Java type that holds the values of a field. */
+    enum Holder {
+        PLAIN,
+        OPTIONAL,
+        OPTIONAL_INT,
+        OPTIONAL_LONG,
+        OPTIONAL_DOUBLE,
+        LIST,
+        SET,
+        SORTED_SET,
+        MAP,
+        SORTED_MAP
+    }
+
+    void write(Object held, WireWriter out) {
+        switch (holder) {
+            case PLAIN -> writeUnlessDefault(held, out);
+            case OPTIONAL -> {
+                if (((Optional<?>) held).isPresent()) writeOne(((Optional<?>) held).get(), out);
+            }
+            case OPTIONAL_INT -> {
+                if (((OptionalInt) held).isPresent()) writeOne(((OptionalInt) held).getAsInt(), out);
+            }
+            case OPTIONAL_LONG -> {
+                if (((OptionalLong) held).isPresent()) writeOne(((OptionalLong) held).getAsLong(), out);
+            }
+            case OPTIONAL_DOUBLE -> {
+                if (((OptionalDouble) held).isPresent()) writeOne(((OptionalDouble) held).getAsDouble(), out);
+            }
+            case LIST, SET, SORTED_SET -> {
+                for (Object item : (Collection<?>) held) writeOne(item, out);
+            }
+            case MAP, SORTED_MAP -> {
+                for (Object entry : ((Map<?, ?>) held).entrySet()) writeOne(entry, out);
+            }
+        }
+    }
+
+    void writeOne(Object value, WireWriter out) {
+        out.tag(number, type.wireType());
+        type.write(value, out);
+    }
+
+    private void writeUnlessDefault(Object value, WireWriter out) {
+        int start = out.size();
+        out.tag(number, type.wireType());
+        int afterTag = out.size();
+        type.write(value, out);
+        if (out.isZeroFrom(afterTag)) out.dropFrom(start);
+    }
+
+    @Nullable
+    Object readOne(int tag, WireReader in) {
+        if (WireType.of(tag) != type.wireType())
+            throw new UnreadableRecordException("its field " + name + " has another type");
+        return type.read(in);
+    }
+
+    /** Puts the values that were read into the field's holder. */
+    Object gather(@Nullable List<@Nullable Object> found) {
+        List<@Nullable Object> values = found == null ? List.of() : found;
+        boolean isMissing = values.isEmpty();
+        return switch (holder) {
+            case PLAIN -> known(isMissing ? type.read(new WireReader(ZEROS)) : values.getLast());
+            case OPTIONAL -> isMissing ? Optional.empty() : Optional.of(known(values.getLast()));
+            case OPTIONAL_INT -> isMissing ? OptionalInt.empty() : OptionalInt.of((Integer) known(values.getLast()));
+            case OPTIONAL_LONG -> isMissing ? OptionalLong.empty() : OptionalLong.of((Long) known(values.getLast()));
+            case OPTIONAL_DOUBLE ->
+                isMissing ? OptionalDouble.empty() : OptionalDouble.of((Double) known(values.getLast()));
+            case LIST -> addKnown(values, new ArrayList<>(values.size()));
+            case SET -> addKnown(values, new LinkedHashSet<>());
+            case SORTED_SET -> addKnown(values, new TreeSet<>());
+            case MAP -> putAll(values, new LinkedHashMap<>());
+            case SORTED_MAP -> putAll(values, new TreeMap<>());
+        };
+    }
+
+    private Object known(@Nullable Object value) {
+        if (value == null) throw new UnreadableRecordException("its field " + name + " is of an unknown kind");
+        return value;
+    }
+
+    private static Collection<Object> addKnown(List<@Nullable Object> values, Collection<Object> items) {
+        for (Object value : values) if (value != null) items.add(value);
+        return items;
+    }
+
+    private static Map<Object, Object> putAll(List<@Nullable Object> entries, Map<Object, Object> map) {
+        for (Object one : entries) if (one instanceof Map.Entry<?, ?> entry) map.put(entry.getKey(), entry.getValue());
+        return map;
+    }
+}

@@ -1,0 +1,189 @@
+package io.mobula.run.record;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A value that consists of numbered fields. Thread safety: any thread. */
+abstract sealed class MessageType implements ValueType {
+    private volatile @Nullable List<FieldType> fields;
+
+    /** Called at the first use, so that a type can contain itself and unused types cost nothing. */
+    abstract List<FieldType> findFields();
+
+    abstract void writeFields(Object message, WireWriter out);
+
+    /**
+     * @param found the values for each of the {@link #fields}; null where the bytes have none
+     * @return null for a variant that this release does not know
+     */
+    abstract @Nullable Object build(List<@Nullable List<@Nullable Object>> found);
+
+    final List<FieldType> fields() {
+        List<FieldType> known = fields;
+        if (known == null) {
+            known = findFields();
+            fields = known;
+        }
+        return known;
+    }
+
+    @Override
+    public final int wireType() {
+        return WireType.WITH_LENGTH;
+    }
+
+    @Override
+    public final void write(Object message, WireWriter out) {
+        int start = out.beginMessage();
+        writeFields(message, out);
+        out.endMessage(start);
+    }
+
+    @Override
+    public final @Nullable Object read(WireReader in) {
+        return readFields(in.message());
+    }
+
+    final @Nullable Object readFields(WireReader in) {
+        List<FieldType> all = fields();
+        var found = new ArrayList<@Nullable List<@Nullable Object>>(all.size());
+        for (int i = 0; i < all.size(); i++) found.add(null);
+        while (in.hasMore()) {
+            int tag = in.smallVarint();
+            int index = indexOf(all, WireType.fieldOf(tag));
+            if (index < 0) {
+                in.skip(WireType.of(tag));
+                continue;
+            }
+            List<@Nullable Object> values = found.get(index);
+            if (values == null) {
+                values = new ArrayList<>(1);
+                found.set(index, values);
+            }
+            values.add(all.get(index).readOne(tag, in));
+        }
+        return build(found);
+    }
+
+    private static int indexOf(List<FieldType> fields, int number) {
+        for (int i = 0; i < fields.size(); i++) if (fields.get(i).number() == number) return i;
+        return -1;
+    }
+
+    /** A Java record, with a field for each component. */
+    static final class OfRecord extends MessageType {
+        final Class<?> type;
+        private final RecordComponent[] components;
+        private final Method[] accessors;
+        private final Constructor<?> constructor;
+
+        OfRecord(Class<?> type) throws NoSuchMethodException {
+            this.type = type;
+            this.components = type.getRecordComponents();
+            this.accessors = new Method[components.length];
+            var parameters = new Class<?>[components.length];
+            for (int i = 0; i < components.length; i++) {
+                accessors[i] = components[i].getAccessor();
+                accessors[i].setAccessible(true);
+                parameters[i] = components[i].getType();
+            }
+            this.constructor = type.getDeclaredConstructor(parameters);
+            constructor.setAccessible(true);
+        }
+
+        @Override
+        List<FieldType> findFields() {
+            var fields = new ArrayList<FieldType>();
+            for (RecordComponent component : components) fields.add(Schemas.field(component));
+            return Schemas.withDistinctNumbers(type, fields);
+        }
+
+        @Override
+        void writeFields(Object message, WireWriter out) {
+            List<FieldType> fields = fields();
+            try {
+                for (int i = 0; i < accessors.length; i++) fields.get(i).write(accessors[i].invoke(message), out);
+            } catch (ReflectiveOperationException failure) {
+                throw Schemas.unchecked(failure);
+            }
+        }
+
+        @Override
+        Object build(List<@Nullable List<@Nullable Object>> found) {
+            List<FieldType> fields = fields();
+            var arguments = new Object[fields.size()];
+            for (int i = 0; i < arguments.length; i++)
+                arguments[i] = fields.get(i).gather(found.get(i));
+            try {
+                return constructor.newInstance(arguments);
+            } catch (ReflectiveOperationException failure) {
+                throw Schemas.unchecked(failure);
+            }
+        }
+    }
+
+    /** A sealed interface, with a field for each variant. Exactly one is written, as in Protobuf's {@code oneof}. */
+    static final class OfVariants extends MessageType {
+        final Class<?> type;
+        private final Class<?>[] variants;
+
+        OfVariants(Class<?> type) {
+            this.type = type;
+            this.variants = type.getPermittedSubclasses();
+        }
+
+        @Override
+        List<FieldType> findFields() {
+            var fields = new ArrayList<FieldType>();
+            for (Class<?> variant : variants) fields.add(Schemas.variant(variant));
+            return Schemas.withDistinctNumbers(type, fields);
+        }
+
+        @Override
+        void writeFields(Object message, WireWriter out) {
+            int index = 0;
+            while (!variants[index].isInstance(message)) index++;
+            fields().get(index).writeOne(message, out);
+        }
+
+        @Override
+        @Nullable
+        Object build(List<@Nullable List<@Nullable Object>> found) {
+            for (List<@Nullable Object> values : found) if (values != null) return values.getLast();
+            return null;
+        }
+    }
+
+    /** An entry of a map. */
+    static final class OfEntry extends MessageType {
+        private final FieldType key;
+        private final FieldType value;
+
+        OfEntry(FieldType key, FieldType value) {
+            this.key = key;
+            this.value = value;
+        }
+
+        @Override
+        List<FieldType> findFields() {
+            return List.of(key, value);
+        }
+
+        @Override
+        void writeFields(Object message, WireWriter out) {
+            var entry = (Map.Entry<?, ?>) message;
+            key.write(entry.getKey(), out);
+            value.write(entry.getValue(), out);
+        }
+
+        @Override
+        Object build(List<@Nullable List<@Nullable Object>> found) {
+            return Map.entry(key.gather(found.getFirst()), value.gather(found.getLast()));
+        }
+    }
+}

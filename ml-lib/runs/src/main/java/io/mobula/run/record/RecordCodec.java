@@ -1,0 +1,73 @@
+package io.mobula.run.record;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Converts {@link StoredRecord}s to bytes and back. The bytes are {@link #FORMAT}, the number of the record's kind, and
+ * its fields as a Protobuf message.
+ *
+ * <p>Thread safety: any thread.
+ */
+public final class RecordCodec {
+    /** The first byte of every record with a schema. No record of an earlier format begins with it. */
+    public static final byte FORMAT = 2;
+
+    private static final Map<Class<?>, Kind> KINDS = new ConcurrentHashMap<>();
+
+    record Kind(int number, MessageType schema) {
+        WireWriter begin() {
+            var out = new WireWriter();
+            out.varint(FORMAT);
+            out.varint(number);
+            return out;
+        }
+    }
+
+    private RecordCodec() {}
+
+    public static byte[] bytes(Object record) {
+        Kind kind = kindOf(record.getClass());
+        WireWriter out = kind.begin();
+        kind.schema.writeFields(record, out);
+        return out.toBytes();
+    }
+
+    /**
+     * Reads a record of this or any earlier release.
+     *
+     * <p>Failure: {@link UnreadableRecordException}.
+     *
+     * @param type a stored record, or one variant of it
+     */
+    public static <T> T read(byte[] bytes, Class<T> type) {
+        Kind kind = kindOf(type);
+        var in = new WireReader(hasSchema(bytes) ? bytes : EarlierRecords.get().toCurrent(kind.number, bytes));
+        in.skip(WireType.VARINT);
+        Object record = in.varint() == kind.number ? kind.schema.readFields(in) : null;
+        if (!type.isInstance(record))
+            throw new UnreadableRecordException("it is no known kind of " + type.getSimpleName());
+        return type.cast(record);
+    }
+
+    /** Whether the bytes are in today's format. */
+    public static boolean hasSchema(byte[] bytes) {
+        return bytes.length > 1 && bytes[0] == FORMAT;
+    }
+
+    static Kind kindOf(Class<?> type) {
+        Kind known = KINDS.get(type);
+        if (known != null) return known;
+        Class<?> whole = storedTypeOf(type);
+        var kind = new Kind(whole.getAnnotation(StoredRecord.class).value(), (MessageType) Schemas.of(whole));
+        KINDS.put(type, kind);
+        return kind;
+    }
+
+    /** The class itself, or the sealed interface of which it is a variant. */
+    private static Class<?> storedTypeOf(Class<?> type) {
+        if (type.isAnnotationPresent(StoredRecord.class)) return type;
+        for (Class<?> parent : type.getInterfaces()) if (parent.isSealed()) return storedTypeOf(parent);
+        throw new IllegalArgumentException(type.getName() + " is no @StoredRecord");
+    }
+}

@@ -1,0 +1,218 @@
+package io.mobula.run.record;
+
+import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A journal of {@link StoredRecord}s: the one way in which the libraries read and update them.
+ *
+ * <p>Callers always write today's format. While the cluster still has nodes of an earlier release, {@link #write}
+ * translates the records for those.
+ *
+ * <p>Thread safety: any thread. Methods block.
+ */
+public final class RecordJournal implements Journal {
+    private final Journal bytes;
+
+    /** Tells the cluster's protocol version; null if every reader has today's release. */
+    private final @Nullable RunStorage cluster;
+
+    private RecordJournal(Journal bytes, @Nullable RunStorage cluster) {
+        this.bytes = bytes;
+        this.cluster = cluster;
+    }
+
+    /** The journal of the storage's project. */
+    public static RecordJournal of(RunStorage storage) {
+        return new RecordJournal(storage.journal(), storage);
+    }
+
+    /** The streams of all projects. */
+    public static RecordJournal ofAllProjects(RunStorage storage) {
+        return new RecordJournal(storage.wholeJournal(), storage);
+    }
+
+    /** A journal that no other process reads, such as that of a dry run. */
+    public static RecordJournal ofPrivate(Journal journal) {
+        return new RecordJournal(journal, null);
+    }
+
+    @CanIgnoreReturnValue
+    public static Transaction setHeader(Transaction change, String stream, Object record) {
+        return change.setHeader(stream, RecordCodec.bytes(record));
+    }
+
+    @CanIgnoreReturnValue
+    public static Transaction append(Transaction change, String stream, Object record) {
+        return change.append(stream, RecordCodec.bytes(record));
+    }
+
+    public <T> Header<T> header(String stream, Class<T> type) {
+        Optional<Stream> found = bytes.find(stream);
+        return found.isPresent() ? Header.of(found.get(), type) : Header.absent(stream);
+    }
+
+    /** The headers of all streams whose names begin with the prefix, in the order of their names. */
+    public <T> List<Header<T>> headers(String prefix, Class<T> type) {
+        var headers = new ArrayList<Header<T>>();
+        bytes.forEach(prefix, stream -> headers.add(Header.of(stream, type)));
+        return headers;
+    }
+
+    /** The version of a stream; {@link #ABSENT} if it does not exist. */
+    public long version(String stream) {
+        Optional<Stream> found = bytes.find(stream);
+        return found.isPresent() ? found.get().version() : ABSENT;
+    }
+
+    /** The record at this index; empty if the stream is shorter. */
+    public <T> Optional<T> record(String stream, long index, Class<T> type) {
+        List<byte[]> page = bytes.read(stream, index);
+        return page.isEmpty() ? Optional.empty() : Optional.of(RecordCodec.read(page.getFirst(), type));
+    }
+
+    /** The records from this index on. */
+    public <T> List<T> records(String stream, long from, Class<T> type) {
+        var records = new ArrayList<T>();
+        read(stream, from, type, records::add);
+        return records;
+    }
+
+    /** Reads the records from this index on, and returns the index of the next one. */
+    @CanIgnoreReturnValue
+    public <T> long read(String stream, long from, Class<T> type, Consumer<? super T> each) {
+        return readBytes(stream, from, record -> each.accept(RecordCodec.read(record, type)));
+    }
+
+    /** Like {@link #read(String, long, Class, Consumer)}, for callers that only copy or search records. */
+    @CanIgnoreReturnValue
+    public long readBytes(String stream, long from, Consumer<byte[]> each) {
+        for (long next = from; ; ) {
+            List<byte[]> page = bytes.read(stream, next);
+            long pageBytes = 0;
+            for (byte[] record : page) {
+                pageBytes += record.length;
+                each.accept(record);
+            }
+            next += page.size();
+            if (page.size() < PAGE_ITEMS && pageBytes < PAGE_BYTES) return next;
+        }
+    }
+
+    /**
+     * Changes the header of one stream. The function is called again if another process has been faster. If it returns
+     * nothing, the stream is deleted; if it returns an equal value, nothing is written.
+     *
+     * @return the header's value afterwards
+     */
+    @CanIgnoreReturnValue
+    public <T> Optional<T> update(String stream, Class<T> type, UnaryOperator<Optional<T>> how) {
+        return transact(change -> {
+            Header<T> header = header(stream, type);
+            Optional<T> next = how.apply(header.value());
+            if (next.equals(header.value())) return next;
+            if (next.isPresent()) header.replace(change, next.get());
+            else header.delete(change);
+            return next;
+        });
+    }
+
+    /**
+     * Lets the function read and fill a transaction, and commits that. If a stream that it expects has changed meanwhile,
+     * the function is called again with a new transaction. An empty transaction is not written.
+     *
+     * @return the function's last result
+     */
+    @CanIgnoreReturnValue
+    public <R> R transact(Function<Transaction, R> readAndChange) {
+        while (true) {
+            var change = new Transaction();
+            R result = readAndChange.apply(change);
+            if (change.parts().isEmpty() || commit(change).isPresent()) return result;
+        }
+    }
+
+    /** Writes a transaction and waits for the answer of {@link #write}. */
+    @CanIgnoreReturnValue
+    public OptionalLong commit(Transaction change) {
+        try {
+            return write(change).join();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+        }
+    }
+
+    @Override
+    public CompletableFuture<OptionalLong> write(Transaction change) {
+        return bytes.write(allReadSchemas() ? change : inEarlierFormat(change));
+    }
+
+    /** A record in the format that all nodes read. Needed only for one that does not pass {@link #write}, such as one in a file. */
+    public byte[] readableByAll(byte[] record) {
+        return allReadSchemas() ? record : EarlierRecords.get().toEarlier(record);
+    }
+
+    private boolean allReadSchemas() {
+        return cluster == null || cluster.hasProtocol(EarlierRecords.SCHEMAS_SINCE_PROTOCOL);
+    }
+
+    private static Transaction inEarlierFormat(Transaction change) {
+        EarlierRecords earlier = EarlierRecords.get();
+        var translated = new Transaction();
+        for (Transaction.Part part : change.parts())
+            switch (part) {
+                case Transaction.SetHeader set -> translated.setHeader(set.stream(), earlier.toEarlier(set.header()));
+                case Transaction.Append append ->
+                    translated.append(append.stream(), earlier.toEarlier(append.record()));
+                case Transaction.Expect _, Transaction.Keep _, Transaction.Delete _ -> translated.add(part);
+            }
+        return translated;
+    }
+
+    @Override
+    public RecordJournal monotonic() {
+        return new RecordJournal(bytes.monotonic(), cluster);
+    }
+
+    @Override
+    public Optional<Stream> find(String name) {
+        return bytes.find(name);
+    }
+
+    @Override
+    public List<Stream> list(String prefix, String after) {
+        return bytes.list(prefix, after);
+    }
+
+    @Override
+    public Changes changes(String prefix, String after, long transaction) {
+        return bytes.changes(prefix, after, transaction);
+    }
+
+    @Override
+    public List<byte[]> read(String name, long from) {
+        return bytes.read(name, from);
+    }
+
+    @Override
+    public CompletableFuture<Void> changed(String name, long version) {
+        return bytes.changed(name, version);
+    }
+
+    @Override
+    public CompletableFuture<Void> changedIn(String folder, long transaction) {
+        return bytes.changedIn(folder, transaction);
+    }
+}
