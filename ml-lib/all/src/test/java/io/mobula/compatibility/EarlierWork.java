@@ -22,10 +22,8 @@ import java.util.List;
 
 /** Leaves work to a cluster and ends. It runs with the last release, so it uses only the API of that release. */
 final class EarlierWork {
-    /** Until {@code 4427cfea}, the result of a map lacked its skipped items. */
-    static final String OLD_RESULT = "[1, 3]";
-
-    static final String NEW_RESULT = "[1, null, 3]";
+    /** The result of the workflow {@code odd} for the input 3. */
+    static final String ODD_RESULT = "[1, null, 3]";
 
     private static final int TRIALS = 4;
 

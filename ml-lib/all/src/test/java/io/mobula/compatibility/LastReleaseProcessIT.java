@@ -8,8 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cluster.TestCluster;
+import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.serve.Serve;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Run;
@@ -21,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,6 +63,11 @@ class LastReleaseProcessIT {
               report: {command: [echo, "${{ input.region }}:${{ steps.secret }}:${{ steps.answer }}"]}
             result: ${{ steps.report }}
             """;
+
+    private enum Format {
+        EARLIER,
+        SCHEMAS
+    }
 
     @TempDir
     private Path dir;
@@ -131,7 +140,8 @@ class LastReleaseProcessIT {
                             Workflows.on(mobula).find(id).orElseThrow().result(LIMIT);
                     assertEquals(FILE_RESULT + "\n", report.text());
                 }
-                assertEquals(EarlierWork.NEW_RESULT, runOdd(mobula, NEW, "odd-1"));
+                runOdd(mobula, NEW, "odd-1");
+                assertEquals(Set.of(Format.SCHEMAS), formatsOf(mobula, "odd-1"));
                 KeptDeployment.assertAnswersAndTakesAnUpdate(serve);
             }
             assertEquals(List.of("ran", "ran"), Files.readAllLines(dir.resolve("effects")));
@@ -147,14 +157,20 @@ class LastReleaseProcessIT {
             assertEnds(0, "", oldProgram(address(old), EarlierRun.class));
             assertEnds(0, "", oldProgram(address(old), KeptDeployment.class));
             assertEnds(0, "", oldProgram(address(old), EarlierWork.class, dir.toString()));
-            assertEquals(EarlierWork.OLD_RESULT, runOdd(mobula, OLD, "odd-1"));
+            runOdd(mobula, NEW, "odd-1");
+            assertEquals(
+                    2, Workflows.on(mobula).start(EarlierWaiter.DOUBLING, 1).result(LIMIT));
+            for (String id : List.of("odd-1", "doubling-1"))
+                assertEquals(Set.of(Format.EARLIER), formatsOf(mobula, id));
         } finally {
             var _ = old.killAll();
         }
         try (var cluster = TestCluster.start(folder, NEW, 1, settings);
                 Mobula mobula = cluster.connect();
                 Serve serve = Serve.on(mobula)) {
-            assertEquals(EarlierWork.NEW_RESULT, runOdd(mobula, NEW, "odd-2"));
+            runOdd(mobula, NEW, "odd-2");
+            assertEquals(Set.of(Format.SCHEMAS), formatsOf(mobula, "odd-2"));
+            assertOldProgramsReadNewRecords(cluster, mobula);
             EarlierWork.finish(mobula, dir);
             finish(Workflows.on(mobula).find("stored-1").orElseThrow());
             KeptDeployment.assertAnswersAndTakesAnUpdate(serve);
@@ -190,10 +206,33 @@ class LastReleaseProcessIT {
         }
     }
 
-    /** Starts the workflow that {@link EarlierWork} has registered, and returns its result. */
-    private Object runOdd(Mobula mobula, String release, String id) throws Exception {
+    /** Old commands read through their connection. An old program's decider reads in an executor of this release. */
+    private void assertOldProgramsReadNewRecords(TestCluster cluster, Mobula mobula) throws Exception {
+        assertEnds(0, "its condition is false", programs.mobula(OLD, "runs", "show", "odd-2"));
+        runOdd(mobula, OLD, "odd-3");
+        assertEnds(0, "", programs.mobula(NEW, "workflow", "apply", file));
+        assertEnds(0, "approval.yearly", programs.mobula(OLD, "triggers"));
+
+        Process waiter = oldProgram(address(cluster), EarlierWaiter.class);
+        await(waiter, () -> Workflows.on(mobula).find("waiting-1").isPresent());
+        Workflows.on(mobula).find("waiting-1").orElseThrow().send(EarlierRun.NUMBER, 21);
+        assertEnds(0, "answer 42", waiter);
+    }
+
+    /** Runs the workflow that {@link EarlierWork} has registered. */
+    private void runOdd(Mobula mobula, String release, String id) throws Exception {
         assertEnds(0, id, programs.mobula(release, "runs", "start", "odd", "3"));
-        return Workflows.on(mobula).find(id).orElseThrow().result(LIMIT);
+        assertEquals(
+                EarlierWork.ODD_RESULT,
+                Workflows.on(mobula).find(id).orElseThrow().result(LIMIT));
+    }
+
+    /** The formats in which a run's commands and events are stored. That of the events shows the release of its decider. */
+    private static Set<Format> formatsOf(Mobula mobula, String id) {
+        return Stream.of(Streams.COMMANDS, Streams.EVENTS)
+                .flatMap(stream -> RunStorage.of(mobula).journal().read(stream.of(id), 0).stream())
+                .map(record -> RecordCodec.hasSchema(record) ? Format.SCHEMAS : Format.EARLIER)
+                .collect(Collectors.toSet());
     }
 
     private static Map<String, String> address(TestCluster cluster) {

@@ -173,8 +173,8 @@ public final class ClusterDriver implements AutoCloseable {
                 (saved, project) -> new ClusterDriver(target, settings.in(project), saved, loader, nameOfSavedCode())
                         .session.mobula());
         JobRuntime.of(session.mobula())
-                .setRunStorage((runtime, project) ->
-                        new ClusterRunStorage(runtime, project, code.manifest(), code::manifest, runs));
+                .setRunStorage((runtime, project) -> new ClusterRunStorage(
+                        runtime, project, code.manifest(), code::manifest, runs, ClusterDriver.class.getClassLoader()));
         links.serve(session.process());
         links.onNewHost(bulk::greet); // the host may fetch arguments and code from here
         var listened = attachment.listen(listening, new Relayed());

@@ -4,6 +4,7 @@ import io.mobula.access.JournalRules;
 import io.mobula.access.Principal;
 import io.mobula.access.TokenCheck;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.RecordTranslator;
 import io.mobula.attach.Admission;
 import io.mobula.attach.AttachHost;
 import io.mobula.attach.AttachServer;
@@ -30,6 +31,7 @@ import io.mobula.durable.NodeValues;
 import io.mobula.journal.JournalExports;
 import io.mobula.journal.JournalGuard;
 import io.mobula.journal.JournalServer;
+import io.mobula.journal.RecordView;
 import io.mobula.journal.StorageSpace;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -127,7 +129,12 @@ final class NodeServer implements AutoCloseable {
         Principal who = gate.principalOf(hello);
         ProcessId sender = hello.from().sender().orElseThrow();
         if (hello.purpose() instanceof Purpose.Journal)
-            journal.serve(channel, who.isMember() ? JournalGuard.NONE : new JournalRules(who));
+            journal.serve(
+                    channel,
+                    who.isMember() ? JournalGuard.NONE : new JournalRules(who),
+                    hello.versions().max() < RecordTranslator.UNTIL_PROTOCOL
+                            ? RecordView.ofEarlierRelease()
+                            : RecordView.STORED);
         else if (who.runsAnywhere()) peers.bulk().accepted(sender, channel);
         else peers.bulk().acceptedReader(sender, channel);
     }

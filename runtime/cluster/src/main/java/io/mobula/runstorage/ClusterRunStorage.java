@@ -9,6 +9,7 @@ import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobSource;
+import io.mobula.code.Engine;
 import io.mobula.code.LazyMap;
 import io.mobula.code.Manifest;
 import io.mobula.code.Sha256;
@@ -16,6 +17,8 @@ import io.mobula.code.ShippedCode;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
 import io.mobula.journal.ClusterJournal;
+import io.mobula.journal.RecordView;
+import io.mobula.journal.ViewedJournal;
 import io.mobula.process.LocalProcess;
 import io.mobula.secret.ProjectSecrets;
 import io.mobula.session.JobRuntime;
@@ -66,6 +69,7 @@ public final class ClusterRunStorage extends JobRunStorage {
 
     private final LocalProcess local;
     private final Services services;
+    private final Journal journal;
     private final ProjectValues files;
     private final ProjectSecrets secrets;
     private final Supplier<Manifest> present;
@@ -80,9 +84,15 @@ public final class ClusterRunStorage extends JobRunStorage {
     /**
      * @param code the class path that the job has shipped, which names its program
      * @param present the class path to save. After an upgrade it has the nodes' new libraries
+     * @param classes has the job's libraries, which may be of an earlier release
      */
     public ClusterRunStorage(
-            JobRuntime runtime, ProjectName project, Manifest code, Supplier<Manifest> present, Services services) {
+            JobRuntime runtime,
+            ProjectName project,
+            Manifest code,
+            Supplier<Manifest> present,
+            Services services,
+            ClassLoader classes) {
         var limited = new ProjectValues(services.store.durable(), services.journal, project);
         super(
                 runtime,
@@ -93,6 +103,9 @@ public final class ClusterRunStorage extends JobRunStorage {
         this.services = services;
         this.secrets = services.secrets.of(project);
         this.present = present;
+        this.journal = Engine.readsOnlyEarlierRecords(classes)
+                ? new ViewedJournal(services.journal, RecordView.ofEarlierRelease())
+                : services.journal;
         this.shippedJars = filesOf(code);
         String hashes = code.entries().stream().map(Manifest.Entry::sha256).collect(Collectors.joining());
         this.program = Sha256.of(hashes.getBytes(StandardCharsets.US_ASCII)).substring(0, NAME_LENGTH);
@@ -100,7 +113,7 @@ public final class ClusterRunStorage extends JobRunStorage {
 
     @Override
     public Journal wholeJournal() {
-        return services.journal;
+        return journal;
     }
 
     @Override

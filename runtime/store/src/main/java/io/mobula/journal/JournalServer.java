@@ -40,6 +40,8 @@ public final class JournalServer implements AutoCloseable {
 
     private static final Result NOTHING = (_, _) -> {};
 
+    private record Client(MessageChannel connection, JournalGuard guard, RecordView view) {}
+
     /** A request that can be answered now. */
     private record Ready(Optional<JournalReplica> replica, Result result) {}
 
@@ -63,11 +65,12 @@ public final class JournalServer implements AutoCloseable {
     }
 
     /** Serves a client until its connection ends. */
-    public void serve(ByteChannel channel, JournalGuard guard) {
+    public void serve(ByteChannel channel, JournalGuard guard, RecordView view) {
         var connection = new MessageChannel(channel);
+        var client = new Client(connection, guard, view);
         connections.add(connection);
         try (connection) {
-            while (!closed) handle(connection.receive(), connection, guard);
+            while (!closed) handle(connection.receive(), client);
         } catch (IOException e) {
             LOG.debug("A client of the journal has left: {}", e.toString());
         } finally {
@@ -81,7 +84,8 @@ public final class JournalServer implements AutoCloseable {
         exports = Optional.of(offered);
     }
 
-    private void handle(Message request, MessageChannel connection, JournalGuard guard) {
+    private void handle(Message request, Client client) {
+        MessageChannel connection = client.connection;
         long id = request.id();
         Optional<JournalLog> log = logs.get();
         if (log.isEmpty()) {
@@ -89,8 +93,8 @@ public final class JournalServer implements AutoCloseable {
             return;
         }
         try {
-            RequestCheck.check(request, guard);
-            var _ = begin(request, connection, log.get(), guard)
+            RequestCheck.check(request, client.guard);
+            var _ = begin(request, client, log.get())
                     .whenComplete((ready, failure) -> connection.send(() ->
                             failure == null ? answer(id, ready, log.get()) : askAnotherNode(id, failure, log.get())));
         } catch (ConnectionException denied) {
@@ -103,7 +107,7 @@ public final class JournalServer implements AutoCloseable {
         }
     }
 
-    private CompletionStage<Ready> begin(Message request, MessageChannel sender, JournalLog log, JournalGuard guard) {
+    private CompletionStage<Ready> begin(Message request, Client client, JournalLog log) {
         var in = ByteBuffer.wrap(request.body());
         Optional<JournalReplica> leading = log.leading();
         if (leading.isEmpty() && Protocol.needsLeader(request.kind())) return notLeading();
@@ -120,11 +124,11 @@ public final class JournalServer implements AutoCloseable {
                         .store()
                         .changed(Encoder.getText(in), in.getLong())
                         .thenApply(_ -> new Ready(leading, NOTHING));
-            case Protocol.FIND -> read(log, in.getLong(), find(Encoder.getText(in)));
-            case Protocol.LIST -> read(log, in.getLong(), list(Encoder.getText(in), Encoder.getText(in), guard));
+            case Protocol.FIND -> read(log, in.getLong(), find(Encoder.getText(in), client.view));
+            case Protocol.LIST -> read(log, in.getLong(), list(Encoder.getText(in), Encoder.getText(in), client));
             case Protocol.CHANGES ->
-                read(log, in.getLong(), changes(Encoder.getText(in), Encoder.getText(in), in.getLong(), guard));
-            case Protocol.READ -> read(log, in.getLong(), records(Encoder.getText(in), in.getLong()));
+                read(log, in.getLong(), changes(Encoder.getText(in), Encoder.getText(in), in.getLong(), client));
+            case Protocol.READ -> read(log, in.getLong(), records(Encoder.getText(in), in.getLong(), client.view));
             case Protocol.STORED -> read(log, in.getLong(), stored(log, Protocol.getProject(in)));
             case Protocol.ROOM ->
                 read(
@@ -132,7 +136,10 @@ public final class JournalServer implements AutoCloseable {
                         in.getLong(),
                         room(log, Protocol.getProject(in), in.get() != 0, Encoder.getList(in, Encoder::getFile)));
             case Protocol.SPILLED ->
-                read(log, in.getLong(), spilled(log, sender, Protocol.getProject(in), in.getLong(), in.getLong()));
+                read(
+                        log,
+                        in.getLong(),
+                        spilled(log, client.connection, Protocol.getProject(in), in.getLong(), in.getLong()));
             case Protocol.KEPT_FILES -> read(log, Protocol.NEWEST, keptFiles(in.getLong(), Encoder.getFile(in)));
             case Protocol.KEPT_SHARE ->
                 read(log, Protocol.NEWEST, keptShare(Encoder.getText(in), in.getLong(), Encoder.getFile(in)));
@@ -182,48 +189,31 @@ public final class JournalServer implements AutoCloseable {
         return CompletableFuture.failedFuture(new IOException(NOT_LEADING));
     }
 
-    private static Result find(String name) {
+    private static Result find(String name, RecordView view) {
         return (store, out) -> Protocol.putStreams(
-                store.flatMap(open -> open.find(name)).stream().toList(), out);
+                store.flatMap(open -> open.find(name)).map(view::of).stream().toList(), out);
     }
 
-    private static Result list(String prefix, String after, JournalGuard guard) {
-        return (store, out) ->
-                Protocol.putStreams(store.isEmpty() ? List.of() : shownPage(store.get(), prefix, after, guard), out);
+    private static Result list(String prefix, String after, Client client) {
+        return (store, out) -> Protocol.putStreams(
+                store.map(open -> client.view.list(from -> open.list(prefix, from), after, client.guard::shows))
+                        .orElse(List.of()),
+                out);
     }
 
-    private static Result changes(String prefix, String after, long transaction, JournalGuard guard) {
+    private static Result changes(String prefix, String after, long transaction, Client client) {
         return (store, out) -> Protocol.putChanges(
-                store.map(open -> open.changes(prefix, after, transaction))
-                        .map(all -> new Journal.Changes(
-                                shown(all.changed(), guard), all.streams(), all.last(), all.lastTransaction()))
+                store.map(open -> client.view.of(open.changes(prefix, after, transaction), client.guard::shows))
                         .orElseGet(() -> new Journal.Changes(List.of(), 0, Optional.empty(), Journal.ABSENT)),
                 out);
     }
 
-    /** Fills the page up after hidden streams, because a client takes a short page for the last one. */
-    private static List<Journal.Stream> shownPage(SegmentStore store, String prefix, String after, JournalGuard guard) {
-        var page = new ArrayList<Journal.Stream>();
-        for (String from = after; ; ) {
-            List<Journal.Stream> found = store.list(prefix, from);
-            List<Journal.Stream> shown = shown(found, guard);
-            page.addAll(shown);
-            long bytes = page.stream()
-                    .mapToLong(stream -> (long) stream.name().length() + stream.header().length)
-                    .sum();
-            if (shown.size() == found.size() || page.size() >= Journal.PAGE_ITEMS || bytes >= Journal.PAGE_BYTES)
-                return page;
-            from = found.getLast().name();
-        }
-    }
-
-    private static List<Journal.Stream> shown(List<Journal.Stream> streams, JournalGuard guard) {
-        return streams.stream().filter(stream -> guard.shows(stream.name())).toList();
-    }
-
-    private static Result records(String name, long from) {
-        return (store, out) ->
-                out.putList(store.isEmpty() ? List.<byte[]>of() : store.get().read(name, from), out::putBytes);
+    private static Result records(String name, long from, RecordView view) {
+        return (store, out) -> out.putList(
+                store.isEmpty()
+                        ? List.<byte[]>of()
+                        : view.read(name, index -> store.get().read(name, index), from),
+                out::putBytes);
     }
 
     private Result room(JournalLog log, ProjectName project, boolean isNewWork, List<SavedValue.File> files) {

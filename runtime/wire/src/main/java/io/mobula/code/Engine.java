@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Recognises Mobula's libraries (runs, workflows, tuning, training, serving and Python) on a class path, and compares their releases. */
-final class Engine {
+public final class Engine {
     /** The jars of the libraries. Until {@code 4427cfea}, one of the last two held all classes. */
     private static final Set<String> JARS = Set.of(
             "mobula-json",
@@ -41,6 +41,9 @@ final class Engine {
 
     /** Releases without this class speak protocol version 1. */
     private static final String SINCE_PROTOCOL_2 = "io/mobula/serve/Autoscaling.class";
+
+    /** Releases without this class store records without a schema. */
+    private static final String SINCE_SCHEMAS = "io/mobula/run/record/RecordCodec.class";
 
     /** The age of a job's libraries, compared with the node's. */
     enum Age {
@@ -80,6 +83,11 @@ final class Engine {
         return CodeEntry.firstWith(job, SERVING.marker)
                 .filter(entry -> entry.url(SINCE_PROTOCOL_2).isEmpty())
                 .isPresent();
+    }
+
+    /** Whether the loader has libraries that cannot read records with a schema (ADR 97). */
+    public static boolean readsOnlyEarlierRecords(ClassLoader classes) {
+        return classes.getResource(SINCE_SCHEMAS) == null && classes.getResource(RUNS.marker) != null;
     }
 
     static Age age(List<CodeEntry> job, List<CodeEntry> node) throws IOException {
