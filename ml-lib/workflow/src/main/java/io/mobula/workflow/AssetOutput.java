@@ -1,8 +1,9 @@
 package io.mobula.workflow;
 
 import io.mobula.api.CanIgnoreReturnValue;
-import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetTexts;
+import io.mobula.run.asset.StoredPreview;
+import io.mobula.run.asset.VersionReport;
 import io.mobula.run.host.ArtifactTracker;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -22,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread safety: any thread.
  */
 public final class AssetOutput {
-    private final Consumer<UnaryOperator<AssetReport>> report;
+    private final Consumer<UnaryOperator<VersionReport>> report;
 
-    AssetOutput(Consumer<UnaryOperator<AssetReport>> report) {
+    AssetOutput(Consumer<UnaryOperator<VersionReport>> report) {
         this.report = report;
     }
 
@@ -85,9 +86,8 @@ public final class AssetOutput {
     /** Records the first rows of a table, which the dashboard shows. A table that is saved as an asset does this itself. */
     @CanIgnoreReturnValue
     public AssetOutput preview(TablePreview table) {
-        String text = table.toText();
-        report.accept(before -> before.withHidden(TablePreview.KEY, text));
-        table.schema().ifPresent(lines -> report.accept(before -> before.withHidden(AssetReport.COLUMNS, lines)));
+        StoredPreview stored = table.stored();
+        report.accept(before -> before.withPreview(stored));
         return this;
     }
 

@@ -40,7 +40,7 @@ public record AssetVersion(
                                 step.code(),
                                 Instant.ofEpochMilli(step.scheduledMillis()))),
                 Collections.unmodifiableMap(made.inputs()),
-                Collections.unmodifiableMap(made.report().shownMetadata()),
+                Collections.unmodifiableMap(made.report().metadata()),
                 made.report().checks().stream().map(AssetCheck::of).toList());
     }
 }

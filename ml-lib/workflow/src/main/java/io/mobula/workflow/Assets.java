@@ -8,11 +8,11 @@ import io.mobula.run.RunClient;
 import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetPins;
 import io.mobula.run.asset.AssetReader;
-import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.PartitionStore;
 import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.asset.VersionReport;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.workflow.catalog.LocatedData;
 import io.mobula.workflow.folder.Pruner;
@@ -204,7 +204,7 @@ public final class Assets {
         if (asset.partitionSet().isPresent()) reader.assume(asset.name(), asset.partitionSet());
         Optional<StoredPartition> partition = partition(reader, asset.name(), key);
         String address = AssetAddress.of(asset.name(), partition);
-        var report = new AtomicReference<>(AssetReport.EMPTY.withVersion(StoredVersion.uniqueVersion()));
+        var report = new AtomicReference<>(VersionReport.EMPTY.withVersion(StoredVersion.uniqueVersion()));
         details.accept(new AssetOutput(report::updateAndGet));
         FolderSnapshot.storeOf(report.get()).ifPresent(files -> files.noteUser(client.storage()));
         Optional<Duration> maxAge =
@@ -214,7 +214,7 @@ public final class Assets {
         var change = new Transaction();
         if (asset.partitionSet().isPresent()) PartitionStore.declare(change, asset.name(), asset.partitionSet());
         AssetStore.add(change, made);
-        client.store().commit(change);
+        store.journal().commit(change);
         store.trim(address);
         return AssetVersion.of(made);
     }
@@ -239,7 +239,7 @@ public final class Assets {
         StoredVersion latest = store.current(address).orElseThrow(() -> unknown(AssetAddress.describe(address)));
         var change = new Transaction();
         AssetStore.add(change, address, latest.version(), check.stored());
-        client.store().commit(change);
+        store.journal().commit(change);
     }
 
     /**

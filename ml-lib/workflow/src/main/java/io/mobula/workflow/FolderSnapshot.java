@@ -3,8 +3,8 @@ package io.mobula.workflow;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetTexts;
+import io.mobula.run.asset.VersionReport;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Value;
@@ -176,12 +176,12 @@ public final class FolderSnapshot {
     }
 
     /** The store of a version that is a folder. */
-    static Optional<ArtifactStore> storeOf(AssetReport report) {
+    static Optional<ArtifactStore> storeOf(VersionReport report) {
         return Optional.ofNullable(report.metadata().get(STORE)).map(ArtifactStore::at);
     }
 
     /** Makes this snapshot the version in a report. */
-    AssetReport addTo(AssetReport report) {
+    VersionReport addTo(VersionReport report) {
         String address = store.toAddress();
         if (!address.startsWith("s3://") && !Path.of(address).isAbsolute())
             throw new IllegalArgumentException("An asset cannot record the store of " + this

@@ -1,9 +1,9 @@
 package io.mobula.workflow;
 
 import io.mobula.api.CanIgnoreReturnValue;
-import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.ModelStore;
+import io.mobula.run.asset.VersionReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -53,8 +53,8 @@ public record ModelVersion(
     }
 
     /** Marks the version in a report as one of a model. */
-    static AssetReport addTo(AssetReport report, Map<String, ? extends Number> metrics) {
-        AssetReport marked = report.withMetadata(ModelStore.MARK, "true");
+    static VersionReport addTo(VersionReport report, Map<String, ? extends Number> metrics) {
+        VersionReport marked = report.withMetadata(ModelStore.MARK, "true");
         for (var metric : new TreeMap<>(metrics).entrySet()) {
             // The text of a float keeps 0.1f from becoming 0.10000000149.
             double value = metric.getValue() instanceof Float small

@@ -9,6 +9,7 @@ import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.ModelStore;
 import io.mobula.run.asset.Pin;
 import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.record.Header;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -103,11 +104,11 @@ public final class Models {
     public boolean compareAndSetAlias(String model, String alias, Optional<ModelVersion> seen, int number) {
         Pin next = pin(model, alias, number);
         while (true) {
-            AssetPins.Found found = pins.find(model, next.name());
-            if (!found.pin()
+            Header<Pin> found = pins.find(model, next.name());
+            if (!found.value()
                     .map(pin -> pin.version().version())
                     .equals(seen.map(version -> version.asset().version()))) return false;
-            if (pins.move(next, found.revision())) return true;
+            if (pins.move(next, found)) return true;
         }
     }
 

@@ -1,10 +1,10 @@
 package io.mobula.workflow;
 
 import io.mobula.api.spi.RunStorage;
-import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.Located;
 import io.mobula.run.asset.Place;
 import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.asset.VersionReport;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.exec.AssetPlaces;
 import io.mobula.run.host.StepBody;
@@ -63,17 +63,17 @@ record RunCatalog(Catalog catalog, RunStorage storage) implements AssetPlaces {
         if (location.isEmpty()) return Optional.empty();
         return Optional.of(new Found(
                 location.get().path(),
-                LocatedData.at(location.get(), storage).map(found -> found.addTo(AssetReport.EMPTY))));
+                LocatedData.at(location.get(), storage).map(found -> found.addTo(VersionReport.EMPTY))));
     }
 
     @Override
     public Optional<Boolean> holds(StoredVersion made) {
         try {
-            Optional<String> recorded = Located.of(made.report()).map(Located::contents);
+            Optional<String> recorded = made.report().location().map(Located::contents);
             // A version from `assets record` stands for any files that are there.
             return look(made.asset(), made.partition().map(StoredPartition::key))
                     .map(found -> found.report()
-                            .flatMap(Located::of)
+                            .flatMap(VersionReport::location)
                             .filter(now -> recorded.map(now.contents()::equals)
                                     .orElse(made.producer().isEmpty()))
                             .isPresent());

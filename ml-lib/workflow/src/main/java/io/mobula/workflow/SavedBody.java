@@ -5,8 +5,8 @@ import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.BodyLoader;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.host.ArtifactTracker;
-import io.mobula.run.host.AssetReports;
 import io.mobula.run.host.StepBody;
+import io.mobula.run.host.StepReports;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Value;
@@ -49,7 +49,7 @@ record SavedBody(
         if (result instanceof FolderSnapshot snapshot)
             ArtifactTracker.find().ifPresent(step -> {
                 snapshot.noteSaved(step);
-                step.report(AssetReports.RESULT, snapshot::addTo);
+                step.report(StepReports.RESULT, snapshot::addTo);
             });
         return result;
     }

@@ -1,11 +1,10 @@
 package io.mobula.workflow;
 
 import io.mobula.api.spi.SecretMask;
+import io.mobula.run.asset.StoredPreview;
 import io.mobula.run.asset.StoredVersion;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The columns and the first rows of a table, as they are recorded with a version of its asset.
@@ -18,9 +17,6 @@ public record TablePreview(List<Column> columns, int columnCount, long rowCount,
     public static final int MAX_COLUMNS = 30;
     public static final int MAX_ROWS = 10;
     public static final int MAX_CHARS = 40;
-
-    /** The key of the hidden metadata. */
-    static final String KEY = "preview";
 
     public record Column(String name, String type) {
         public Column {
@@ -46,36 +42,25 @@ public record TablePreview(List<Column> columns, int columnCount, long rowCount,
         return line.substring(0, line.offsetByCodePoints(0, MAX_CHARS - 1)) + "…";
     }
 
-    /** The stored form: lines with the counts, the names, the types and the rows. Tabs separate their texts. */
-    String toText() {
-        var lines = new ArrayList<List<String>>();
-        lines.add(List.of(Integer.toString(columnCount), Long.toString(rowCount)));
-        lines.add(columns.stream().map(Column::name).toList());
-        lines.add(columns.stream().map(Column::type).toList());
-        lines.addAll(rows);
-        return lines.stream().map(line -> String.join("\t", line) + "\n").collect(Collectors.joining());
-    }
-
-    /** A line for each column, with a tab before its type. Empty if a column was dropped or cut. */
-    Optional<String> schema() {
-        String lines = columns.stream()
-                .map(column -> column.name() + "\t" + column.type())
-                .collect(Collectors.joining("\n"));
-        return Optional.of(lines).filter(_ -> columns.size() == columnCount && !lines.contains("…"));
+    StoredPreview stored() {
+        return new StoredPreview(
+                columns.stream()
+                        .map(column -> new StoredPreview.Column(column.name(), column.type()))
+                        .toList(),
+                columnCount,
+                rowCount,
+                rows.stream().map(StoredPreview.Row::new).toList());
     }
 
     static Optional<TablePreview> of(StoredVersion made) {
-        return made.report().hidden(KEY).map(TablePreview::parse);
-    }
-
-    static TablePreview parse(String text) {
-        List<List<String>> lines =
-                text.lines().map(line -> List.of(line.split("\t", -1))).toList();
-        int columnCount = Integer.parseInt(lines.getFirst().getFirst());
-        var columns = new ArrayList<Column>();
-        for (int i = 0; i < Math.min(columnCount, lines.get(1).size()); i++)
-            columns.add(new Column(lines.get(1).get(i), lines.get(2).get(i)));
-        return new TablePreview(
-                columns, columnCount, Long.parseLong(lines.getFirst().getLast()), lines.subList(3, lines.size()));
+        return made.report()
+                .preview()
+                .map(stored -> new TablePreview(
+                        stored.columns().stream()
+                                .map(column -> new Column(column.name(), column.type()))
+                                .toList(),
+                        stored.columnCount(),
+                        stored.rowCount(),
+                        stored.rows().stream().map(StoredPreview.Row::cells).toList()));
     }
 }

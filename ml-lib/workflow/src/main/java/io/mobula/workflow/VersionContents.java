@@ -7,11 +7,14 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.run.StoredWorkflow;
 import io.mobula.run.exec.LoadedDefinition;
 import io.mobula.run.log.Metadata;
-import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import io.mobula.run.view.LineDiff;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -30,6 +33,10 @@ import java.util.stream.Stream;
 /** The parts of a workflow by which its versions differ. The files are in the order of their paths, after the main file. */
 record VersionContents(
         Fingerprint fingerprint, Map<String, byte[]> files, Metadata metadata, ZoneId zone, Optional<String> program) {
+    /** The files of a version as they are saved. */
+    @StoredRecord(46)
+    record SourceFiles(@Field(1) Map<String, byte[]> byPath) {}
+
     static VersionContents of(Workflow<?, ?> workflow, RunStorage storage) {
         var files = new LinkedHashMap<String, byte[]>();
         ZoneId zone = ZoneOffset.UTC;
@@ -50,7 +57,7 @@ record VersionContents(
         return new VersionContents(
                 Fingerprint.parse((String) Objects.requireNonNull(values.load(stored.fingerprint()))),
                 values.load(stored.files()) instanceof byte[] record
-                        ? new RecordReader(record).map(RecordReader::bytes)
+                        ? RecordCodec.read(record, SourceFiles.class).byPath()
                         : Map.of(),
                 registration.metadata(),
                 registration.zone(),
@@ -63,9 +70,9 @@ record VersionContents(
     }
 
     Value saveFiles(Values values) {
-        return files.isEmpty()
-                ? Value.NOTHING
-                : values.save(new RecordWriter().map(files, RecordWriter::bytes).toBytes(), "the files of a workflow");
+        if (files.isEmpty()) return Value.NOTHING;
+        byte[] record = RecordCodec.bytes(new SourceFiles(files));
+        return values.save(RecordJournal.of(values.storage()).readableByAll(record), "the files of a workflow");
     }
 
     /** Identifies these contents of the workflow in every process. */

@@ -1,17 +1,16 @@
 package io.mobula.workflow;
 
 import io.mobula.api.CanIgnoreReturnValue;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.AssetPins;
-import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.Pin;
 import io.mobula.run.asset.StoredVersion;
-import io.mobula.run.log.Streams;
+import io.mobula.run.asset.VersionReport;
+import io.mobula.run.record.Header;
 import io.mobula.workflow.folder.Edits;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -50,7 +49,7 @@ public final class VersionedFolder {
     private final String branch;
 
     /** The newest commit of a branch, and the revision that the next commit expects. */
-    private record Head(Optional<StoredVersion> version, long revision) {}
+    private record Head(Optional<StoredVersion> version, Header<?> read) {}
 
     VersionedFolder(RunClient client, Asset asset, ArtifactStore store, String branch) {
         if (asset.partitionSet().isPresent())
@@ -133,7 +132,7 @@ public final class VersionedFolder {
         Head head = head();
         StoredVersion start = head.version().orElseThrow(() -> Assets.unknown(asset.name()));
         var pin = new Pin(PIN + name, start, client.now(), "Started at " + snapshot(head) + " of " + branch);
-        if (created.isMain() || !pins.move(pin, Journal.ABSENT))
+        if (created.isMain() || !pins.create(pin))
             throw new IllegalArgumentException(created + " exists already. Use another name");
         return created;
     }
@@ -163,15 +162,12 @@ public final class VersionedFolder {
 
     private Head head() {
         if (isMain()) {
-            // The revision is read first, so a commit between the two reads makes it outdated.
-            long revision = versions.journal()
-                    .find(Streams.ASSET.of(asset.name()))
-                    .map(Journal.Stream::version)
-                    .orElse(Journal.ABSENT);
-            return new Head(versions.current(asset.name()), revision);
+            Header<StoredVersion> read = versions.head(asset.name());
+            return new Head(read.value(), read);
         }
-        AssetPins.Found found = pins.find(asset.name(), PIN + branch);
-        return new Head(Optional.of(found.pin().orElseThrow(this::noSuchBranch).version()), found.revision());
+        Header<Pin> found = pins.find(asset.name(), PIN + branch);
+        return new Head(
+                Optional.of(found.value().orElseThrow(this::noSuchBranch).version()), found);
     }
 
     private FolderSnapshot snapshot(Head head) throws IOException {
@@ -187,13 +183,13 @@ public final class VersionedFolder {
 
     /** Returns false if the branch has moved on. */
     private boolean append(Head head, FolderSnapshot files, String message) {
-        AssetReport report = files.addTo(AssetReport.EMPTY).withMetadata(MESSAGE, message);
+        VersionReport report = files.addTo(VersionReport.EMPTY).withMetadata(MESSAGE, message);
         Optional<Duration> maxAge = asset.statedAge().or(() -> head.version().flatMap(StoredVersion::maxAge));
         var made = new StoredVersion(asset.name(), report, client.now(), maxAge, Optional.empty(), Map.of());
-        if (!isMain()) return pins.move(new Pin(PIN + branch, made, client.now(), ""), head.revision());
-        Transaction change = new Transaction().expect(Streams.ASSET.of(asset.name()), head.revision());
+        if (!isMain()) return pins.move(new Pin(PIN + branch, made, client.now(), ""), head.read());
+        Transaction change = head.read().expect(new Transaction());
         AssetStore.add(change, made);
-        if (client.store().commit(change).isEmpty()) return false;
+        if (versions.journal().commit(change).isEmpty()) return false;
         versions.trim(asset.name());
         return true;
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.run.asset.AssetReport;
+import io.mobula.run.asset.VersionReport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -102,7 +102,7 @@ class FolderSnapshotTest {
         write("in/a", "a");
         FolderSnapshot saved = FolderSnapshot.save(new OwnStore(store, prefix), temp.resolve("in"));
 
-        var refusal = assertThrows(IllegalArgumentException.class, () -> saved.addTo(AssetReport.EMPTY));
+        var refusal = assertThrows(IllegalArgumentException.class, () -> saved.addTo(VersionReport.EMPTY));
         assertTrue(String.valueOf(refusal.getMessage()).contains("in a folder or in S3"));
     }
 

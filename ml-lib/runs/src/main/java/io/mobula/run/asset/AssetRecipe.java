@@ -4,6 +4,7 @@ import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
+import io.mobula.run.record.Field;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,7 +15,10 @@ import java.util.Optional;
  * @param inputs all assets that it may be made from
  */
 public record AssetRecipe(
-        String asset, String step, Optional<PartitionSet> partitions, Map<String, InputMapping> inputs) {
+        @Field(1) String asset,
+        @Field(2) String step,
+        @Field(3) Optional<PartitionSet> partitions,
+        @Field(4) Map<String, InputMapping> inputs) {
     public static void write(RecordWriter out, AssetRecipe recipe) {
         out.text(recipe.asset).text(recipe.step).optional(recipe.partitions, PartitionSet::write);
         out.map(recipe.inputs, InputMapping::write);

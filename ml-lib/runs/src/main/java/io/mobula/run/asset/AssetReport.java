@@ -1,78 +1,101 @@
 package io.mobula.run.asset;
 
-import io.mobula.api.spi.SecretMask;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
- * The facts that a body, or a program outside runs, gives about a new version.
- *
- * @param version empty if the user has given none
+ * A {@link VersionReport} on its way from a step's host to the run's decider, and nowhere else. The two may be of
+ * different releases, so this record cannot gain components. It carries the later facts of a body as metadata whose keys
+ * begin with a tab, which the key of a user cannot contain.
  */
 public record AssetReport(String version, Map<String, String> metadata, List<CheckResult> checks) {
-    public static final AssetReport EMPTY = new AssetReport("", Map.of(), List.of());
+    private static final String PATH = "\tlocation";
+    private static final String READING = "\tlocation.reading";
+    private static final String CONTENTS = "\tlocation.contents";
+    private static final String PREVIEW = "\tpreview";
+    private static final String FILE_STATE = "\tfiles";
 
-    /** The key of a table's schema, shown or hidden: a line for each column, with a tab before its type. */
-    public static final String COLUMNS = "columns";
+    /** Only deciders of earlier releases need it. */
+    private static final String SCHEMA = "\tcolumns";
 
-    private static final int MOST_ENTRIES = 50;
-
-    /** Begins the keys of Mobula's own metadata. The key of a user cannot contain it. */
-    private static final String HIDDEN = "\t";
-
-    public AssetReport withVersion(String text) {
-        return new AssetReport(
-                AssetTexts.checkName("a version", SecretMask.ofProcess().apply(text)), metadata, checks);
+    /** @param report that of a body, so it lacks the facts that the decider adds */
+    public static AssetReport pack(VersionReport report) {
+        var all = new LinkedHashMap<>(report.metadata());
+        report.location().ifPresent(files -> {
+            all.put(PATH, files.path());
+            all.put(READING, Located.reading(files.format(), files.optionsJson()));
+            all.put(CONTENTS, files.contents());
+        });
+        report.preview().ifPresent(table -> all.put(PREVIEW, text(table)));
+        report.preview().flatMap(StoredPreview::schema).ifPresent(columns -> all.put(SCHEMA, text(columns)));
+        report.fileState().ifPresent(state -> all.put(FILE_STATE, text(state)));
+        return new AssetReport(report.version(), all, report.checks());
     }
 
-    public AssetReport withMetadata(String key, String value) {
-        var all = new LinkedHashMap<>(metadata);
-        all.put(AssetTexts.checkName("a key of metadata", key), AssetTexts.note(value));
-        checkCount(shown(all).size(), "entries of metadata");
-        return new AssetReport(version, all, checks);
-    }
-
-    /** Adds metadata for Mobula itself. It is neither cut nor masked, and users do not see it. */
-    public AssetReport withHidden(String key, String text) {
-        var all = new LinkedHashMap<>(metadata);
-        all.put(HIDDEN + key, text);
-        return new AssetReport(version, all, checks);
-    }
-
-    public Optional<String> hidden(String key) {
-        return Optional.ofNullable(metadata.get(HIDDEN + key));
-    }
-
-    /** The metadata without the hidden entries. */
-    public Map<String, String> shownMetadata() {
-        return shown(metadata);
-    }
-
-    private static Map<String, String> shown(Map<String, String> metadata) {
+    public VersionReport unpack() {
         var shown = new LinkedHashMap<>(metadata);
-        shown.keySet().removeIf(key -> key.startsWith(HIDDEN));
-        return shown;
+        shown.keySet().removeIf(key -> key.startsWith("\t"));
+        return new VersionReport(
+                version,
+                shown,
+                checks,
+                entry(CONTENTS).map(this::location),
+                Map.of(),
+                entry(PREVIEW).map(AssetReport::preview),
+                entry(FILE_STATE).map(AssetReport::fileState),
+                false);
     }
 
-    public AssetReport withCheck(CheckResult check) {
-        AssetReport next = withLater(List.of(check));
-        checkCount(next.checks.size(), "checks");
-        return next;
+    private Optional<String> entry(String key) {
+        return Optional.ofNullable(metadata.get(key));
     }
 
-    /** Adds these checks. Each replaces an earlier one of its name. */
-    AssetReport withLater(List<CheckResult> later) {
-        var all = new LinkedHashMap<String, CheckResult>();
-        Stream.concat(checks.stream(), later.stream()).forEach(check -> all.put(check.name(), check));
-        return new AssetReport(version, metadata, List.copyOf(all.values()));
+    private Located location(String contents) {
+        String[] reading = entry(READING).orElseThrow().split("\n", 2);
+        return new Located(entry(PATH).orElseThrow(), reading[0], reading[1], contents);
     }
 
-    private static void checkCount(int count, String what) {
-        if (count > MOST_ENTRIES)
-            throw new IllegalArgumentException("A version of an asset may have at most " + MOST_ENTRIES + " " + what
-                    + ". Keep more in an artifact");
+    /** Lines with the counts, the names, the types and the rows. Tabs separate their texts. */
+    private static String text(StoredPreview table) {
+        var lines = new ArrayList<List<String>>();
+        lines.add(List.of(Integer.toString(table.columnCount()), Long.toString(table.rowCount())));
+        lines.add(table.columns().stream().map(StoredPreview.Column::name).toList());
+        lines.add(table.columns().stream().map(StoredPreview.Column::type).toList());
+        table.rows().forEach(row -> lines.add(row.cells()));
+        return lines.stream().map(line -> String.join("\t", line) + "\n").collect(Collectors.joining());
+    }
+
+    private static StoredPreview preview(String text) {
+        List<List<String>> lines =
+                text.lines().map(line -> List.of(line.split("\t", -1))).toList();
+        int columnCount = Integer.parseInt(lines.getFirst().getFirst());
+        var columns = new ArrayList<StoredPreview.Column>();
+        for (int i = 0; i < Math.min(columnCount, lines.get(1).size()); i++)
+            columns.add(
+                    new StoredPreview.Column(lines.get(1).get(i), lines.get(2).get(i)));
+        return new StoredPreview(
+                columns,
+                columnCount,
+                Long.parseLong(lines.getFirst().getLast()),
+                lines.stream().skip(3).map(StoredPreview.Row::new).toList());
+    }
+
+    private static String text(List<StoredPreview.Column> schema) {
+        return schema.stream()
+                .map(column -> column.name() + "\t" + column.type())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String text(StoredFileState state) {
+        return String.join("\t", state.source(), state.input(), state.ledger(), state.recipe(), state.glob());
+    }
+
+    private static StoredFileState fileState(String text) {
+        String[] parts = text.split("\t", 5);
+        return new StoredFileState(parts[0], parts[1], parts[2], parts[3], parts[4]);
     }
 }

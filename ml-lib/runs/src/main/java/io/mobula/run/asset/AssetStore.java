@@ -2,12 +2,11 @@ package io.mobula.run.asset;
 
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Registration;
-import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.run.record.Header;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -38,7 +37,7 @@ public record AssetStore(RecordJournal journal) {
     /** Adds a version to a transaction, as the newest one of its asset. */
     public static void add(Transaction change, StoredVersion made) {
         String stream = AssetAddress.stream(made.address());
-        byte[] record = made.toBytes();
+        byte[] record = RecordCodec.bytes(made);
         change.setHeader(stream, record).append(stream, record);
         ModelStore.add(change, made);
         // The same version may have been checked before, and its new results must count.
@@ -48,35 +47,37 @@ public record AssetStore(RecordJournal journal) {
 
     /** Adds a check of a recorded version to a transaction. It replaces an earlier one of its name. */
     public static void add(Transaction change, String asset, String version, CheckResult check) {
-        var record = new RecordWriter();
-        CheckResult.write(record, check);
-        change.setHeader(checkPrefix(asset, version) + check.name(), record.toBytes());
+        RecordJournal.setHeader(change, checkPrefix(asset, version) + check.name(), check);
     }
 
     /** Records a version of data from outside. It keeps the maximum age of the version before. */
-    public void addSource(String asset, Optional<StoredPartition> partition, AssetReport report, long nowMillis) {
+    public void addSource(String asset, Optional<StoredPartition> partition, VersionReport report, long nowMillis) {
         String address = AssetAddress.of(asset, partition);
         Optional<Duration> maxAge = current(address).flatMap(StoredVersion::maxAge);
         var change = new Transaction();
         add(
                 change,
                 new StoredVersion(asset, report, nowMillis, maxAge, Optional.empty(), Map.of(), partition, Map.of()));
-        runs().commit(change);
+        journal.commit(change);
         trim(address);
     }
 
     /** The newest version, with all its checks. */
     public Optional<StoredVersion> current(String asset) {
-        return journal.find(AssetAddress.stream(asset))
-                .map(stream -> StoredVersion.read(stream.header()))
-                .map(this::withChecks);
+        return head(asset).value();
+    }
+
+    /** Like {@link #current}, for a transaction that must fail if a newer version has come. */
+    public Header<StoredVersion> head(String asset) {
+        Header<StoredVersion> read = journal.header(AssetAddress.stream(asset), StoredVersion.class);
+        return new Header<>(read.stream(), read.version(), read.value().map(this::withChecks));
     }
 
     /** The newest version of each asset, with all its checks, sorted by name. */
     public List<StoredVersion> all() {
         Map<String, List<CheckResult>> checks = checks(Streams.ASSET_CHECK.of());
-        return journal.listAll(Streams.ASSET.of()).stream()
-                .map(stream -> withChecks(StoredVersion.read(stream.header()), checks))
+        return newestIn(Streams.ASSET.of())
+                .map(made -> withChecks(made, checks))
                 .toList();
     }
 
@@ -84,24 +85,27 @@ public record AssetStore(RecordJournal journal) {
     public List<StoredVersion> partitions(String asset) {
         String prefix = AssetAddress.of(asset, "");
         Map<String, List<CheckResult>> checks = checks(Streams.PARTITION_CHECK.of(prefix));
-        return journal.listAll(Streams.PARTITION.of(prefix)).stream()
-                .map(stream -> withChecks(StoredVersion.read(stream.header()), checks))
+        return newestIn(Streams.PARTITION.of(prefix))
+                .map(made -> withChecks(made, checks))
                 .toList();
     }
 
     /** The newest version of each asset and of each partition, declared or not, without the checks that came later. */
     public List<StoredVersion> newest() {
         return Stream.of(Streams.ASSET.of(), Streams.PARTITION.of())
-                .flatMap(prefix -> journal.listAll(prefix).stream())
-                .map(stream -> StoredVersion.read(stream.header()))
+                .flatMap(this::newestIn)
                 .toList();
+    }
+
+    private Stream<StoredVersion> newestIn(String prefix) {
+        return journal.headers(prefix, StoredVersion.class).stream().flatMap(header -> header.value().stream());
     }
 
     /** The kept versions with all their checks, the newest first. */
     public List<StoredVersion> versions(String asset) {
         Map<String, List<CheckResult>> checks = checks(checkPrefix(asset));
-        return records(AssetAddress.stream(asset)).reversed().stream()
-                .map(record -> withChecks(StoredVersion.read(record), checks))
+        return journal.records(AssetAddress.stream(asset), 0, StoredVersion.class).reversed().stream()
+                .map(made -> withChecks(made, checks))
                 .toList();
     }
 
@@ -132,15 +136,16 @@ public record AssetStore(RecordJournal journal) {
             var prefixes = new HashSet<String>();
             for (byte[] record : kept) {
                 change.append(name, record);
-                prefixes.add(checkPrefix(asset, StoredVersion.read(record).version()));
+                prefixes.add(checkPrefix(
+                        asset, RecordCodec.read(record, StoredVersion.class).version()));
             }
             for (Pin pin : new AssetPins(journal).list(asset, ""))
                 prefixes.add(checkPrefix(asset, pin.version().version()));
             journal.listAll(checkPrefix(asset)).stream()
-                    .filter(check -> !prefixes.contains(prefixOf(check)))
+                    .filter(check -> !prefixes.contains(prefixOf(check.name())))
                     .limit(DELETES_PER_COMMIT)
                     .forEach(check -> change.delete(check.name()));
-            runs().commit(change);
+            journal.commit(change);
         }
     }
 
@@ -165,7 +170,7 @@ public record AssetStore(RecordJournal journal) {
             var change = new Transaction();
             streams.subList(from, Math.min(streams.size(), from + DELETES_PER_COMMIT))
                     .forEach(change::delete);
-            runs().commit(change);
+            journal.commit(change);
         }
         return existed;
     }
@@ -180,9 +185,11 @@ public record AssetStore(RecordJournal journal) {
 
     /** The records of a stream that are within the limits, the oldest first. */
     List<byte[]> newestRecords(String stream) {
+        var records = new ArrayList<byte[]>();
+        journal.readBytes(stream, 0, records::add);
         var kept = new ArrayDeque<byte[]>();
         long keptBytes = 0;
-        for (byte[] record : records(stream).reversed()) {
+        for (byte[] record : records.reversed()) {
             keptBytes += record.length;
             if (kept.size() == KEPT_VERSIONS || keptBytes > KEPT_BYTES) break;
             kept.addFirst(record);
@@ -190,19 +197,12 @@ public record AssetStore(RecordJournal journal) {
         return List.copyOf(kept);
     }
 
-    private List<byte[]> records(String stream) {
-        var records = new ArrayList<byte[]>();
-        runs().read(stream, 0, records::add);
-        return records;
-    }
-
     /** The checks in the streams with this prefix, by the prefix of their version. */
     private Map<String, List<CheckResult>> checks(String prefix) {
-        return journal.listAll(prefix).stream()
+        return journal.headers(prefix, CheckResult.class).stream()
                 .collect(Collectors.groupingBy(
-                        AssetStore::prefixOf,
-                        Collectors.mapping(
-                                stream -> CheckResult.read(new RecordReader(stream.header())), Collectors.toList())));
+                        header -> prefixOf(header.stream()),
+                        Collectors.flatMapping(header -> header.value().stream(), Collectors.toList())));
     }
 
     private static StoredVersion withChecks(StoredVersion made, Map<String, List<CheckResult>> checks) {
@@ -218,11 +218,7 @@ public record AssetStore(RecordJournal journal) {
         return checkPrefix(asset) + version + "\t";
     }
 
-    private static String prefixOf(Journal.Stream check) {
-        return check.name().substring(0, check.name().lastIndexOf('\t') + 1);
-    }
-
-    private RunStore runs() {
-        return new RunStore(journal);
+    private static String prefixOf(String checkStream) {
+        return checkStream.substring(0, checkStream.lastIndexOf('\t') + 1);
     }
 }

@@ -1,7 +1,7 @@
 package io.mobula.run.asset;
 
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.StoredRecord;
 
 /**
  * The result of one check of a version.
@@ -9,7 +9,12 @@ import io.mobula.run.log.RecordWriter;
  * @param isBlocking whether a failure stops the steps that read the asset
  * @param message may be empty
  */
-public record CheckResult(String name, boolean isBlocking, boolean passed, String message) {
+@StoredRecord(41)
+public record CheckResult(
+        @Field(1) String name,
+        @Field(2) boolean isBlocking,
+        @Field(3) boolean passed,
+        @Field(4) String message) {
     public boolean blocks() {
         return isBlocking && !passed;
     }
@@ -17,13 +22,5 @@ public record CheckResult(String name, boolean isBlocking, boolean passed, Strin
     /** The name and the message, for example {@code check 'not empty' (0 rows)}. */
     public String describe() {
         return "check '" + name + "'" + (message.isEmpty() ? "" : " (" + message + ")");
-    }
-
-    static void write(RecordWriter out, CheckResult check) {
-        out.text(check.name).flag(check.isBlocking).flag(check.passed).text(check.message);
-    }
-
-    static CheckResult read(RecordReader in) {
-        return new CheckResult(in.text(), in.flag(), in.flag(), in.text());
     }
 }

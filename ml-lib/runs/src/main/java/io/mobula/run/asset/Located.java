@@ -1,37 +1,37 @@
 package io.mobula.run.asset;
 
 import io.mobula.run.log.RecordWriter;
-import java.util.Optional;
+import io.mobula.run.record.Field;
 
 /**
- * The location of a version, as the hidden metadata of its report holds it.
+ * The files of a version at a path of a catalog.
  *
- * @param reading the format and its options, as a text that the catalog writes and reads
+ * @param format the catalog's word for the format, such as {@code csv}
+ * @param optionsJson the options for reading CSV
  * @param contents the hash of the files at the path
  */
-public record Located(String path, String reading, String contents) {
-    private static final String PATH = "location";
-    private static final String READING = "location.reading";
-    private static final String CONTENTS = "location.contents";
+public record Located(
+        @Field(1) String path,
+        @Field(2) String format,
+        @Field(3) String optionsJson,
+        @Field(4) String contents) {
+    /** The format and its options as hashes cover them. */
+    public static String reading(String format, String optionsJson) {
+        return format + "\n" + optionsJson;
+    }
 
-    public static Optional<Located> of(AssetReport report) {
-        return report.hidden(CONTENTS)
-                .map(contents -> new Located(
-                        report.hidden(PATH).orElseThrow(),
-                        report.hidden(READING).orElseThrow(),
-                        contents));
+    public Located withContents(String hash) {
+        return new Located(path, format, optionsJson, hash);
     }
 
     /** Adds the location. It also gives the version, unless the report has one. */
-    public AssetReport addTo(AssetReport report) {
-        AssetReport located = report.withMetadata("location", path)
-                .withMetadata("format", reading.lines().findFirst().orElse(""))
-                .withHidden(PATH, path)
-                .withHidden(READING, reading)
-                .withHidden(CONTENTS, contents);
+    public VersionReport addTo(VersionReport report) {
+        VersionReport located = report.withMetadata("location", path)
+                .withMetadata("format", format)
+                .withLocation(this);
         return report.version().isEmpty()
                 ? located.withVersion(StoredVersion.digest(
-                        new RecordWriter().text(path).text(contents).text(reading)))
+                        new RecordWriter().text(path).text(contents).text(reading(format, optionsJson))))
                 : located;
     }
 }

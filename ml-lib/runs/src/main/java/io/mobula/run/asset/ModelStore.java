@@ -1,11 +1,11 @@
 package io.mobula.run.asset;
 
 import io.mobula.api.spi.Transaction;
-import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
-import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,12 +45,14 @@ public record ModelStore(RecordJournal journal) {
         }
     }
 
+    /** A record in the stream of numbers. */
+    @StoredRecord(45)
+    public record Recorded(@Field(1) String versionDigest) {}
+
     /** Gives a number to the version, if it is one of a model. */
     static void add(Transaction change, StoredVersion made) {
         if (!made.report().metadata().containsKey(MARK)) return;
-        change.append(
-                Streams.MODEL.of(made.asset()),
-                new RecordWriter().text(key(made)).toBytes());
+        RecordJournal.append(change, Streams.MODEL.of(made.asset()), new Recorded(key(made)));
     }
 
     /** A prune keeps each snapshot whose id is in the journal, so the stream of numbers has only a digest of it. */
@@ -90,11 +92,11 @@ public record ModelStore(RecordJournal journal) {
     /** The numbers are read last, so they cover all these versions, unless the model was forgotten meanwhile. */
     private List<Numbered> numbered(String model, List<StoredVersion> versions, List<Pin> pins) {
         var numbers = new HashMap<String, Integer>();
-        new RunStore(journal)
-                .read(
-                        Streams.MODEL.of(model),
-                        0,
-                        record -> numbers.putIfAbsent(new RecordReader(record).text(), numbers.size() + 1));
+        journal.read(
+                Streams.MODEL.of(model),
+                0,
+                Recorded.class,
+                one -> numbers.putIfAbsent(one.versionDigest(), numbers.size() + 1));
         var all = new ArrayList<Numbered>();
         for (StoredVersion made : versions) {
             Integer number = numbers.get(key(made));

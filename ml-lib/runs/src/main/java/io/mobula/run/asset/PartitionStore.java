@@ -1,9 +1,6 @@
 package io.mobula.run.asset;
 
 import io.mobula.api.spi.Transaction;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
-import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.record.RecordJournal;
@@ -18,8 +15,8 @@ public record PartitionStore(RecordJournal journal) {
 
     /** Empty for an asset without partitions. */
     public Optional<PartitionSet> find(String asset) {
-        return journal.find(Streams.PARTITION_SET.of(asset))
-                .map(stream -> PartitionSet.read(new RecordReader(stream.header())));
+        return journal.header(Streams.PARTITION_SET.of(asset), PartitionSet.class)
+                .value();
     }
 
     /** The assets that have partitions, sorted by name. */
@@ -30,13 +27,8 @@ public record PartitionStore(RecordJournal journal) {
     /** Adds to a transaction how an asset is partitioned from now on. */
     public static void declare(Transaction change, String asset, Optional<PartitionSet> set) {
         String stream = Streams.PARTITION_SET.of(asset);
-        if (set.isEmpty()) {
-            change.delete(stream);
-            return;
-        }
-        var record = new RecordWriter();
-        PartitionSet.write(record, set.get());
-        change.setHeader(stream, record.toBytes());
+        if (set.isEmpty()) change.delete(stream);
+        else RecordJournal.setHeader(change, stream, set.get());
     }
 
     /** The names of a set, sorted. */
@@ -62,7 +54,7 @@ public record PartitionStore(RecordJournal journal) {
             var change = new Transaction();
             all.subList(from, Math.min(all.size(), from + NAMES_PER_COMMIT))
                     .forEach(name -> each.accept(change, stream(set, name)));
-            new RunStore(journal).commit(change);
+            journal.commit(change);
         }
     }
 

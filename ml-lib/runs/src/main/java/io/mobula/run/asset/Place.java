@@ -1,6 +1,7 @@
 package io.mobula.run.asset;
 
 import io.mobula.run.log.RecordWriter;
+import io.mobula.run.record.Field;
 import java.util.Optional;
 
 /**
@@ -10,26 +11,18 @@ import java.util.Optional;
  * @param address the path of the entry, with its {@code {partition}}; without an entry, the store or else the root
  * @param reading a hash of the format and its options; empty without an entry
  */
-public record Place(Kind kind, String address, String reading) {
-    private static final String KEY = "place ";
+public record Place(
+        @Field(1) Kind kind,
+        @Field(2) String address,
+        @Field(3) String reading) {
+
     private static final String IN_CODE = "\t\t";
 
+    /** The order is stored. */
     public enum Kind {
         ENTRY,
         STORE,
         ROOT
-    }
-
-    /** The place that this asset had when the version was made. Empty if its run had no catalog. */
-    public static Optional<Place> of(StoredVersion made, String asset) {
-        return made.report()
-                .hidden(KEY + asset)
-                .map(text -> text.split(" ", 3))
-                .map(parts -> new Place(Kind.valueOf(parts[0]), parts[2], parts[1]));
-    }
-
-    public AssetReport addTo(AssetReport report, String asset) {
-        return report.withHidden(KEY + asset, kind + " " + reading + " " + address);
     }
 
     /** The key of {@link #code} among the code of a registration's steps. */
@@ -53,7 +46,7 @@ public record Place(Kind kind, String address, String reading) {
     public Optional<Place> other(StoredVersion made, String workflow) {
         boolean isOwn =
                 made.producer().filter(step -> step.workflow().equals(workflow)).isPresent();
-        return of(made, made.asset())
+        return made.place(made.asset())
                 .filter(there -> !there.address.equals(address))
                 .filter(there -> isOwn || (there.kind == kind && kind != Kind.ROOT));
     }

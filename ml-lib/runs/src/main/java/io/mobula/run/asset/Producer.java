@@ -1,8 +1,7 @@
 package io.mobula.run.asset;
 
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.record.Field;
 
 /**
  * The step that has made a version.
@@ -10,18 +9,15 @@ import io.mobula.run.log.StepPaths;
  * @param code the version of the step's code
  * @param cacheKey the key under which the step's result is cached; empty without a cache
  */
-public record Producer(String workflow, String run, String step, String code, long scheduledMillis, String cacheKey) {
+public record Producer(
+        @Field(1) String workflow,
+        @Field(2) String run,
+        @Field(3) String step,
+        @Field(4) String code,
+        @Field(5) long scheduledMillis,
+        @Field(6) String cacheKey) {
     /** The key of a step's code for one asset in a {@code Registration}. */
     public static String codeKey(String step, String asset) {
         return StepPaths.label(step) + "\t" + asset;
-    }
-
-    static void write(RecordWriter out, Producer step) {
-        out.text(step.workflow).text(step.run).text(step.step).text(step.code);
-        out.number(step.scheduledMillis).text(step.cacheKey);
-    }
-
-    static Producer read(RecordReader in) {
-        return new Producer(in.text(), in.text(), in.text(), in.text(), in.number(), in.text());
     }
 }

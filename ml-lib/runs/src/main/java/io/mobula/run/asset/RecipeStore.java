@@ -2,10 +2,10 @@ package io.mobula.run.asset;
 
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -16,20 +16,22 @@ public record RecipeStore(RecordJournal journal) {
     /** A recipe and its workflow. */
     public record Registered(String workflow, AssetRecipe recipe) {}
 
+    /** The one record in the stream of a workflow's recipes. */
+    @StoredRecord(44)
+    public record Recipes(@Field(1) List<AssetRecipe> all) {}
+
     /** Adds to the transaction of a registration the recipes of its workflow, and the partitions that they declare. */
     public static void set(Transaction change, String workflow, List<AssetRecipe> recipes) {
         String stream = Streams.RECIPES.of(workflow);
         change.delete(stream);
         for (AssetRecipe recipe : recipes) PartitionStore.declare(change, recipe.asset(), recipe.partitions());
-        if (!recipes.isEmpty())
-            change.append(
-                    stream, new RecordWriter().list(recipes, AssetRecipe::write).toBytes());
+        if (!recipes.isEmpty()) RecordJournal.append(change, stream, new Recipes(recipes));
     }
 
     public List<AssetRecipe> of(String workflow) {
-        return journal.read(Streams.RECIPES.of(workflow), 0).stream()
-                .flatMap(record -> new RecordReader(record).list(AssetRecipe::read).stream())
-                .toList();
+        return journal.record(Streams.RECIPES.of(workflow), 0, Recipes.class)
+                .map(Recipes::all)
+                .orElse(List.of());
     }
 
     /** The recipe of each asset. If several steps produce one, the last step of the latest registration counts. */

@@ -117,7 +117,7 @@ public final class Staleness {
                         || hasMoved(made, step, records))
                 .ifPresent(step -> own.add(new Reason(Kind.CODE_CHANGED, step.workflow())));
         // A reader has only found these files, so nobody knows the code and the inputs that they were made from.
-        if (made.producer().isEmpty() && Located.of(made.report()).isPresent())
+        if (made.producer().isEmpty() && made.report().location().isPresent())
             records.producingWorkflow(made.asset())
                     .ifPresent(workflow -> own.add(new Reason(Kind.CODE_CHANGED, workflow)));
         if (made.isTooOld(records.nowMillis()))
@@ -128,7 +128,7 @@ public final class Staleness {
     /** Whether the registered workflow has the asset or one of its inputs at another place. */
     private static boolean hasMoved(StoredVersion made, Producer step, Records records) {
         return Stream.concat(Stream.of(made.asset()), made.inputs().keySet().stream())
-                .anyMatch(asset -> Place.of(made, asset)
+                .anyMatch(asset -> made.place(asset)
                         .flatMap(then -> records.registeredCode(step.workflow(), Place.codeKey(step.step(), asset))
                                 .filter(now -> !now.equals(then.code())))
                         .isPresent());

@@ -1,9 +1,10 @@
 package io.mobula.run.asset;
 
-import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.StoredRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,24 +19,23 @@ import java.util.UUID;
  * @param inputs the version of each asset that it was made from; empty for an asset that had none
  * @param mappings those of the inputs that do not have the default one
  */
+@StoredRecord(40)
 public record StoredVersion(
-        String asset,
-        AssetReport report,
-        long recordedMillis,
-        Optional<Duration> maxAge,
-        Optional<Producer> producer,
-        Map<String, String> inputs,
-        Optional<StoredPartition> partition,
-        Map<String, InputMapping> mappings) {
+        @Field(1) String asset,
+        @Field(2) VersionReport report,
+        @Field(3) long recordedMillis,
+        @Field(4) Optional<Duration> maxAge,
+        @Field(5) Optional<Producer> producer,
+        @Field(6) Map<String, String> inputs,
+        @Field(7) Optional<StoredPartition> partition,
+        @Field(8) Map<String, InputMapping> mappings) {
     /** The digits of a hash that make a version. */
     private static final int VERSION_DIGITS = 16;
-
-    private static final String BEGUN_EARLY = "begun early";
 
     /** A version of an asset without partitions. */
     public StoredVersion(
             String asset,
-            AssetReport report,
+            VersionReport report,
             long recordedMillis,
             Optional<Duration> maxAge,
             Optional<Producer> producer,
@@ -62,26 +62,22 @@ public record StoredVersion(
         return AssetAddress.of(asset, partition);
     }
 
+    /** The place that this asset or an input had when the version was made. Empty if its run had no catalog. */
+    public Optional<Place> place(String ofAsset) {
+        return Optional.ofNullable(report.places().get(ofAsset));
+    }
+
     /** Notes if its step began during its period. It may lack the rest then, even if the step ended after the period. */
     public StoredVersion begunAt(long millis) {
         if (partition.filter(own -> !own.hasEnded(millis)).isEmpty()) return this;
         return new StoredVersion(
-                asset,
-                report.withHidden(BEGUN_EARLY, ""),
-                recordedMillis,
-                maxAge,
-                producer,
-                inputs,
-                partition,
-                mappings);
+                asset, report.begunEarly(), recordedMillis, maxAge, producer, inputs, partition, mappings);
     }
 
     /** Whether it was begun during its period, which has ended since. */
     boolean isIncomplete(long nowMillis) {
         return partition
-                .filter(own -> own.hasEnded(nowMillis)
-                        && (!own.hasEnded(recordedMillis)
-                                || report.hidden(BEGUN_EARLY).isPresent()))
+                .filter(own -> own.hasEnded(nowMillis) && (!own.hasEnded(recordedMillis) || report.wasBegunEarly()))
                 .isPresent();
     }
 
@@ -99,38 +95,5 @@ public record StoredVersion(
     StoredVersion withLater(List<CheckResult> checks) {
         return new StoredVersion(
                 asset, report.withLater(checks), recordedMillis, maxAge, producer, inputs, partition, mappings);
-    }
-
-    public byte[] toBytes() {
-        return writeTo(new RecordWriter()).toBytes();
-    }
-
-    RecordWriter writeTo(RecordWriter out) {
-        return out.text(asset)
-                .text(report.version())
-                .map(report.metadata(), RecordWriter::text)
-                .list(report.checks(), CheckResult::write)
-                .number(recordedMillis)
-                .optional(maxAge.map(Duration::toMillis), RecordWriter::number)
-                .optional(producer, Producer::write)
-                .map(inputs, RecordWriter::text)
-                .optional(partition, StoredPartition::write)
-                .map(mappings, InputMapping::write);
-    }
-
-    public static StoredVersion read(byte[] record) {
-        return read(new RecordReader(record));
-    }
-
-    static StoredVersion read(RecordReader in) {
-        return new StoredVersion(
-                in.text(),
-                new AssetReport(in.text(), in.map(RecordReader::text), in.list(CheckResult::read)),
-                in.number(),
-                in.optional(RecordReader::number).map(Duration::ofMillis),
-                in.optional(Producer::read),
-                in.map(RecordReader::text),
-                in.hasMore() ? in.optional(StoredPartition::read) : Optional.empty(),
-                in.hasMore() ? in.map(InputMapping::read) : Map.of());
     }
 }

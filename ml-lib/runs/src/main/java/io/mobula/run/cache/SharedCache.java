@@ -6,6 +6,8 @@ import io.mobula.run.log.Digests;
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.StepCache;
+import io.mobula.run.record.EarlierRecords;
+import io.mobula.run.record.RecordCodec;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -53,7 +55,9 @@ public interface SharedCache {
                     .number(ageMillis)
                     .value(result.value())
                     .list(result.artifacts(), ArtifactUse::write)
-                    .list(versions, (out, made) -> out.bytes(made.toBytes()))
+                    .list(
+                            versions,
+                            (out, made) -> out.bytes(EarlierRecords.get().toEarlier(RecordCodec.bytes(made))))
                     .toBytes();
             byte[] all = Arrays.copyOf(record, record.length + HASH_BYTES);
             System.arraycopy(Digests.sha256(record), 0, all, record.length, HASH_BYTES);
@@ -73,7 +77,7 @@ public interface SharedCache {
                         in.number(),
                         in.number(),
                         new StepCache.Entry(in.value(), in.list(ArtifactUse::read)),
-                        in.list(made -> StoredVersion.read(made.bytes()))));
+                        in.list(made -> RecordCodec.read(made.bytes(), StoredVersion.class))));
             } catch (IllegalStateException otherFormat) {
                 return Optional.empty();
             }

@@ -2,7 +2,6 @@ package io.mobula.run.exec;
 
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.AssetAddress;
-import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.CheckResult;
@@ -10,14 +9,14 @@ import io.mobula.run.asset.PartitionStore;
 import io.mobula.run.asset.Producer;
 import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.asset.StoredVersion;
-import io.mobula.run.host.AssetReports;
+import io.mobula.run.asset.VersionReport;
+import io.mobula.run.host.StepReports;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
 import io.mobula.run.partition.PartitionSet;
-import io.mobula.run.partition.StoredPartition;
 import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +53,7 @@ final class AssetOutputs {
 
     /** Adds the assets to the key of a cached result. The key of a task without assets or a partition stays as it is. */
     void addTo(RecordWriter cacheKey) {
-        inputs.partition().ifPresent(own -> StoredPartition.write(cacheKey, own));
+        inputs.partition().ifPresent(own -> own.addTo(cacheKey));
         if (declared.isEmpty()) return;
         inputs.addTo(cacheKey);
         cacheKey.list(
@@ -85,11 +84,11 @@ final class AssetOutputs {
     }
 
     /** @param cacheKey empty if the result is not cached */
-    Recorded record(RunEvent.Began attempt, RunEvent end, AssetReports reports, String cacheKey) {
+    Recorded record(RunEvent.Began attempt, RunEvent end, StepReports reports, String cacheKey) {
         if (!(end instanceof RunEvent.Succeeded success))
             return declared.check().isPresent() ? recordCheck(declared.check().get(), end) : recordOnly(end);
         for (String asset : reports.byAsset().keySet())
-            if (!asset.equals(AssetReports.RESULT)
+            if (!asset.equals(StepReports.RESULT)
                     && declared.produces().stream()
                             .noneMatch(output -> output.name().equals(asset)))
                 return fail("its body reports on asset '" + asset
@@ -99,7 +98,7 @@ final class AssetOutputs {
     }
 
     private Recorded recordVersions(
-            RunEvent.Began attempt, RunEvent.Succeeded success, AssetReports reports, String cacheKey) {
+            RunEvent.Began attempt, RunEvent.Succeeded success, StepReports reports, String cacheKey) {
         var change = new Transaction();
         var versions = new TreeMap<String, String>();
         Optional<Failure> blocked = Optional.empty();
@@ -133,19 +132,18 @@ final class AssetOutputs {
             PartitionStore.declare(change, output.name(), output.partitions());
     }
 
-    private StoredVersion version(TaskAssets.Output output, Value result, AssetReports reports, String cacheKey) {
-        AssetReport report = reports.of(output.name());
+    private StoredVersion version(TaskAssets.Output output, Value result, StepReports reports, String cacheKey) {
+        VersionReport report = reports.of(output.name());
         if (report.version().isEmpty()) {
             boolean isNew = output.isNewEachTime() || reports.isResultEmpty() || result.equals(Value.NOTHING);
             String version =
                     isNew ? StoredVersion.uniqueVersion() : StoredVersion.digest(new RecordWriter().value(result));
-            report = new AssetReport(version, report.metadata(), report.checks());
+            report = report.with(version, report.metadata());
         }
         if (scope.places.isPresent()) {
             AssetPlaces places = scope.places.get();
-            report = places.place(output.name()).addTo(report, output.name());
-            for (String input : inputs.versions().keySet())
-                report = places.place(input).addTo(report, input);
+            report = report.withPlace(output.name(), places.place(output.name()));
+            for (String input : inputs.versions().keySet()) report = report.withPlace(input, places.place(input));
         }
         var producer = new Producer(
                 run.identity.workflow(), run.id, scope.path(), output.code(), run.start.scheduledForMillis(), cacheKey);

@@ -1,9 +1,9 @@
 package io.mobula.run.exec;
 
 import io.mobula.run.asset.AssetAddress;
-import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.Place;
 import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.asset.VersionReport;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.RecordWriter;
@@ -29,7 +29,7 @@ public interface AssetPlaces {
     }
 
     /** The data at a location now: its path, and the report that describes it unless nothing is there. */
-    record Found(String path, Optional<AssetReport> report) {}
+    record Found(String path, Optional<VersionReport> report) {}
 
     /**
      * Records the environment of a run, and fails the run if it began in another one. Its assets would lie partly in each.

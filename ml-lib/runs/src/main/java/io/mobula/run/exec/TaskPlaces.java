@@ -2,11 +2,11 @@ package io.mobula.run.exec;
 
 import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetReader;
-import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.Located;
 import io.mobula.run.asset.Place;
 import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.asset.VersionReport;
 import io.mobula.run.exec.AssetPlaces.Use;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.Failure;
@@ -77,10 +77,10 @@ final class TaskPlaces {
     private void observe(String asset, Optional<StoredPartition> partition) throws IOException {
         Optional<AssetPlaces.Found> found = scope.places.orElseThrow().look(asset, partition.map(StoredPartition::key));
         if (found.isEmpty() || (found.get().report().isEmpty() && isUpdated(asset))) return;
-        AssetReport report = report(asset, found.get());
-        Located now = Located.of(report).orElseThrow();
+        VersionReport report = report(asset, found.get());
+        Located now = report.location().orElseThrow();
         Optional<StoredVersion> current = store().current(AssetAddress.of(asset, partition));
-        Optional<Located> before = current.flatMap(made -> Located.of(made.report()));
+        Optional<Located> before = current.flatMap(made -> made.report().location());
         if (before.equals(Optional.of(now))) return;
         // A new version would lift the block, although the files may be the same.
         if (before.isEmpty() && current.flatMap(StoredVersion::blockingCheck).isPresent()) return;
@@ -98,7 +98,7 @@ final class TaskPlaces {
     private void checkMade(Use use) {
         Optional<StoredVersion> made = current(use).filter(one -> one.producer().isPresent());
         if (made.isEmpty()) return;
-        Optional<Located> files = Located.of(made.get().report());
+        Optional<Located> files = made.get().report().location();
         if (files.isPresent() && isUpdated(use.asset())) return;
         if (made.get().version().equals(use.version())) checkPlace(made.get());
         boolean isUnseen = !declared.reads().contains(use.asset())
@@ -135,7 +135,7 @@ final class TaskPlaces {
                                 made.producer().orElseThrow().step()));
     }
 
-    private static AssetReport report(String asset, AssetPlaces.Found found) {
+    private static VersionReport report(String asset, AssetPlaces.Found found) {
         return found.report()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "it reads asset '%s', but there is no file at %s. Make the asset first, or correct its path in the catalog"

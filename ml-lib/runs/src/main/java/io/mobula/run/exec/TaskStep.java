@@ -2,14 +2,14 @@ package io.mobula.run.exec;
 
 import io.mobula.api.Retry;
 import io.mobula.api.spi.ProjectJournal;
-import io.mobula.run.asset.AssetReport;
+import io.mobula.run.asset.VersionReport;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.core.Demand;
 import io.mobula.run.core.Request;
-import io.mobula.run.host.AssetReports;
 import io.mobula.run.host.Hosts;
 import io.mobula.run.host.Result;
+import io.mobula.run.host.StepReports;
 import io.mobula.run.host.Work;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Ending;
@@ -177,10 +177,10 @@ public final class TaskStep {
     private StepHistory reuse(StepHistory step, SharedCache.Entry entry) {
         run.writer.append(step.began());
         for (ArtifactUse use : entry.result().artifacts()) run.writer.append(new RunEvent.Used(scope.path(), use));
-        var reports = new HashMap<String, AssetReport>();
+        var reports = new HashMap<String, VersionReport>();
         entry.versions().forEach(made -> reports.put(made.asset(), made.report()));
         var hit = new RunEvent.Succeeded(scope.path(), entry.result().value(), true, run.now());
-        return step.after(outputs.record(step.began(), hit, new AssetReports(reports, false), entry.key())
+        return step.after(outputs.record(step.began(), hit, new StepReports(reports, false), entry.key())
                 .end());
     }
 
@@ -248,7 +248,8 @@ public final class TaskStep {
         Optional<String> key = end instanceof RunEvent.Succeeded success
                 ? cache.keyOf(new StepCache.Entry(success.value(), result.artifacts()))
                 : Optional.empty();
-        AssetOutputs.Recorded recorded = outputs.record(step.began(), end, result.assets(), key.orElse(""));
+        AssetOutputs.Recorded recorded =
+                outputs.record(step.began(), end, result.assets().unpack(), key.orElse(""));
         if (key.isPresent() && recorded.end() instanceof RunEvent.Succeeded success)
             cache.put(key.get(), new StepCache.Entry(success.value(), result.artifacts()));
         CompletableFuture<Boolean> settled = end instanceof RunEvent.Failed && scope.options.stopsAfterFailure()

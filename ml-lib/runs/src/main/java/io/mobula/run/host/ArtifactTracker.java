@@ -1,6 +1,6 @@
 package io.mobula.run.host;
 
-import io.mobula.run.asset.AssetReport;
+import io.mobula.run.asset.VersionReport;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Values;
@@ -26,7 +26,7 @@ public final class ArtifactTracker {
     private final StepPartitions partitions;
     private final Map<String, Double> resources;
     private final Set<ArtifactUse> uses = new LinkedHashSet<>();
-    private final Map<String, AssetReport> reports = new LinkedHashMap<>();
+    private final Map<String, VersionReport> reports = new LinkedHashMap<>();
     private boolean isResultEmpty;
     private boolean keepsAfterFailure;
 
@@ -77,8 +77,8 @@ public final class ArtifactTracker {
         return keepsAfterFailure ? uses() : List.of();
     }
 
-    public synchronized void report(String asset, UnaryOperator<AssetReport> change) {
-        reports.put(asset, change.apply(reports.getOrDefault(asset, AssetReport.EMPTY)));
+    public synchronized void report(String asset, UnaryOperator<VersionReport> change) {
+        reports.put(asset, change.apply(reports.getOrDefault(asset, VersionReport.EMPTY)));
     }
 
     /** Notes that the result says nothing about the data that the body has written. */
@@ -87,7 +87,7 @@ public final class ArtifactTracker {
     }
 
     synchronized AssetReports reports() {
-        return new AssetReports(Map.copyOf(reports), isResultEmpty);
+        return AssetReports.pack(new StepReports(reports, isResultEmpty));
     }
 
     @Nullable

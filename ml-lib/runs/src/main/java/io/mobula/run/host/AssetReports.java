@@ -1,26 +1,23 @@
 package io.mobula.run.host;
 
 import io.mobula.run.asset.AssetReport;
-import java.util.LinkedHashMap;
+import io.mobula.run.asset.VersionReport;
+import java.util.HashMap;
 import java.util.Map;
 
-/**
- * The facts that the body of one attempt has given about its assets.
- *
- * @param isResultEmpty whether the result says nothing about the data, so that its digest cannot be a version
- */
+/** {@link StepReports} on their way from a host to a decider, which may be of another release. */
 public record AssetReports(Map<String, AssetReport> byAsset, boolean isResultEmpty) {
     static final AssetReports NONE = new AssetReports(Map.of(), false);
 
-    /** In place of an asset's name: the version and metadata of the result, for each asset without its own version. */
-    public static final String RESULT = "";
+    static AssetReports pack(StepReports reports) {
+        var packed = new HashMap<String, AssetReport>();
+        reports.byAsset().forEach((asset, report) -> packed.put(asset, AssetReport.pack(report)));
+        return new AssetReports(Map.copyOf(packed), reports.isResultEmpty());
+    }
 
-    public AssetReport of(String asset) {
-        AssetReport own = byAsset.getOrDefault(asset, AssetReport.EMPTY);
-        AssetReport result = byAsset.get(RESULT);
-        if (result == null || !own.version().isEmpty()) return own;
-        var metadata = new LinkedHashMap<>(own.metadata());
-        metadata.putAll(result.metadata());
-        return new AssetReport(result.version(), metadata, own.checks());
+    public StepReports unpack() {
+        var reports = new HashMap<String, VersionReport>();
+        byAsset.forEach((asset, packed) -> reports.put(asset, packed.unpack()));
+        return new StepReports(reports, isResultEmpty);
     }
 }

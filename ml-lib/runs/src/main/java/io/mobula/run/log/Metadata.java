@@ -1,6 +1,7 @@
 package io.mobula.run.log;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.record.Field;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,7 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The description, labels and owners of a workflow. They do not change what its runs do. */
-public record Metadata(Optional<String> description, SortedMap<String, String> labels, List<String> owners) {
+public record Metadata(
+        @Field(1) Optional<String> description,
+        @Field(2) SortedMap<String, String> labels,
+        @Field(3) List<String> owners) {
     private static final Pattern KEY = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}._/-]{0,62}");
     private static final int MAX_DESCRIPTION_CHARS = 4_000;
     private static final int MAX_LINE_CHARS = 200;

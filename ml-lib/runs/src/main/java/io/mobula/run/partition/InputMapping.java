@@ -2,6 +2,7 @@ package io.mobula.run.partition;
 
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
+import io.mobula.run.record.Field;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -11,7 +12,7 @@ import java.util.stream.LongStream;
  *
  * @param count the size of the window of {@code LAST} and {@code PREVIOUS}
  */
-public record InputMapping(Kind kind, int count) {
+public record InputMapping(@Field(1) Kind kind, @Field(2) int count) {
     public static final InputMapping MATCHING = new InputMapping(Kind.MATCHING, 0);
 
     /** Like {@link #MATCHING}, for an input with {@code {partition}} in its path. It need not declare its partitions. */

@@ -2,14 +2,18 @@ package io.mobula.run.partition;
 
 import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.StoredRecord;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 
 /** The rule that says which partitions an asset has. {@code toString} describes it to users. */
+@StoredRecord(43)
 public sealed interface PartitionSet permits Periods, PartitionSet.Names, PartitionSet.Added {
     /** A fixed list of names. */
-    record Names(List<String> names) implements PartitionSet {
+    @Field(2)
+    record Names(@Field(1) List<String> names) implements PartitionSet {
         @Override
         public String toString() {
             return "names " + String.join(", ", names.subList(0, Math.min(5, names.size())))
@@ -18,7 +22,8 @@ public sealed interface PartitionSet permits Periods, PartitionSet.Names, Partit
     }
 
     /** The names that were added to a set in the journal. */
-    record Added(String set) implements PartitionSet {
+    @Field(3)
+    record Added(@Field(1) String set) implements PartitionSet {
         @Override
         public String toString() {
             return "the names of the set " + set;

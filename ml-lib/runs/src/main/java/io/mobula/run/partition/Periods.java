@@ -1,5 +1,6 @@
 package io.mobula.run.partition;
 
+import io.mobula.run.record.Field;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -20,7 +21,13 @@ import java.util.stream.LongStream;
  *
  * @param last a day of the last partition; empty if there is no end
  */
-public record Periods(Unit unit, LocalDate first, Optional<LocalDate> last, ZoneId zone) implements PartitionSet {
+@Field(1)
+public record Periods(
+        @Field(1) Unit unit,
+        @Field(value = 2, as = StoredDate.class) LocalDate first,
+        @Field(value = 3, as = StoredDate.class) Optional<LocalDate> last,
+        @Field(4) ZoneId zone)
+        implements PartitionSet {
     private static final long HOUR_MILLIS = 3_600_000;
     private static final DateTimeFormatter HOUR = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHXX", Locale.ROOT);
 

@@ -1,7 +1,7 @@
 package io.mobula.run.partition;
 
-import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
+import io.mobula.run.record.Field;
 import java.util.Optional;
 
 /**
@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param span empty for a partition by name
  */
-public record StoredPartition(String key, Optional<Span> span) {
+public record StoredPartition(
+        @Field(1) String key, @Field(2) Optional<Span> span) {
     /** The key of the detail of a run's cause that names its partition. */
     public static final String DETAIL = "partition";
 
@@ -17,7 +18,10 @@ public record StoredPartition(String key, Optional<Span> span) {
     public static final String ASSET_DETAIL = "asset";
 
     /** A period, which includes its start but not its end. */
-    public record Span(long startMillis, long endMillis, String zone) {}
+    public record Span(
+            @Field(1) long startMillis,
+            @Field(2) long endMillis,
+            @Field(3) String zone) {}
 
     public static StoredPartition named(String key) {
         return new StoredPartition(key, Optional.empty());
@@ -27,16 +31,13 @@ public record StoredPartition(String key, Optional<Span> span) {
         return span.filter(period -> period.endMillis > nowMillis).isEmpty();
     }
 
-    public static void write(RecordWriter out, StoredPartition partition) {
-        out.text(partition.key)
+    /** Adds this partition to the input of a hash. Cache keys depend on the exact bytes. */
+    public void addTo(RecordWriter hash) {
+        hash.text(key)
                 .optional(
-                        partition.span,
-                        (_, span) -> out.number(span.startMillis)
-                                .number(span.endMillis)
-                                .text(span.zone));
-    }
-
-    public static StoredPartition read(RecordReader in) {
-        return new StoredPartition(in.text(), in.optional(_ -> new Span(in.number(), in.number(), in.text())));
+                        span,
+                        (_, period) -> hash.number(period.startMillis)
+                                .number(period.endMillis)
+                                .text(period.zone));
     }
 }

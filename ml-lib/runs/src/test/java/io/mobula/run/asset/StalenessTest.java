@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class StalenessTest {
     private static StoredVersion made(String asset, String version, Map<String, String> inputs) {
         return new StoredVersion(
-                asset, AssetReport.EMPTY.withVersion(version), 0, Optional.empty(), Optional.empty(), inputs);
+                asset, VersionReport.EMPTY.withVersion(version), 0, Optional.empty(), Optional.empty(), inputs);
     }
 
     private static Map<String, List<Reason>> reasons(StoredVersion... current) {
@@ -83,7 +83,7 @@ class StalenessTest {
 
     @Test
     void ageCodeAndBlockingChecksCountButWarningsDoNot() {
-        AssetReport report = AssetReport.EMPTY
+        VersionReport report = VersionReport.EMPTY
                 .withVersion("1")
                 .withCheck(new CheckResult("soft", false, false, ""))
                 .withCheck(new CheckResult("hard", true, false, ""));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.run.record.RecordCodec;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class StoredVersionTest {
         var period = new StoredPartition("day", Optional.of(new StoredPartition.Span(0, 100, "UTC")));
         var made = new StoredVersion(
                 "sales",
-                AssetReport.EMPTY.withVersion("1"),
+                VersionReport.EMPTY.withVersion("1"),
                 101,
                 Optional.empty(),
                 Optional.empty(),
@@ -22,7 +23,8 @@ class StoredVersionTest {
                 Optional.of(period),
                 Map.of());
 
-        assertTrue(StoredVersion.read(made.begunAt(99).toBytes()).isTooOld(102));
+        assertTrue(RecordCodec.read(RecordCodec.bytes(made.begunAt(99)), StoredVersion.class)
+                .isTooOld(102));
         assertFalse(made.begunAt(100).isTooOld(102));
     }
 }

@@ -111,7 +111,8 @@ public sealed interface AssetData {
                         .orElseThrow(() -> new IllegalArgumentException(PrintableText.of(name + " has " + lack)));
         Optional<FolderSnapshot> snapshot = LocatedData.snapshot(made);
         if (snapshot.isPresent()) return new InStore(snapshot.get());
-        Located located = Located.of(made.report())
+        Located located = made.report()
+                .location()
                 .orElseThrow(
                         () -> new IllegalArgumentException(
                                 name

@@ -2,10 +2,10 @@ package io.mobula.workflow.catalog;
 
 import io.mobula.api.spi.RunStorage;
 import io.mobula.json.JsonRules;
-import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.Located;
 import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.asset.VersionReport;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.AssetLocation;
 import io.mobula.workflow.AssetVersion;
@@ -32,21 +32,27 @@ public final class LocatedData {
     /** Hashes the files at a location. Empty if there are none. */
     public static Optional<Located> at(AssetLocation location, RunStorage storage) throws IOException {
         return ContentHash.of(location.path(), storage)
-                .map(contents -> new Located(location.path(), reading(location), contents));
+                .map(contents ->
+                        new Located(location.path(), location.format().word(), optionsJson(location), contents));
     }
 
-    /** A line with the format, and one with the options as JSON. */
+    /** The format and its options as hashes cover them. */
     public static String reading(AssetLocation location) {
-        return location.format().word() + "\n" + JsonRules.writerForStorage().writeValueAsString(location.csv());
+        return Located.reading(location.format().word(), optionsJson(location));
+    }
+
+    private static String optionsJson(AssetLocation location) {
+        return JsonRules.writerForStorage().writeValueAsString(location.csv());
     }
 
     public static AssetLocation location(Located recorded) {
-        String[] lines = recorded.reading().split("\n", 2);
+
         return new AssetLocation(
                 recorded.path(),
-                YamlParser.parse("a format", lines[0].getBytes(StandardCharsets.UTF_8))
+                YamlParser.parse("a format", recorded.format().getBytes(StandardCharsets.UTF_8))
                         .constant(AssetLocation.Format.class),
-                CatalogFile.options(YamlParser.parse("CSV options", lines[1].getBytes(StandardCharsets.UTF_8))));
+                CatalogFile.options(
+                        YamlParser.parse("CSV options", recorded.optionsJson().getBytes(StandardCharsets.UTF_8))));
     }
 
     /** Empty if the version is not a snapshot. */
@@ -66,7 +72,7 @@ public final class LocatedData {
         var changed = new ArrayList<StoredVersion>();
         for (StoredVersion made : store.newest()) {
             Optional<Located> before =
-                    Located.of(made.report()).filter(_ -> made.producer().isEmpty());
+                    made.report().location().filter(_ -> made.producer().isEmpty());
             if (before.isEmpty()) continue;
             String path = before.get().path();
             Optional<String> now =
@@ -75,7 +81,7 @@ public final class LocatedData {
             store.addSource(
                     made.asset(),
                     made.partition(),
-                    new Located(before.get().path(), before.get().reading(), now.get()).addTo(AssetReport.EMPTY),
+                    before.get().withContents(now.get()).addTo(VersionReport.EMPTY),
                     nowMillis);
             changed.add(made);
         }

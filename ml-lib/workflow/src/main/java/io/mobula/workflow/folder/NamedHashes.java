@@ -2,7 +2,6 @@ package io.mobula.workflow.folder;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.mobula.run.log.RunStore;
 import io.mobula.run.record.RecordJournal;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -22,7 +21,7 @@ final class NamedHashes {
     void addAll(RecordJournal journal) {
         journal.forEach("", stream -> {
             addAll(stream.header());
-            if (stream.records() > 0) new RunStore(journal).read(stream.name(), 0, this::addAll);
+            if (stream.records() > 0) journal.readBytes(stream.name(), 0, this::addAll);
         });
     }
 

@@ -2,13 +2,12 @@ package io.mobula.workflow.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.RunStorage;
-import io.mobula.api.spi.Transaction;
-import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import io.mobula.workflow.ArtifactStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +24,10 @@ import java.util.UUID;
 public record StoreUsers(StoreKeys store, RunStorage storage) {
     private static final String FOLDER = "folders/journals/";
     private static final String ID = Streams.SETTING.of("journal-id");
+
+    /** The name of a journal in the marks of all stores. */
+    @StoredRecord(47)
+    record JournalId(@Field(1) String id) {}
 
     public void addOwn() throws IOException {
         String key = FOLDER + ownId().orElseGet(this::createId);
@@ -72,14 +75,15 @@ public record StoreUsers(StoreKeys store, RunStorage storage) {
     }
 
     private Optional<String> ownId() {
-        return RecordJournal.of(storage).find(ID).map(stream -> new String(stream.header(), UTF_8));
+        return RecordJournal.of(storage).header(ID, JournalId.class).value().map(JournalId::id);
     }
 
     private String createId() {
-        byte[] id = UUID.randomUUID().toString().replace("-", "").getBytes(UTF_8);
-        new RunStore(RecordJournal.of(storage))
-                .commit(new Transaction().expect(ID, Journal.ABSENT).setHeader(ID, id));
-        return ownId().orElseThrow();
+        var fresh = new JournalId(UUID.randomUUID().toString().replace("-", ""));
+        return RecordJournal.of(storage)
+                .update(ID, JournalId.class, known -> Optional.of(known.orElse(fresh)))
+                .orElseThrow()
+                .id();
     }
 
     private RuntimeException refusal(String why) {

@@ -1,8 +1,10 @@
 package io.mobula.notification.lineage.exec;
 
-import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
+import io.mobula.run.asset.StoredPreview;
+import io.mobula.run.asset.StoredPreview.Column;
 import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.asset.VersionReport;
 import java.net.URL;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +22,7 @@ final class DatasetJson {
 
     private final String namespace;
     private final AssetStore assets;
-    private final Map<List<String>, AssetReport> known = new HashMap<>();
+    private final Map<List<String>, VersionReport> known = new HashMap<>();
 
     DatasetJson(String namespace, AssetStore assets) {
         this.namespace = namespace;
@@ -42,11 +44,13 @@ final class DatasetJson {
         ObjectNode dataset = datasets.addObject().put("namespace", namespace).put("name", asset);
         if (version.isEmpty()) return dataset;
         Facets.VERSION.addTo(dataset).put("datasetVersion", version);
-        AssetReport report = report(asset, version);
+        VersionReport report = report(asset, version);
         Map<String, String> facts = report.metadata();
         Optional.ofNullable(facts.get("location")).ifPresent(location -> addLocation(dataset, location, facts));
-        Optional.ofNullable(facts.get(AssetReport.COLUMNS))
-                .or(() -> report.hidden(AssetReport.COLUMNS))
+        Optional.ofNullable(facts.get("columns"))
+                .map(DatasetJson::parseColumns)
+                .or(() -> report.preview().flatMap(StoredPreview::schema))
+                .filter(columns -> !columns.isEmpty())
                 .ifPresent(columns -> addSchema(dataset, columns));
         return dataset;
     }
@@ -62,16 +66,21 @@ final class DatasetJson {
         Optional.ofNullable(facts.get("format")).ifPresent(format -> storage.put("fileFormat", format));
     }
 
-    /** @param columns a line for each column, with a tab before its type. Users may have another text under that key */
-    private static void addSchema(ObjectNode dataset, String columns) {
-        List<String[]> parts = columns.lines().map(line -> line.split("\t", 2)).toList();
-        if (parts.isEmpty() || parts.stream().anyMatch(column -> column.length < 2)) return;
+    /** The metadata {@code columns} has a line for each column, with a tab before its type. Another text has no columns. */
+    private static List<Column> parseColumns(String text) {
+        List<String[]> parts = text.lines().map(line -> line.split("\t", 2)).toList();
+        if (parts.stream().anyMatch(column -> column.length < 2)) return List.of();
+        return parts.stream().map(column -> new Column(column[0], column[1])).toList();
+    }
+
+    private static void addSchema(ObjectNode dataset, List<Column> columns) {
         ArrayNode fields = Facets.SCHEMA.addTo(dataset).putArray("fields");
-        for (String[] column : parts) fields.addObject().put("name", column[0]).put("type", column[1]);
+        for (Column column : columns)
+            fields.addObject().put("name", column.name()).put("type", column.type());
     }
 
     /** Empty if the version is no longer kept. */
-    private AssetReport report(String asset, String version) {
+    private VersionReport report(String asset, String version) {
         Predicate<StoredVersion> isWanted = made -> made.version().equals(version);
         return known.computeIfAbsent(
                 List.of(asset, version),
@@ -80,6 +89,6 @@ final class DatasetJson {
                         .or(() ->
                                 assets.versions(asset).stream().filter(isWanted).findFirst())
                         .map(StoredVersion::report)
-                        .orElse(AssetReport.EMPTY));
+                        .orElse(VersionReport.EMPTY));
     }
 }
