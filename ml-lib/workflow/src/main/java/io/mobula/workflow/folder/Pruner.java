@@ -1,5 +1,7 @@
 package io.mobula.workflow.folder;
 
+import static io.mobula.workflow.folder.PruneRules.hash;
+
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.record.RecordJournal;
@@ -13,11 +15,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
 
 /**
- * One prune of a store. It reads all that stays before it deletes anything, and deletes indexes before their contents. So
- * it may fail or die at any point.
+ * Reads and deletes for one prune of a store; {@link PruneRules} and {@link PruneRefusal} decide. It reads all that stays
+ * before it deletes anything, and deletes indexes before their contents. So it may fail or die at any point.
  */
 public final class Pruner {
     /** The cache of steps that several journals share. */
@@ -25,7 +26,7 @@ public final class Pruner {
 
     private final StoreKeys store;
     private final RunStorage storage;
-    private final Instant limit;
+    private final PruneRules rules;
     private final boolean isDryRun;
     private final NamedHashes needed = new NamedHashes();
     private final Set<String> keptIndexes = new HashSet<>();
@@ -35,7 +36,7 @@ public final class Pruner {
     public Pruner(StoreKeys store, RunStorage storage, Instant limit, boolean isDryRun) {
         this.store = store;
         this.storage = storage;
-        this.limit = limit;
+        this.rules = new PruneRules(limit);
         this.isDryRun = isDryRun;
     }
 
@@ -47,24 +48,20 @@ public final class Pruner {
         List<StoredKey> indexes = list(Blobs.indexes(store));
         needed.addAll(RecordJournal.of(storage));
         List<StoredKey> expired = readSharedCache();
-        for (StoredKey index : indexes) if (stays(index)) keep(index);
+        for (StoredKey index : rules.decide(indexes, needed).kept()) keep(index);
 
         // Meanwhile an old snapshot may have got a name, or its name may have moved to a stream that was read already.
         needed.addAll(RecordJournal.of(storage));
-        for (StoredKey index : indexes) if (stays(index)) keep(index);
+        for (StoredKey index : rules.decide(indexes, needed).kept()) keep(index);
         users.checkAlone(retired);
 
         List<StoredKey> results = delete(expired);
-        List<StoredKey> snapshots = delete(unneeded(indexes));
+        List<StoredKey> snapshots = delete(rules.decide(indexes, needed).unneeded());
         // A writer may have stored a snapshot again.
         if (!isDryRun) for (StoredKey index : list(Blobs.indexes(store))) keep(index);
-        List<StoredKey> files = delete(unneeded(contents));
+        List<StoredKey> files = delete(rules.decide(contents, needed).unneeded());
         if (!isDryRun) users.remove(retired);
-        long sizeBytes = Stream.of(results, snapshots, files)
-                .flatMap(List::stream)
-                .mapToLong(StoredKey::sizeBytes)
-                .sum();
-        return new Prune.Result(snapshots.size(), files.size() + results.size(), sizeBytes, keptIndexes.size());
+        return new PruneRules.Deleted(results, snapshots, files).toResult(keptIndexes.size());
     }
 
     /** Returns the entries that have expired before the grace period. The others keep the snapshots that they name. */
@@ -73,25 +70,14 @@ public final class Pruner {
         for (StoredKey cached : store.list(SHARED_CACHE))
             try (InputStream in = store.get(cached.key()).orElseGet(InputStream::nullInputStream)) {
                 byte[] bytes = in.readAllBytes();
-                boolean hasExpired = cached.written().isBefore(limit)
-                        && SharedCache.Entry.read(bytes)
-                                .filter(entry -> entry.hasExpired(limit.toEpochMilli()))
-                                .isPresent();
-                if (hasExpired) expired.add(cached);
+                if (rules.hasExpired(cached, SharedCache.Entry.read(bytes))) expired.add(cached);
                 else needed.addAll(bytes);
             }
         return expired;
     }
 
-    /** Leaves out keys that Mobula has not written. */
     private List<StoredKey> list(Blobs blobs) throws IOException {
-        return store.list(blobs.folder()).stream()
-                .filter(entry -> Blobs.isHash(hash(entry)) && entry.key().equals(blobs.key(hash(entry))))
-                .toList();
-    }
-
-    private boolean stays(StoredKey entry) {
-        return !entry.written().isBefore(limit) || needed.contains(hash(entry));
+        return PruneRules.own(store.list(blobs.folder()), blobs::key);
     }
 
     /** Throws if the index or one of its pages cannot be read, because then its files are unknown. */
@@ -104,20 +90,12 @@ public final class Pruner {
             }
     }
 
-    private List<StoredKey> unneeded(List<StoredKey> all) {
-        return all.stream().filter(entry -> !stays(entry)).toList();
-    }
-
     private List<StoredKey> delete(List<StoredKey> unneeded) throws IOException {
         if (isDryRun) return unneeded;
         var deleted = new ConcurrentLinkedQueue<StoredKey>();
         Parallel.forEach(unneeded, "Deleted", entry -> {
-            if (store.deleteIfOlder(entry.key(), limit)) deleted.add(entry);
+            if (store.deleteIfOlder(entry.key(), rules.limit())) deleted.add(entry);
         });
         return List.copyOf(deleted);
-    }
-
-    private static String hash(StoredKey entry) {
-        return entry.key().substring(entry.key().lastIndexOf('/') + 1);
     }
 }

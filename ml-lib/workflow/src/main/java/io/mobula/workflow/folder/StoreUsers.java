@@ -46,20 +46,23 @@ public record StoreUsers(StoreKeys store, RunStorage storage) {
 
     /** Throws {@code STORE_NOT_PRUNED} unless this journal is the only one that uses the store, besides those given. */
     void checkAlone(Set<String> retired) throws IOException {
-        var others = new TreeSet<String>();
+        var marked = new TreeSet<String>();
         for (ArtifactStore.StoredKey mark : store.list(FOLDER))
-            others.add(mark.key().substring(FOLDER.length()));
-        for (String id : retired)
-            if (!others.remove(id)) throw refusal("it has no journal " + id + " to retire. Check the id");
-        if (ownId().filter(retired::contains).isPresent()) throw refusal("a journal cannot retire itself");
-        boolean isUser = ownId().map(others::remove).orElse(false);
-        if (!others.isEmpty())
-            throw refusal(
-                    "journal %s (%s) uses it, and may need any of its files. Give each project, cluster or Mobula folder its own store. If that journal is gone for good, add --retire %1$s"
-                            .formatted(others.first(), describe(others.first())));
-        if (!isUser && retired.isEmpty())
-            throw refusal(
-                    "this cluster or Mobula folder has never recorded a folder in it. Check the address, --project and --local");
+            marked.add(mark.key().substring(FOLDER.length()));
+        Optional<PruneRefusal> refused = PruneRefusal.of(new PruneRefusal.Users(marked, ownId(), retired));
+        if (refused.isPresent()) throw refusal(explain(refused.get()));
+    }
+
+    private String explain(PruneRefusal refused) throws IOException {
+        return switch (refused) {
+            case PruneRefusal.UnknownRetired(String id) -> "it has no journal " + id + " to retire. Check the id";
+            case PruneRefusal.RetiresItself _ -> "a journal cannot retire itself";
+            case PruneRefusal.OtherUser(String id) ->
+                "journal %s (%s) uses it, and may need any of its files. Give each project, cluster or Mobula folder its own store. If that journal is gone for good, add --retire %1$s"
+                        .formatted(id, describe(id));
+            case PruneRefusal.NeverUsed _ ->
+                "this cluster or Mobula folder has never recorded a folder in it. Check the address, --project and --local";
+        };
     }
 
     void remove(Set<String> retired) throws IOException {
