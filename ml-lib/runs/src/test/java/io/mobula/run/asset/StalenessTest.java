@@ -98,6 +98,47 @@ class StalenessTest {
                 reasons(table, Map.of(key, "new"), 151).get("table"));
     }
 
+    private static StoredVersion placed(Place own, Place ofInput) {
+        VersionReport report =
+                VersionReport.EMPTY.withVersion("1").withPlace("table", own).withPlace("raw", ofInput);
+        var producer = new Producer("etl", "etl-1", "load", "code", 0, "");
+        return new StoredVersion("table", report, 0, Optional.empty(), Optional.of(producer), Map.of("raw", ""));
+    }
+
+    @Test
+    void anotherPlaceOfTheAssetOrOfAnInputCountsAsChangedCode() {
+        var own = new Place(Place.Kind.ENTRY, "/d/table.csv", "csv");
+        var input = new Place(Place.Kind.ROOT, "/d", "");
+        var table = List.of(placed(own, input));
+        String ownKey = Place.codeKey("load", "table");
+        String inputKey = Place.codeKey("load", "raw");
+        var changed = Map.of("table", List.of(new Reason(Kind.CODE_CHANGED, "etl")));
+        assertEquals(Map.of("table", List.of()), reasons(table, Map.of(ownKey, own.code(), inputKey, input.code()), 0));
+        assertEquals(Map.of("table", List.of()), reasons(table, Map.of(), 0));
+        assertEquals(changed, reasons(table, Map.of(ownKey, new Place(own.kind(), own.address(), "tsv").code()), 0));
+        assertEquals(changed, reasons(table, Map.of(inputKey, new Place(input.kind(), "/prod", "").code()), 0));
+    }
+
+    @Test
+    void otherWorkflowsMayHaveAnotherRootButNotAnotherEntry() {
+        var entry = new Place(Place.Kind.ENTRY, "/dev/table.csv", "csv");
+        var root = new Place(Place.Kind.ROOT, "/dev", "");
+        var otherEntry = new Place(Place.Kind.ENTRY, "/prod/table.csv", "csv");
+        var otherRoot = new Place(Place.Kind.ROOT, "/prod", "");
+        assertEquals(Optional.empty(), entry.other(placed(entry, root), "etl"));
+        assertEquals(Optional.of(root), otherRoot.other(placed(root, root), "etl"));
+        assertEquals(Optional.empty(), otherRoot.other(placed(root, root), "report"));
+        assertEquals(Optional.empty(), otherEntry.other(placed(root, root), "report"));
+        assertEquals(Optional.of(entry), otherEntry.other(placed(entry, root), "report"));
+    }
+
+    @Test
+    void theFirstVersionOfAnInputThatHadNoneIsAChange() {
+        assertEquals(
+                Map.of("table", List.of(new Reason(Kind.INPUT_CHANGED, "raw")), "raw", List.of()),
+                reasons(made("table", "1", Map.of("raw", "")), made("raw", "1", Map.of())));
+    }
+
     @Test
     void aRingOfTenThousandAssetsIsStaleAllAround() {
         int count = 10_000;
