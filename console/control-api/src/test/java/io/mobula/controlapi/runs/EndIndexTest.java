@@ -10,6 +10,7 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.RecordJournal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ class EndIndexTest {
     @BeforeEach
     void open(@TempDir Path folder) {
         journal = FolderJournal.open(folder);
-        store = new RunStore(journal);
+        store = new RunStore(RecordJournal.ofPrivate(journal));
         follower = index(0);
     }
 
@@ -40,7 +41,7 @@ class EndIndexTest {
     }
 
     private EndIndex index(long countsFrom) {
-        return new EndIndex(journal, countsFrom * HOUR, _ -> false);
+        return new EndIndex(store.journal(), countsFrom * HOUR, _ -> false);
     }
 
     private void end(int number, long scheduled, State state, long ended) {
@@ -89,7 +90,7 @@ class EndIndexTest {
         end(5, 130, State.FAILED, 130);
         end(2, 123, State.SUCCEEDED, 170);
         assertLast(170, 130);
-        new RunFeed(journal).trim(1);
+        new RunFeed(store.journal()).trim(1);
         assertEquals(170 * HOUR, index(0).current().get("job").successMillis());
     }
 
@@ -99,7 +100,7 @@ class EndIndexTest {
         end(2, 4, State.SUCCEEDED, 200);
         end(3, 4, State.CANCELLED, 201);
         assertLast(101, 0);
-        new RunFeed(journal).trim(1);
+        new RunFeed(store.journal()).trim(1);
         assertLast(101, 0);
     }
 
@@ -116,7 +117,7 @@ class EndIndexTest {
             end(number, number, number <= 2 ? State.SUCCEEDED : State.FAILED, number);
             delete(number);
         }
-        new RunFeed(journal).trim(2);
+        new RunFeed(store.journal()).trim(2);
         assertLast(2, 6);
     }
 }

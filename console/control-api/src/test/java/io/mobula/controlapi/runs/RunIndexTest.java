@@ -9,6 +9,7 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -31,8 +32,8 @@ class RunIndexTest {
     @Test
     void theIndexFollowsStartsChangesAndDeletions() {
         try (var journal = FolderJournal.open(folder)) {
-            var store = new RunStore(journal);
-            var index = new RunIndex(journal, RunIndex.MOST_RUNS);
+            var store = new RunStore(RecordJournal.ofPrivate(journal));
+            var index = new RunIndex(store.journal(), RunIndex.MOST_RUNS);
             var random = new Random(1);
             for (int round = 0; round < 8; round++) {
                 var change = new Transaction();
@@ -58,8 +59,8 @@ class RunIndexTest {
     @Test
     void aboveItsLimitTheIndexListsTheNewestRuns() {
         try (var journal = FolderJournal.open(folder)) {
-            var store = new RunStore(journal);
-            var index = new RunIndex(journal, 2);
+            var store = new RunStore(RecordJournal.ofPrivate(journal));
+            var index = new RunIndex(store.journal(), 2);
             var change = new Transaction();
             for (int number = 8; number <= 11; number++) RunStore.setSummary(change, run(number, State.FAILED));
             store.commit(change);
