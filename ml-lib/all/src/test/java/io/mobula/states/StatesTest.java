@@ -3,6 +3,7 @@ package io.mobula.states;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.spi.Transitions;
+import io.mobula.run.log.RunSummary;
 import io.mobula.serve.core.ServeTransitions;
 import io.mobula.train.core.TrainTransitions;
 import java.io.IOException;
@@ -19,7 +20,8 @@ class StatesTest {
     /** {@code -Dtests.states.write=true} writes the pages instead. */
     @Test
     void thePagesAreThoseOfTheTables() throws IOException {
-        List<Transitions<?>> tables = Stream.of(ServeTransitions.ALL, TrainTransitions.ALL)
+        List<Transitions<?>> tables = Stream.of(
+                        ServeTransitions.ALL, TrainTransitions.ALL, List.<Transitions<?>>of(RunSummary.State.MOVES))
                 .flatMap(List::stream)
                 .toList();
         for (Transitions<?> each : tables) {

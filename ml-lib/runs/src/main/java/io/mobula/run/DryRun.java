@@ -65,7 +65,9 @@ public final class DryRun extends IdleWatch {
     }
 
     private Outcome execute(Decider.Setup setup, Class<?> owner, RunProgram program) {
-        RunSummary summary = copy.summary();
+        // The copy begins again, also if the run has ended.
+        RunSummary summary =
+                copy.summary().in(RunSummary.State.RUNNING, copy.summary().changedMillis());
         var journal = new DryRunJournal(copy);
         var store = new RunStore(RecordJournal.ofPrivate(journal));
         // The clock stays at the start of the run, so that no open timer is due.

@@ -1,8 +1,11 @@
 package io.mobula.run.log;
 
+import io.mobula.api.spi.Transitions;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.StoredRecord;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The few facts about a run that a list shows.
@@ -47,6 +50,23 @@ public record RunSummary(
         FAILED,
         CANCELLED;
 
+        /**
+         * A step that is running may still end a run that is paused or cancelling. An ended run can only be retried.
+         *
+         * <p>Only a sweep or training run leaves {@code CANCELLING} without an end: its program pauses it before it has seen the
+         * cancel, or dies, and another program takes the run.
+         */
+        public static final Transitions<State> MOVES = new Transitions<>(
+                "A run of a workflow",
+                RUNNING,
+                Map.of(
+                        RUNNING, Set.of(PAUSED, CANCELLING, SUCCEEDED, FAILED, CANCELLED),
+                        PAUSED, Set.of(RUNNING, CANCELLING, SUCCEEDED, FAILED, CANCELLED),
+                        CANCELLING, Set.of(RUNNING, PAUSED, SUCCEEDED, FAILED, CANCELLED),
+                        SUCCEEDED, Set.of(RUNNING),
+                        FAILED, Set.of(RUNNING),
+                        CANCELLED, Set.of(RUNNING)));
+
         public boolean hasEnded() {
             return this == SUCCEEDED || this == FAILED || this == CANCELLED;
         }
@@ -56,8 +76,15 @@ public record RunSummary(
         return identity.id();
     }
 
+    /** Throws {@link IllegalStateException} if {@link State#MOVES} lacks the transition. */
     public RunSummary in(State next, long nowMillis) {
-        return next == state ? this : new RunSummary(identity, program, next, nowMillis, "", version);
+        return next == state ? this : heldBy(program, next, nowMillis);
+    }
+
+    /** Like {@link #in}, for a run that changes its program at the same time. That counts as a change even in the same state. */
+    public RunSummary heldBy(String holder, State next, long nowMillis) {
+        State checked = next == state ? state : State.MOVES.step(state, next, id());
+        return new RunSummary(identity, holder, checked, nowMillis, "", version);
     }
 
     public RunSummary withNote(String text) {

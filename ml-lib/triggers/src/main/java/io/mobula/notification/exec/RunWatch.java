@@ -87,7 +87,9 @@ final class RunWatch {
             if (event.isEnd()
                     && event.transaction() > position
                     && isWanted(run.identity().workflow(), run.state())) ended.add(event);
-            RunSummary latest = event.isDeletion() ? run.in(RunSummary.State.CANCELLED, client.now()) : run;
+            RunSummary latest = event.isDeletion()
+                    ? new RunSummary(run.identity(), run.program(), RunSummary.State.CANCELLED, client.now(), "")
+                    : run;
             checks.forEach(check -> check.changed(latest));
         }
         searchedUpTo = page.cursor();
