@@ -1,30 +1,26 @@
 package io.mobula.run;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.TaskContext;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.host.Threads;
+import io.mobula.run.log.Counter;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunData;
+import io.mobula.run.log.RunId;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunStore.Stored;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Value;
-import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -84,19 +80,18 @@ public final class AttachedRuns {
 
     /** The one run of this name, which a decider may have taken over. */
     public Optional<Stored> find(SavedName name) {
-        return store.journal().find(name.stream()).flatMap(this::namedBy);
+        return namedBy(store.journal().header(name.stream(), RunId.class));
     }
 
     /** The newest run of this name that a step of the parent run has started. */
     public Optional<Stored> findChild(SavedName name, String parent) {
-        var children = new ArrayList<Stored>();
-        store.forEach(name.streamsIn(parent), stream -> namedBy(stream).ifPresent(children::add));
-        return children.stream()
+        return store.journal().headers(name.streamsIn(parent), RunId.class).stream()
+                .flatMap(link -> namedBy(link).stream())
                 .max(Comparator.comparingLong(run -> run.summary().identity().number()));
     }
 
-    private Optional<Stored> namedBy(Journal.Stream stream) {
-        return store.find(new String(stream.header(), UTF_8));
+    private Optional<Stored> namedBy(Header<RunId> link) {
+        return link.value().flatMap(run -> store.find(run.id()));
     }
 
     /** Deletes the runs whose parent run is gone. They remain if a process dies while it deletes the parent. */
@@ -165,7 +160,7 @@ public final class AttachedRuns {
             Stored run = store.find(id)
                     .filter(found -> !isAttached(found.summary()) && isExecuted(found.summary()))
                     .orElseThrow(() -> new IllegalStateException("Run " + id + " has ended before its step began"));
-            OptionalLong version = store.commit(run.ifUnchanged().setHeader(data.log(), new byte[0]));
+            OptionalLong version = store.journal().commit(run.ifUnchanged().setHeader(data.log(), new byte[0]));
             if (version.isPresent()) return RunLease.open(data, version.getAsLong(), () -> {}, Optional.empty(), true);
         }
     }
@@ -176,14 +171,14 @@ public final class AttachedRuns {
         if (isExecuted(run.summary()))
             RunStore.setSummary(change, run.summary().in(State.CANCELLING, System.currentTimeMillis()));
         else release(change, run.summary(), State.CANCELLED, "");
-        return store.commit(change).isPresent();
+        return store.journal().commit(change).isPresent();
     }
 
     /** Leaves a run without a holder, paused or ended. */
     static void release(Transaction change, RunSummary run, State state, String problem) {
         var failure = state == State.CANCELLED ? Failure.cancelled("") : new Failure("", Failure.Reason.THREW, problem);
         String program = UnsavedRuns.isUnsaved(run) ? run.program() : PREFIX;
-        var summary = new RunSummary(run.identity(), program, state, System.currentTimeMillis(), "");
+        RunSummary summary = run.heldBy(program, state, System.currentTimeMillis());
         Ending ending =
                 state == State.SUCCEEDED ? new Ending.Succeeded(Value.NOTHING) : new Ending.Failed(failure, List.of());
         if (state.hasEnded()) RunStore.setEnded(change, summary, ending);
@@ -193,15 +188,17 @@ public final class AttachedRuns {
     private Optional<RunLease> claim(SavedName name, String holder, Runnable endHolder) {
         Optional<TaskContext> step = name.step().map(_ -> TaskContext.current());
         while (true) {
-            Optional<Journal.Stream> link = store.journal().find(name.stream());
-            Optional<Stored> known = link.flatMap(this::namedBy);
+            Header<RunId> link = store.journal().header(name.stream(), RunId.class);
+            Optional<Stored> known = namedBy(link);
             if (known.isPresent()
                     && name.step().isEmpty()
                     && !becomesFree(known.get().summary())) return Optional.empty();
             long now = System.currentTimeMillis();
             Transaction change = known.map(Stored::ifUnchanged).orElseGet(Transaction::new);
-            change.expect(name.stream(), link.map(Journal.Stream::version).orElse(Journal.ABSENT));
-            RunSummary.Identity run = known.isPresent() ? known.get().summary().identity() : create(change, name, now);
+            link.expect(change);
+            RunSummary run = known.isPresent()
+                    ? known.get().summary().heldBy(PREFIX + holder, State.RUNNING, now)
+                    : new RunSummary(create(change, name, now), PREFIX + holder, State.RUNNING, now, "");
             known.map(Stored::summary)
                     .filter(lost -> process(lost, storage).isPresent())
                     .ifPresent(lost -> LostRuns.addEnd(change, lost, now));
@@ -209,25 +206,20 @@ public final class AttachedRuns {
             RunCommand command = known.isPresent()
                     ? new RunCommand.Restart(List.of(), List.of())
                     : new RunCommand.Start(Value.NOTHING, now);
-            change.append(Streams.COMMANDS.of(run.id()), RecordCodec.bytes(command))
-                    .delete(Streams.EVENTS.of(run.id()));
-            RunStore.setSummary(change, new RunSummary(run, PREFIX + holder, State.RUNNING, now, ""));
+            RecordJournal.append(change, Streams.COMMANDS.of(run.id()), command).delete(Streams.EVENTS.of(run.id()));
+            RunStore.setSummary(change, run);
             var data = new RunData(storage, run.id());
-            OptionalLong version = store.commit(change.setHeader(data.log(), new byte[0]));
+            OptionalLong version = store.journal().commit(change.setHeader(data.log(), new byte[0]));
             if (version.isPresent())
                 return Optional.of(RunLease.open(data, version.getAsLong(), endHolder, step, false));
         }
     }
 
     private RunSummary.Identity create(Transaction change, SavedName name, long nowMillis) {
-        String counter = Streams.NUMBER.of(name.workflow());
-        Optional<Journal.Stream> last = store.journal().find(counter);
-        long number = 1
-                + last.map(stream -> new RecordReader(stream.header()).number()).orElse(0L);
-        var run = new RunSummary.Identity(name.workflow(), number, name.key(), nowMillis);
-        change.expect(counter, last.map(Journal.Stream::version).orElse(Journal.ABSENT))
-                .setHeader(counter, new RecordWriter().number(number).toBytes())
-                .setHeader(name.stream(), run.id().getBytes(UTF_8));
+        Header<Counter> counter = store.journal().header(Streams.NUMBER.of(name.workflow()), Counter.class);
+        var run = new RunSummary.Identity(name.workflow(), Counter.last(counter) + 1, name.key(), nowMillis);
+        counter.replace(change, new Counter(run.number()));
+        RecordJournal.setHeader(change, name.stream(), new RunId(run.id()));
         return run;
     }
 
@@ -240,9 +232,9 @@ public final class AttachedRuns {
                 run.id(),
                 HOLDER_WAIT.toSeconds());
         String log = new RunData(storage, run.id()).log();
-        long version = store.version(log);
+        long version = store.journal().version(log);
         long endNanos = System.nanoTime() + HOLDER_WAIT.toNanos();
-        while (System.nanoTime() - endNanos < 0 && store.version(log) == version) {
+        while (System.nanoTime() - endNanos < 0 && store.journal().version(log) == version) {
             Threads.pause(POLL_MILLIS);
             if (!isExecuted(run)) return true;
         }

@@ -22,6 +22,7 @@ import io.mobula.run.log.DeciderStarts;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.Retention;
 import io.mobula.run.log.RunFeed;
+import io.mobula.run.log.RunId;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordJournal;
@@ -71,6 +72,7 @@ public final class Decider implements AutoCloseable {
 
     private final Setup setup;
     private final String program;
+    private final RecordJournal journal;
     private final RunStore store;
     private final Timers timers;
     private final Runnable exit;
@@ -83,7 +85,8 @@ public final class Decider implements AutoCloseable {
     private Decider(Setup setup, String program, Runnable exit) {
         this.setup = setup;
         this.program = program;
-        this.store = new RunStore(RecordJournal.of(setup.storage()).monotonic());
+        this.journal = RecordJournal.of(setup.storage()).monotonic();
+        this.store = new RunStore(journal);
         this.timers = new Timers(setup.clock(), setup.hooks());
         this.exit = exit;
     }
@@ -147,12 +150,10 @@ public final class Decider implements AutoCloseable {
     }
 
     private boolean recover() {
-        var begin = new Transaction()
-                .setHeader(
-                        Streams.DECIDER.of(program),
-                        DeciderStarts.read(store, program).next(timers.now()))
+        DeciderStarts starts = DeciderStarts.read(journal, program).next(timers.now());
+        Transaction begin = RecordJournal.setHeader(new Transaction(), Streams.DECIDER.of(program), starts)
                 .delete(Streams.INBOX.of(program));
-        long own = store.commit(begin).orElseThrow();
+        long own = journal.commit(begin).orElseThrow();
         var hosts = new Hosts(setup.mobula(), setup.storage(), program, own);
         var pools = new Pools(new PoolStore(setup.storage(), program, own), timers, setup.hooks());
         var recovered = new LiveRuns(
@@ -174,9 +175,9 @@ public final class Decider implements AutoCloseable {
 
     private boolean followInbox() {
         String inbox = Streams.INBOX.of(program);
-        long version = store.version(inbox);
+        long version = journal.version(inbox);
         var ids = new LinkedHashSet<String>();
-        inboxRead = store.read(inbox, inboxRead, id -> ids.add(new String(id, UTF_8)));
+        inboxRead = journal.read(inbox, inboxRead, RunId.class, run -> ids.add(run.id()));
         ids.forEach(runs()::notice);
         if (!ids.isEmpty() || !runs().isEmpty()) busyNanos = System.nanoTime();
 
@@ -186,7 +187,7 @@ public final class Decider implements AutoCloseable {
         else if (isIdle) retire(empty);
         else if (inboxRead >= INBOX_RECORDS) emptyInbox(empty);
         else if (ids.isEmpty() && !runs().hasCurrentToken()) onTokenLost();
-        else store.journal().changed(inbox, version).join();
+        else journal.changed(inbox, version).join();
         return false;
     }
 
@@ -195,14 +196,14 @@ public final class Decider implements AutoCloseable {
         return store.journal().listAll(Streams.STANDBY.of()).stream()
                 .map(webhook -> new String(webhook.header(), UTF_8))
                 .distinct()
-                .flatMap(workflow -> store.journal().find(Streams.WORKFLOW.of(workflow)).stream())
-                .anyMatch(stream -> Registration.read(stream.header()).program().equals(program));
+                .flatMap(workflow -> Registration.current(journal, workflow).value().stream())
+                .anyMatch(registration -> registration.program().equals(program));
     }
 
     private void emptyInbox(Transaction empty) {
         long read = inboxRead;
         inboxRead = 0; // also if the answer is lost: reading an id twice does no harm
-        if (store.commit(empty).isPresent()) return;
+        if (journal.commit(empty).isPresent()) return;
         inboxRead = read;
         if (!runs().hasCurrentToken()) onTokenLost();
     }
@@ -210,7 +211,7 @@ public final class Decider implements AutoCloseable {
     /** Ends unless a command has just arrived. Clients expect the token, so none can arrive afterwards (STEP-7). */
     private void retire(Transaction emptyInbox) {
         runs().stopHosts();
-        if (store.commit(emptyInbox.delete(Streams.DECIDER.of(program))).isPresent() || !runs().hasCurrentToken())
+        if (journal.commit(emptyInbox.delete(Streams.DECIDER.of(program))).isPresent() || !runs().hasCurrentToken())
             onTokenLost();
     }
 
@@ -220,7 +221,7 @@ public final class Decider implements AutoCloseable {
      */
     private void onTokenLost() {
         runs().abandon().join();
-        if (store.version(Streams.DECIDER.of(program)) == Journal.ABSENT) {
+        if (journal.version(Streams.DECIDER.of(program)) == Journal.ABSENT) {
             close();
             exit.run();
             return;
@@ -235,11 +236,11 @@ public final class Decider implements AutoCloseable {
         while (!ended.isDone()) {
             try {
                 List<RunStore.Stored> all = store.list();
-                Retention retention = Retention.read(store);
+                Retention retention = Retention.read(journal);
                 interval = retention.cleanupInterval();
-                retention.apply(store, all, CleanupClock.read(store, timers.now()));
+                retention.apply(store, all, CleanupClock.read(journal, timers.now()));
                 AttachedRuns.deleteOrphans(store, all);
-                if (setup.storage().isEmbedded()) store.forEach(Streams.DECIDER.of(), this::removeIfEnded);
+                if (setup.storage().isEmbedded()) journal.forEach(Streams.DECIDER.of(), this::removeIfEnded);
             } catch (RuntimeException failure) {
                 if (!ended.isDone()) LOG.warn("Could not delete old runs: {}", failure.toString());
             }
@@ -249,7 +250,7 @@ public final class Decider implements AutoCloseable {
 
     private boolean trimFeed() {
         awaitEnd(TRIM_INTERVAL);
-        if (!ended.isDone()) new RunFeed(store.journal()).trim();
+        if (!ended.isDone()) new RunFeed(journal).trim();
         return false;
     }
 
@@ -262,7 +263,7 @@ public final class Decider implements AutoCloseable {
     private void removeIfEnded(Journal.Stream decider) {
         String other = Streams.lastPart(decider);
         if (!setup.storage().isOpen(other))
-            store.commit(new Transaction().delete(decider.name()).delete(Streams.INBOX.of(other)));
+            journal.commit(new Transaction().delete(decider.name()).delete(Streams.INBOX.of(other)));
     }
 
     private LiveRuns runs() {

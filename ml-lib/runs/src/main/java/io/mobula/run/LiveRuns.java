@@ -156,7 +156,7 @@ final class LiveRuns {
                 run.summary().in(RunSummary.State.FAILED, services.timers().now());
         Transaction change = run.ifUnchanged().expect(Streams.DECIDER.of(program), token());
         RunStore.setEnded(change, failed, new Ending.Failed(failure, List.of()));
-        store.commit(change);
+        store.journal().commit(change);
     }
 
     /** Repeats reads while the journal is unavailable. Gives up at a record that cannot be decoded. */
@@ -293,7 +293,7 @@ final class LiveRuns {
     }
 
     boolean hasCurrentToken() {
-        return store.version(Streams.DECIDER.of(program)) == token();
+        return store.journal().version(Streams.DECIDER.of(program)) == token();
     }
 
     Transaction fenced() {

@@ -136,6 +136,6 @@ public final class LostRuns {
             addEnd(change, run, System.currentTimeMillis());
             AttachedRuns.release(change, run, State.PAUSED, "");
         }
-        return store.commit(change).isPresent();
+        return store.journal().commit(change).isPresent();
     }
 }

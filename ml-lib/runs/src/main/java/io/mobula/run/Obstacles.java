@@ -67,7 +67,7 @@ final class Obstacles {
                     Kind.NO_DECIDER,
                     "its decider has ended and was not restarted; `mobula actors --all` says why."
                             + " `mobula runs resume` starts a new one"));
-        int starts = DeciderStarts.read(store, program).recent(nowMillis);
+        int starts = DeciderStarts.read(store.journal(), program).recent(nowMillis);
         if (starts < SUSPICIOUS_STARTS) return Optional.empty();
         return Optional.of(new Obstacle(
                 Kind.DECIDER_KEEPS_DYING,

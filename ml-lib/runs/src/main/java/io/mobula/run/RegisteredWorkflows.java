@@ -8,16 +8,15 @@ import io.mobula.run.exec.JsonChecks;
 import io.mobula.run.exec.JsonInput;
 import io.mobula.run.exec.JsonShape;
 import io.mobula.run.log.Metadata;
-import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.StoredCause;
+import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -87,21 +86,19 @@ public record RegisteredWorkflows(RunClient client) {
     }
 
     public Optional<Registration> find(String workflow) {
-        return client.journal().find(Streams.WORKFLOW.of(workflow)).map(stream -> Registration.read(stream.header()));
+        return Registration.current(client.journal(), workflow).value();
     }
 
-    /** The text of the fingerprint. A registration of an early release has only its first and its last record. */
-    public Optional<String> fingerprint(String workflow) {
+    /** A registration of an early release has none: it has only its first and its last record. */
+    public Optional<StoredFingerprint> fingerprint(String workflow) {
         List<byte[]> records = client.journal().read(Streams.WORKFLOW.of(workflow), 0);
         if (records.size() < 3) return Optional.empty();
-        return Optional.ofNullable((String) values().load(new RecordReader(records.get(1)).value()));
+        return Optional.of(StoredFingerprint.load(RecordCodec.read(records.get(1), Value.class), values()));
     }
 
     /** All registrations, sorted by name. */
     public List<Registration> list() {
-        var all = new ArrayList<Registration>();
-        client.store().forEach(Streams.WORKFLOW.of(), stream -> all.add(Registration.read(stream.header())));
-        return all;
+        return Registration.all(client.journal());
     }
 
     /** False if the embedded program that has registered the workflow has ended. */
@@ -228,7 +225,8 @@ public record RegisteredWorkflows(RunClient client) {
         List<byte[]> records = journal.read(Streams.WORKFLOW.of(workflow), 0);
         if (records.isEmpty()) return Optional.empty();
         return Optional.of(new Entry(
-                Registration.read(records.getFirst()), RecordCodec.read(records.getLast(), RunCommand.Define.class)));
+                RecordCodec.read(records.getFirst(), Registration.class),
+                RecordCodec.read(records.getLast(), RunCommand.Define.class)));
     }
 
     void checkStartable(Registration registration) {

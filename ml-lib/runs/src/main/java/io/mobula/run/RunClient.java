@@ -1,24 +1,22 @@
 package io.mobula.run;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Tracer;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.exec.RunHooks;
 import io.mobula.run.exec.RunProgram;
 import io.mobula.run.log.Commands;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.Counter;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunCopy;
+import io.mobula.run.log.RunId;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunStore.Stored;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
 import java.time.InstantSource;
 import java.util.List;
@@ -150,9 +148,10 @@ public final class RunClient {
 
     /** The id of the run that was started with this key. */
     public Optional<String> findKey(String workflow, String key) {
-        return RecordJournal.of(storage)
-                .find(Streams.KEY.of(workflow, key))
-                .map(stream -> new String(stream.header(), UTF_8));
+        return journal()
+                .header(Streams.KEY.of(workflow, key), RunId.class)
+                .value()
+                .map(RunId::id);
     }
 
     /**
@@ -184,11 +183,7 @@ public final class RunClient {
         var change = new Transaction();
         deciders.require(run.program(), run::code, change);
         String counter = Streams.NUMBER.of(run.workflow());
-        long stored = RecordJournal.of(storage)
-                .monotonic()
-                .find(counter)
-                .map(stream -> new RecordReader(stream.header()).number())
-                .orElse(0L);
+        long stored = Counter.last(journal().monotonic().header(counter, Counter.class));
         long number = numbers.merge(run.workflow(), stored + 1, (tried, next) -> Math.max(tried + 1, next));
         var identity = new RunSummary.Identity(run.workflow(), number, run.key(), now());
         var summary = new RunSummary(
@@ -198,17 +193,14 @@ public final class RunClient {
                 now(),
                 "",
                 run.code().version());
-        change.expect(Streams.RUN.of(summary.id()), Journal.ABSENT)
-                .setHeader(counter, new RecordWriter().number(number).toBytes());
-        if (!run.key().isEmpty()) {
-            String keyStream = Streams.KEY.of(run.workflow(), run.key());
-            change.expect(keyStream, Journal.ABSENT)
-                    .setHeader(keyStream, summary.id().getBytes(UTF_8));
-        }
+        Header.absent(Streams.RUN.of(summary.id())).expect(change);
+        RecordJournal.setHeader(change, counter, new Counter(number));
+        if (!run.key().isEmpty())
+            Header.absent(Streams.KEY.of(run.workflow(), run.key())).replace(change, new RunId(summary.id()));
         RunStore.setSummary(change, summary);
         RunStore.addCommands(change, summary, List.of(run.start().within(tracer().current()), run.code()));
         otherChanges.apply(summary.id()).parts().forEach(change::add);
-        if (store.commit(change).isPresent()) return Optional.of(summary.id());
+        if (journal().commit(change).isPresent()) return Optional.of(summary.id());
         deciders.refused(run.program());
         return Optional.empty();
     }
@@ -226,7 +218,7 @@ public final class RunClient {
         else deciders.require(next.program(), () -> definition(wanted), change);
         if (!next.equals(run.summary())) RunStore.setSummary(change, next);
         RunStore.addCommands(change, next, wanted.commands());
-        if (store.commit(change).isPresent()) return true;
+        if (journal().commit(change).isPresent()) return true;
         deciders.refused(next.program());
         return false;
     }
@@ -244,8 +236,8 @@ public final class RunClient {
         RunStore.setSummary(change, next); // even if it is the same: the new version ends the writes of the old code
         RunStore.addCommands(change, next, List.of(code.since(now())));
         if (!next.program().equals(run.summary().program()) && !isOrphaned(run.summary()))
-            change.append(Streams.INBOX.of(run.summary().program()), id.getBytes(UTF_8));
-        if (store.commit(change).isPresent()) return true;
+            RunStore.tellDecider(change, run.summary());
+        if (journal().commit(change).isPresent()) return true;
         deciders.refused(program);
         return false;
     }

@@ -71,7 +71,8 @@ public final class RunLease {
     /** Returns true when the change is on disk, and false if the lease has ended. */
     public synchronized boolean write(Transaction change) {
         if (ended || isStepCancelled()) return false;
-        OptionalLong next = store.commit(change.expect(data.log(), version).setHeader(data.log(), new byte[0]));
+        OptionalLong next =
+                store.journal().commit(change.expect(data.log(), version).setHeader(data.log(), new byte[0]));
         version = next.orElse(version);
         return next.isPresent();
     }
@@ -149,9 +150,9 @@ public final class RunLease {
         Optional<Stored> run = store.find(data.id())
                 .filter(found -> AttachedRuns.isAttached(found.summary())
                         && !found.summary().state().hasEnded());
-        if (run.isEmpty() || store.version(data.log()) != version) return true;
+        if (run.isEmpty() || store.journal().version(data.log()) != version) return true;
         Transaction change = run.get().ifUnchanged();
         AttachedRuns.release(change, run.get().summary(), state, problem);
-        return store.commit(change).isPresent();
+        return store.journal().commit(change).isPresent();
     }
 }

@@ -3,13 +3,14 @@ package io.mobula.run;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.RecipeStore;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +21,10 @@ import java.util.Optional;
  */
 public record StoredWorkflow(
         Registration registration, RunCommand.Define code, Value fingerprint, Value files, List<AssetRecipe> recipes) {
+    /** The record that only the stream of a version has. */
+    @StoredRecord(21)
+    public record Sources(@Field(1) Value files, @Field(2) List<AssetRecipe> recipes) {}
+
     public Registration.Version version() {
         return registration.version().orElseThrow();
     }
@@ -35,15 +40,9 @@ public record StoredWorkflow(
 
     /** Replaces the stream of the version. */
     void writeVersion(Transaction change, String stream) {
-        begin(change, stream)
-                .append(
-                        stream,
-                        new RecordWriter()
-                                .value(files)
-                                .list(recipes, AssetRecipe::write)
-                                .toBytes())
-                .append(stream, RecordCodec.bytes(code))
-                .keep(stream, files.saved().files());
+        begin(change, stream).keep(stream, files.saved().files());
+        RecordJournal.append(change, stream, new Sources(files, recipes));
+        RecordJournal.append(change, stream, code);
     }
 
     /** Makes this the version that new runs get. */
@@ -57,19 +56,17 @@ public record StoredWorkflow(
     private Transaction begin(Transaction change, String stream) {
         change.delete(stream).keep(stream, fingerprint.saved().files());
         code.keptValues().forEach(value -> change.keep(stream, value.saved().files()));
-        byte[] header = registration.toBytes();
-        return change.setHeader(stream, header)
-                .append(stream, header)
-                .append(stream, new RecordWriter().value(fingerprint).toBytes());
+        byte[] header = RecordCodec.bytes(registration);
+        return change.setHeader(stream, header).append(stream, header).append(stream, RecordCodec.bytes(fingerprint));
     }
 
     static StoredWorkflow read(List<byte[]> records) {
-        var rest = new RecordReader(records.get(2));
+        Sources sources = RecordCodec.read(records.get(2), Sources.class);
         return new StoredWorkflow(
-                Registration.read(records.getFirst()),
+                RecordCodec.read(records.getFirst(), Registration.class),
                 RecordCodec.read(records.getLast(), RunCommand.Define.class),
-                new RecordReader(records.get(1)).value(),
-                rest.value(),
-                rest.list(AssetRecipe::read));
+                RecordCodec.read(records.get(1), Value.class),
+                sources.files(),
+                sources.recipes());
     }
 }

@@ -73,14 +73,14 @@ public final class UnsavedRuns {
     static void deleteOld(RunStore store, long nowMillis) {
         record Log(String run, long writtenMillis, long sizeBytes) {}
         List<Log> logs = new ArrayList<>();
-        store.forEach(Streams.PROGRESS.of(), log -> {
+        store.journal().forEach(Streams.PROGRESS.of(), log -> {
             ProgressHeader header = ProgressHeader.of(log);
             if (header.unsaved()) logs.add(new Log(Streams.lastPart(log), header.writtenMillis(), log.sizeBytes()));
         });
         if (logs.size() < 2) return;
         logs.sort(Comparator.comparingLong(Log::writtenMillis).reversed());
-        Retention retention = Retention.read(store);
-        long trustedMillis = CleanupClock.read(store, nowMillis);
+        Retention retention = Retention.read(store.journal());
+        long trustedMillis = CleanupClock.read(store.journal(), nowMillis);
         long totalBytes = 0;
         for (int newer = 0; newer < logs.size(); newer++) {
             Log log = logs.get(newer);

@@ -1,42 +1,85 @@
 package io.mobula.run;
 
 import io.mobula.api.error.ObjectStoreFullException;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.VersionRules.Accepted;
+import io.mobula.run.VersionRules.Refused;
 import io.mobula.run.log.Claim;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.Counter;
 import io.mobula.run.log.Registration;
-import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 
-/** Numbers and keeps the versions of workflows. A number always stands for the same contents. Methods block. */
+/**
+ * Keeps the versions of workflows, as {@link VersionRules} decides. A number always stands for the same contents. Methods
+ * block.
+ */
 public record VersionStore(RunClient client) {
     /** Each version keeps its jars on disk. */
     public static final int MAX_KEPT = 50;
 
-    /** The kept versions, the oldest first. */
-    public List<Registration> list(String workflow) {
-        return list(journal(), workflow);
+    /** The headers of one workflow as they were read. */
+    private record Headers(
+            Header<Counter> counter,
+            List<Header<Registration>> kept,
+            Header<Registration> current,
+            Header<Claim> claim) {
+        static Headers read(RecordJournal journal, String workflow) {
+            Header<Counter> counter = journal.header(Streams.VERSION_NUMBER.of(workflow), Counter.class);
+            return new Headers(
+                    counter,
+                    counter.exists() ? versions(journal, workflow) : List.of(),
+                    Registration.current(journal, workflow),
+                    Claim.find(journal, Claim.Kind.WORKFLOW, workflow));
+        }
+
+        VersionRules.Known known() {
+            return new VersionRules.Known(
+                    Math.toIntExact(Counter.last(counter)),
+                    kept.stream().flatMap(one -> version(one).stream()).toList(),
+                    version(current),
+                    claim.value());
+        }
+
+        private static Optional<Registration.Version> version(Header<Registration> header) {
+            return header.value().flatMap(Registration::version);
+        }
+
+        void expect(Transaction change) {
+            counter.expect(change);
+            kept.forEach(version -> version.expect(change));
+            current.expect(change);
+            claim.expect(change);
+        }
+
+        void setClaim(Transaction change, Optional<Claim> next) {
+            if (next.equals(claim.value())) return;
+            if (next.isPresent()) RecordJournal.setHeader(change, claim.stream(), next.get());
+            else change.delete(claim.stream());
+        }
     }
 
-    private static List<Registration> list(RecordJournal journal, String workflow) {
-        return journal.listAll(Streams.WORKFLOW_VERSION.of(workflow, "")).stream()
-                .map(stream -> Registration.read(stream.header()))
+    /** The kept versions, the oldest first. */
+    public List<Registration> list(String workflow) {
+        return versions(journal(), workflow).stream()
+                .flatMap(header -> header.value().stream())
                 .toList();
+    }
+
+    private static List<Header<Registration>> versions(RecordJournal journal, String workflow) {
+        return journal.headers(Streams.WORKFLOW_VERSION.of(workflow, ""), Registration.class);
     }
 
     /** Throws {@link RegisteredWorkflows.Refusal} if the version is not kept. */
     public StoredWorkflow read(String workflow, int number) {
         var records = new ArrayList<byte[]>();
-        client.store().read(stream(workflow, number), 0, records::add);
+        journal().readBytes(stream(workflow, number), 0, records::add);
         if (!records.isEmpty()) return StoredWorkflow.read(records);
         throw new RegisteredWorkflows.Refusal(
                 "Workflow %1$s has no version %2$s. `mobula workflow versions %1$s` lists those that are kept"
@@ -44,102 +87,62 @@ public record VersionStore(RunClient client) {
                 true);
     }
 
-    /**
-     * Makes these contents the current version. They get the number of a kept version with the same hash, or else the next
-     * one. Throws {@link RegisteredWorkflows.Refusal} if another source owns the name.
-     */
+    /** Makes these contents the current version. Throws {@link RegisteredWorkflows.Refusal} if another source owns the name. */
     public void register(StoredWorkflow contents) {
-        // The write expects what was read, so the first try may use the cheaper reads.
-        RecordJournal reads = journal().monotonic();
-        while (!tryRegister(contents, reads)) reads = journal();
+        String workflow = contents.registration().workflow();
+        // The write expects what was read, so the first try may use the cheaper reads. A refusal needs the newest.
+        for (boolean isFirst = true; ; isFirst = false) {
+            Headers read = Headers.read(isFirst ? journal().monotonic() : journal(), workflow);
+            switch (VersionRules.register(read.known(), contents.version())) {
+                case Accepted accepted -> {
+                    if (tryRegister(contents.as(accepted.version(), client.now()), accepted, read)) return;
+                }
+                case Refused(String owner) -> {
+                    if (!isFirst) throw ownedBy(owner, workflow);
+                }
+            }
+        }
     }
 
-    private boolean tryRegister(StoredWorkflow contents, RecordJournal reads) {
-        String workflow = contents.registration().workflow();
+    private boolean tryRegister(StoredWorkflow next, Accepted decision, Headers read) {
+        String workflow = next.registration().workflow();
+        int number = decision.version().number();
         var change = new Transaction();
-        int highest = expectCounter(change, reads, workflow);
-        List<Registration.Version> kept = highest == 0
-                ? List.of()
-                : list(reads, workflow).stream()
-                        .flatMap(one -> one.version().stream())
-                        .toList();
-        Optional<Registration.Version> same = kept.stream()
-                .filter(one -> one.hash().equals(contents.version().hash()))
-                .findFirst();
-        StoredWorkflow next = contents.as(same.orElse(contents.version().withNumber(highest + 1)), client.now());
-        // Registering the current version again replaces nothing. Setting a trigger does that, without a source.
-        boolean isRepeated = contents.version().source().isEmpty()
-                && same.isPresent()
-                && expectCurrent(change, workflow).equals(same);
-        if (!isRepeated) claim(change, workflow, contents.version().source());
-        if (same.isEmpty()) {
-            setCounter(change, workflow, highest + 1);
-            if (kept.size() >= MAX_KEPT)
-                change.delete(stream(workflow, kept.getFirst().number()));
-        }
+        read.expect(change);
+        read.setClaim(change, decision.claim());
+        if (decision.isNew()) RecordJournal.setHeader(change, read.counter.stream(), new Counter(number));
+        decision.dropped().ifPresent(oldest -> change.delete(stream(workflow, oldest.number())));
         // Embedded, each start of a program has another name, and a rollback needs the one that runs.
-        if (same.isEmpty() || client.storage().isEmbedded())
-            next.writeVersion(change, stream(workflow, next.version().number()));
+        if (decision.isNew() || client.storage().isEmbedded()) next.writeVersion(change, stream(workflow, number));
         if (client.storage().isEmbedded())
             client.requireDecider(next.registration().program(), next.code());
-        if (!makeCurrent(change, next)) return false;
+        makeCurrent(change, next);
+        if (journal().commit(change).isEmpty()) return false;
         client.registered().put(workflow, next.code());
         return true;
     }
 
-    private Optional<Registration.Version> expectCurrent(Transaction change, String workflow) {
-        String stream = Streams.WORKFLOW.of(workflow);
-        Optional<Journal.Stream> current = journal().find(stream);
-        change.expect(stream, current.map(Journal.Stream::version).orElse(Journal.ABSENT));
-        return current.flatMap(found -> Registration.read(found.header()).version());
-    }
-
-    /** A program without a source may replace a workflow whose source has no name, as in earlier releases. */
-    private void claim(Transaction change, String workflow, Optional<String> source) {
-        String stream = Claim.Kind.WORKFLOW.stream(workflow);
-        Optional<Claim> stored = expectClaim(change, workflow);
-        if (stored.isEmpty()) {
-            source.ifPresent(
-                    name -> change.setHeader(stream, new Claim(name, Optional.empty(), new TreeMap<>()).toBytes()));
-            return;
-        }
-        Claim owner = stored.get();
-        if (source.isEmpty() && !owner.isNamed()) change.delete(stream);
-        else if (!source.equals(Optional.of(owner.source())))
-            throw new RegisteredWorkflows.Refusal(
-                    "Workflow %1$s belongs to the source '%2$s'. Choose another name or project, or free the name with `mobula runs unregister %1$s`"
-                            .formatted(workflow, PrintableText.of(owner.source())),
-                    false);
+    private static RegisteredWorkflows.Refusal ownedBy(String source, String workflow) {
+        return new RegisteredWorkflows.Refusal(
+                "Workflow %1$s belongs to the source '%2$s'. Choose another name or project, or free the name with `mobula runs unregister %1$s`"
+                        .formatted(workflow, PrintableText.of(source)),
+                false);
     }
 
     /** Makes a kept version the current one, also for a workflow that was pruned. Its source then owns it again. */
     public void rollBack(String workflow, int number) {
-        while (true) {
-            var change = new Transaction();
-            var _ = expectCounter(change, journal(), workflow);
+        journal().transact(change -> {
+            Headers read = Headers.read(journal(), workflow);
             StoredWorkflow earlier = read(workflow, number);
             new RegisteredWorkflows(client).checkStartable(earlier.registration());
-            restoreClaim(change, workflow);
-            if (makeCurrent(change, earlier.as(earlier.version(), client.now()))) return;
-        }
+            read.expect(change);
+            read.setClaim(change, VersionRules.claimAfterRollBack(read.known(), Claim.former(journal(), workflow)));
+            makeCurrent(change, earlier.as(earlier.version(), client.now()));
+            return true;
+        });
     }
 
-    private void restoreClaim(Transaction change, String workflow) {
-        if (expectClaim(change, workflow).isEmpty()
-                && expectCurrent(change, workflow).isEmpty())
-            Claim.former(journal(), workflow)
-                    .ifPresent(claim -> change.setHeader(Claim.Kind.WORKFLOW.stream(workflow), claim.toBytes()));
-    }
-
-    private Optional<Claim> expectClaim(Transaction change, String workflow) {
-        Optional<Claim.Stored> stored = Claim.find(journal(), Claim.Kind.WORKFLOW, workflow);
-        change.expect(
-                Claim.Kind.WORKFLOW.stream(workflow),
-                stored.map(Claim.Stored::version).orElse(Journal.ABSENT));
-        return stored.map(Claim.Stored::claim);
-    }
-
-    private boolean makeCurrent(Transaction change, StoredWorkflow next) {
+    private void makeCurrent(Transaction change, StoredWorkflow next) {
         next.writeCurrent(change);
         boolean hasWebhook = !client.storage().isEmbedded()
                 && !journal()
@@ -147,35 +150,30 @@ public record VersionStore(RunClient client) {
                         .list(Streams.STANDBY.of(next.registration().workflow(), ""), "")
                         .isEmpty();
         if (hasWebhook) client.requireDecider(next.registration().program(), next.code());
-        return client.store().commit(change).isPresent();
     }
 
     /** Removes the registration, the claim and all versions, and returns whether any existed. The numbers stay used. */
     boolean remove(String workflow) {
-        while (true) {
-            var change = new Transaction();
-            var _ = expectCounter(change, journal(), workflow);
-            List<Journal.Stream> versions = journal().listAll(Streams.WORKFLOW_VERSION.of(workflow, ""));
-            Optional<Claim> claim = expectClaim(change, workflow);
-            if (versions.isEmpty()
-                    && journal().find(Streams.WORKFLOW.of(workflow)).isEmpty()
-                    && claim.isEmpty()) return false;
-            versions.forEach(version -> change.delete(version.name()));
-            keepClaim(client.store(), workflow, claim);
+        return journal().transact(change -> {
+            Headers read = Headers.read(journal(), workflow);
+            if (read.kept.isEmpty() && !read.current.exists() && !read.claim.exists()) return false;
+            keepClaim(journal(), workflow, read.claim.value());
+            read.expect(change);
+            read.kept.forEach(version -> change.delete(version.stream()));
             retire(change, workflow);
-            if (client.store().commit(change).isPresent()) return true;
-        }
+            return true;
+        });
     }
 
     /** Stores the {@linkplain Claim#former former} claim before a removal. That must only delete, so that it works on a full disk. */
-    public static void keepClaim(RunStore store, String workflow, Optional<Claim> claim) {
+    public static void keepClaim(RecordJournal journal, String workflow, Optional<Claim> claim) {
         String former = Streams.FORMER_CLAIM.of(workflow);
         try {
-            store.commit(claim.filter(one -> one.file().isPresent())
-                    .map(one -> new Transaction().setHeader(former, one.toBytes()))
+            journal.commit(VersionRules.formerClaim(claim)
+                    .map(one -> RecordJournal.setHeader(new Transaction(), former, one))
                     .orElseGet(() -> new Transaction().delete(former)));
         } catch (ObjectStoreFullException full) {
-            store.commit(new Transaction().delete(former));
+            journal.commit(new Transaction().delete(former));
         }
     }
 
@@ -184,21 +182,6 @@ public record VersionStore(RunClient client) {
         change.delete(Streams.WORKFLOW.of(workflow))
                 .delete(Streams.RECIPES.of(workflow))
                 .delete(Claim.Kind.WORKFLOW.stream(workflow));
-    }
-
-    /** Returns the highest number so far. The transaction then fails if another version is added first. */
-    private static int expectCounter(Transaction change, RecordJournal reads, String workflow) {
-        String stream = Streams.VERSION_NUMBER.of(workflow);
-        Optional<Journal.Stream> counter = reads.find(stream);
-        change.expect(stream, counter.map(Journal.Stream::version).orElse(Journal.ABSENT));
-        return counter.map(found -> new RecordReader(found.header()).smallNumber())
-                .orElse(0);
-    }
-
-    private static void setCounter(Transaction change, String workflow, int number) {
-        change.setHeader(
-                Streams.VERSION_NUMBER.of(workflow),
-                new RecordWriter().number(number).toBytes());
     }
 
     private static String stream(String workflow, int number) {

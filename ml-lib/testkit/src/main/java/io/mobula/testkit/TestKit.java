@@ -7,7 +7,6 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.run.DeciderControl;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.Retention;
-import io.mobula.run.log.RunStore;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Comparison;
 import io.mobula.workflow.Run;
@@ -48,7 +47,7 @@ public final class TestKit implements AutoCloseable {
         decider = RunClient.takeControl(mobula, this::now, hooks);
         // Moving the clock must not delete ended runs.
         new Retention(Duration.ofSeconds(Long.MAX_VALUE), Long.MAX_VALUE)
-                .write(new RunStore(RecordJournal.of(RunStorage.of(mobula))));
+                .write(RecordJournal.of(RunStorage.of(mobula)));
     }
 
     /** Starts a kit without {@link MobulaTest}. The caller closes it. */

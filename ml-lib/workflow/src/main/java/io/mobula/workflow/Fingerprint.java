@@ -1,6 +1,7 @@
 package io.mobula.workflow;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.log.StoredFingerprint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class Fingerprint {
      * @param isCode whether it describes code or captured values. Then the text is a hash, because it is stored
      */
     record Fact(String step, String name, boolean isCode, String text) {
+        /** The input of the hashes, so its form stays. */
         private String line() {
             return String.join("\t", step, PrintableText.of(name), isCode ? "code" : "graph", text);
         }
@@ -64,7 +66,7 @@ public final class Fingerprint {
      * contents, so a {@link Command} counts with its files. Other objects count only by their class.
      */
     public String hash() {
-        return ValueText.hash(toText()).substring(1);
+        return ValueText.hash(text(_ -> true)).substring(1);
     }
 
     /**
@@ -114,15 +116,15 @@ public final class Fingerprint {
         return facts.stream().filter(chosen).map(Fact::line).collect(Collectors.joining("\n"));
     }
 
-    /** The stored form: one line for each fact, with tabs between its fields. */
-    String toText() {
-        return text(_ -> true);
+    StoredFingerprint stored() {
+        return new StoredFingerprint(facts.stream()
+                .map(fact -> new StoredFingerprint.Fact(fact.step, fact.name, fact.isCode, fact.text))
+                .toList());
     }
 
-    static Fingerprint parse(String text) {
-        return new Fingerprint(text.lines()
-                .map(line -> line.split("\t", -1))
-                .map(fields -> new Fact(fields[0], fields[1], fields[2].equals("code"), fields[3]))
+    static Fingerprint of(StoredFingerprint stored) {
+        return new Fingerprint(stored.facts().stream()
+                .map(fact -> new Fact(fact.step(), fact.name(), fact.isCode(), fact.text()))
                 .toList());
     }
 

@@ -9,11 +9,11 @@ import io.mobula.run.exec.LoadedDefinition;
 import io.mobula.run.log.Metadata;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Registration;
+import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordCodec;
-import io.mobula.run.record.RecordJournal;
 import io.mobula.run.record.StoredRecord;
 import io.mobula.run.view.LineDiff;
 import java.nio.ByteBuffer;
@@ -26,7 +26,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -55,7 +54,7 @@ record VersionContents(
     static VersionContents load(StoredWorkflow stored, Values values) {
         Registration registration = stored.registration();
         return new VersionContents(
-                Fingerprint.parse((String) Objects.requireNonNull(values.load(stored.fingerprint()))),
+                Fingerprint.of(StoredFingerprint.load(stored.fingerprint(), values)),
                 values.load(stored.files()) instanceof byte[] record
                         ? RecordCodec.read(record, SourceFiles.class).byPath()
                         : Map.of(),
@@ -71,8 +70,7 @@ record VersionContents(
 
     Value saveFiles(Values values) {
         if (files.isEmpty()) return Value.NOTHING;
-        byte[] record = RecordCodec.bytes(new SourceFiles(files));
-        return values.save(RecordJournal.of(values.storage()).readableByAll(record), "the files of a workflow");
+        return values.save(values.bytesToSave(new SourceFiles(files)), "the files of a workflow");
     }
 
     /** Identifies these contents of the workflow in every process. */

@@ -128,7 +128,7 @@ public final class WorkflowVersions {
             var changes = new ArrayList<>(List.of("~ the program: an earlier release has registered the workflow"));
             registered
                     .fingerprint(name)
-                    .ifPresent(text -> changes.addAll(wanted.fingerprint().changesFrom(Fingerprint.parse(text))));
+                    .ifPresent(stored -> changes.addAll(wanted.fingerprint().changesFrom(Fingerprint.of(stored))));
             return changes;
         }
         if (!version.get()

@@ -218,7 +218,7 @@ public final class Workflows {
                 workflow.program().assetCode(),
                 contents.zone(),
                 Optional.of(version));
-        Value fingerprint = values.save(contents.fingerprint().toText(), "the fingerprint of " + workflow);
+        Value fingerprint = contents.fingerprint().stored().save(values, "the fingerprint of " + workflow);
         new VersionStore(client)
                 .register(new StoredWorkflow(
                         registration,
@@ -235,7 +235,7 @@ public final class Workflows {
 
     /** The version that is registered under this name. Empty if none is, or if an early release has registered it. */
     public Optional<Fingerprint> registered(String name) {
-        return new RegisteredWorkflows(client).fingerprint(name).map(Fingerprint::parse);
+        return new RegisteredWorkflows(client).fingerprint(name).map(Fingerprint::of);
     }
 
     /** Finds a run of this workflow. A {@linkplain Run#retry retry} through the result uses this program's code. */
@@ -324,7 +324,7 @@ public final class Workflows {
      */
     public void keep(Duration age, Bytes size) {
         var retention = new Retention(Policies.checkTime("The age of runs", age), size.count());
-        retention.write(client.store());
+        retention.write(client.journal());
         retention.apply(client.store(), client.store().list(), client.now());
     }
 

@@ -239,7 +239,7 @@ class BadInputTest {
         assertEquals(
                 List.of(10L, 11L, 12L, 14L, 14L, 13L, 14L, 16L, 401L),
                 clock.stream()
-                        .map(days -> CleanupClock.read(store, days * day) / day)
+                        .map(days -> CleanupClock.read(store.journal(), days * day) / day)
                         .toList());
     }
 

@@ -27,6 +27,18 @@ class FingerprintTest {
         });
     }
 
+    @Test
+    void theHashesAreThoseOfEarlierReleases() {
+        var known = new Fingerprint(List.of(
+                new Fingerprint.Fact("a", "kind", false, "task"),
+                new Fingerprint.Fact("", "file ä", true, "#1f"),
+                new Fingerprint.Fact("a", "when", false, "")));
+        assertEquals(
+                "41943d30847201972097af48c7580bb8",
+                Fingerprint.of(known.stored()).hash());
+        assertEquals("c572b2d1cda396f28c0e75f2e9e06c10", known.graphHash());
+    }
+
     private static Fingerprint capturing(Object value) {
         return Workflow.define("job", Void.class, (w, _) -> w.task("a", () -> value != null))
                 .fingerprint();
@@ -66,7 +78,7 @@ class FingerprintTest {
                 ~ a: pool {name: "db", slots: 4, slots-per-key: 2} -> {name: "db", starts: 1, per: 0.25s}
                 ~ a: pool-key is added: "Size(OF \\"a\\") 1.0"
                 ~ a: resources ["memory": 512 MiB] -> ["memory": 2 GiB]
-                ~ a: retry is added: {times: 2, delay: 0.1s, factor: 2, jitter: 0.2}""", String.join("\n", after.changesFrom(Fingerprint.parse(before.toText()))));
+                ~ a: retry is added: {times: 2, delay: 0.1s, factor: 2, jitter: 0.2}""", String.join("\n", after.changesFrom(Fingerprint.of(before.stored()))));
     }
 
     @Test
@@ -101,7 +113,7 @@ class FingerprintTest {
                 capturing(List.of("a\", \"b")).hash());
         assertNotEquals(
                 capturing(new int[] {1}).hash(), capturing(new int[] {2}).hash());
-        assertFalse(capturing("hunter2").toText().contains("hunter2"));
+        assertFalse(capturing("hunter2").stored().toString().contains("hunter2"));
         var cycle = new ArrayList<Object>();
         cycle.add(cycle);
         assertEquals(capturing(cycle).hash(), capturing(cycle).hash());

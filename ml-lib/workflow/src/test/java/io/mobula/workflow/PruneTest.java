@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.log.StepCache;
 import io.mobula.run.log.Value;
+import io.mobula.run.log.Values;
 import io.mobula.workflow.catalog.CacheFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -123,7 +125,11 @@ class PruneTest {
         long madeMillis = Instant.now().minus(Duration.ofDays(3)).toEpochMilli();
         var result = new StepCache.Entry(Value.NOTHING, List.of());
         var entry = new SharedCache.Entry(files.id(), madeMillis, age.toMillis(), result, List.of());
-        new CacheFiles(store.keys()).put(entry.key(), entry.toBytes());
+        new CacheFiles(store.keys())
+                .put(
+                        entry.key(),
+                        entry.toBytes(
+                                new Values(RunStorage.of(mobula), getClass().getClassLoader())));
         return files;
     }
 

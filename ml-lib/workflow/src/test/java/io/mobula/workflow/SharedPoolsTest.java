@@ -9,7 +9,6 @@ import io.mobula.api.Mobula;
 import io.mobula.api.Priority;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.PoolShares;
-import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.StepStatus.State;
 import java.nio.file.Path;
@@ -135,9 +134,8 @@ class SharedPoolsTest {
     }
 
     private PoolShares shares() {
-        return RecordJournal.of(RunStorage.of(programs.getFirst()))
-                .find(Streams.POOL.of("db"))
-                .map(stream -> PoolShares.read(stream.header()))
+        return PoolShares.of(RecordJournal.of(RunStorage.of(programs.getFirst())), "db")
+                .value()
                 .orElse(PoolShares.UNUSED);
     }
 

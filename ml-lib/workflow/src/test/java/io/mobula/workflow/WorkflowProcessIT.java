@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,8 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.cluster.TestCluster;
 import io.mobula.run.cli.TextTerminal;
+import io.mobula.run.log.StoredCause;
+import io.mobula.run.log.StoredFingerprint;
+import io.mobula.run.log.Value;
+import io.mobula.run.log.Values;
 import io.mobula.workflow.StepStatus.State;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -78,6 +84,22 @@ class WorkflowProcessIT extends WorkflowContract {
         List<Integer> attempts =
                 Workflows.on(mobula).find(workflow, id).orElseThrow().result();
         assertEquals(Set.of(1, 2), Set.copyOf(attempts));
+    }
+
+    @Test
+    void savedValuesKeepTheFormatThatProgramsOfTheEarlierReleaseRead() {
+        var values = new Values(RunStorage.of(mobula), getClass().getClassLoader());
+        Value list = values.gather(List.of(Value.NOTHING), "a list");
+        assertArrayEquals(new byte[] {1, 1, 0, 0, 0}, (byte[]) values.load(new Value(list.saved(), false)));
+        assertEquals(List.of(Value.NOTHING), values.items(list));
+
+        Value cause = StoredCause.NONE.save(values);
+        assertArrayEquals(new byte[] {1, 4, 'N', 'O', 'N', 'E', 0, 0, 0}, (byte[]) values.load(cause));
+
+        var fingerprint = new StoredFingerprint(List.of(new StoredFingerprint.Fact("a", "kind", false, "task")));
+        Value saved = fingerprint.save(values, "a fingerprint");
+        assertEquals("a\tkind\tgraph\ttask", values.load(saved));
+        assertEquals(fingerprint, StoredFingerprint.load(saved, values));
     }
 
     private static String runs(int exitCode, String... arguments) {

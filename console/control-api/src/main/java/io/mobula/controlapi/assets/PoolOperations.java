@@ -12,13 +12,14 @@ import io.mobula.run.log.PoolShares;
 import io.mobula.workflow.PoolStatus;
 import io.mobula.workflow.Workflows;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The operations of {@code assets.yaml} that read pools. */
@@ -37,13 +38,15 @@ public record PoolOperations(Backend backend) implements Operations {
         var pools = new TreeMap<String, PoolStatus>();
         Workflows.on(backend.session()).pools().forEach(pool -> pools.put(pool.name(), pool));
         boolean withIdle = Boolean.parseBoolean(request.query("idle").orElseThrow());
-        var workflowsByPool = new HashMap<String, List<String>>();
-        for (var workflow : Claim.all(backend.journal(), Claim.Kind.WORKFLOW).entrySet())
-            workflow.getValue().claim().facts().forEach((pool, words) -> {
-                workflowsByPool.computeIfAbsent(pool, _ -> new ArrayList<>()).add(workflow.getKey());
-                if (withIdle)
-                    PoolShares.Size.fromWords(words).ifPresent(size -> pools.putIfAbsent(pool, idle(pool, size)));
-            });
+        var workflowsByPool = new HashMap<String, Set<String>>();
+        Claim.all(backend.journal(), Claim.Kind.WORKFLOW).forEach((workflow, claim) -> {
+            for (Claim.Pool pool : claim.pools()) {
+                workflowsByPool
+                        .computeIfAbsent(pool.name(), _ -> new TreeSet<>())
+                        .add(workflow);
+                if (withIdle) pools.putIfAbsent(pool.name(), idle(pool.name(), pool.size()));
+            }
+        });
         return Reply.json(Page.of(List.copyOf(pools.values()), request.paging())
                 .map(pool -> new Summary(
                         pool.name(),
@@ -51,7 +54,7 @@ public record PoolOperations(Backend backend) implements Operations {
                         pool.interval().toSeconds() * 1e3 + pool.interval().toNanosPart() / 1e6,
                         pool.holding().size(),
                         pool.waiting().size(),
-                        workflowsByPool.getOrDefault(pool.name(), List.of()))));
+                        List.copyOf(workflowsByPool.getOrDefault(pool.name(), Set.of())))));
     }
 
     private static PoolStatus idle(String name, PoolShares.Size size) {

@@ -50,13 +50,15 @@ record WorkflowRequests(RunClient client, Workflows workflows) {
                 .filter(one -> text.test(one.workflow())
                         || one.metadata().description().filter(text).isPresent())
                 .toList();
-        Map<String, Claim.Stored> claims = Claim.all(client.journal(), Claim.Kind.WORKFLOW);
+        Map<String, Claim> claims = Claim.all(client.journal(), Claim.Kind.WORKFLOW);
         return Page.of(found, request.paging()).map(one -> json(one, Optional.ofNullable(claims.get(one.workflow()))));
     }
 
     Registered get(ApiRequest request) {
         String name = request.path("name");
-        return json(registered().require(name), Claim.find(client.journal(), Claim.Kind.WORKFLOW, name));
+        return json(
+                registered().require(name),
+                Claim.find(client.journal(), Claim.Kind.WORKFLOW, name).value());
     }
 
     Page<WorkflowVersions.Version> listVersions(ApiRequest request) {
@@ -87,7 +89,7 @@ record WorkflowRequests(RunClient client, Workflows workflows) {
         return versions(request).get(number);
     }
 
-    private Registered json(Registration one, Optional<Claim.Stored> claim) {
+    private Registered json(Registration one, Optional<Claim> claim) {
         Metadata metadata = one.metadata();
         return new Registered(
                 one.workflow(),
@@ -99,7 +101,7 @@ record WorkflowRequests(RunClient client, Workflows workflows) {
                 metadata.description(),
                 metadata.labels(),
                 metadata.owners(),
-                claim.map(stored -> stored.claim().source()));
+                claim.map(Claim::source));
     }
 
     private static int number(ApiRequest request) {

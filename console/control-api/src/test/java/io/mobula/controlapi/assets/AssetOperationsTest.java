@@ -7,7 +7,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.controlapi.ApiFixture;
 import io.mobula.run.log.Claim;
-import io.mobula.run.log.RunStore;
+import io.mobula.run.log.PoolShares;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Asset;
 import io.mobula.workflow.AssetOutput;
@@ -21,9 +21,7 @@ import io.mobula.workflow.Workflows;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -78,11 +76,14 @@ class AssetOperationsTest {
     @Test
     void idlePoolsHaveTheSizesOfTheAppliedFiles() {
         try (ApiFixture api = ApiFixture.embedded(folder)) {
-            var sizes = new TreeMap<>(Map.of("api", "a start every 1m0.5s", "db", "4 slots", "lock", "1 slot"));
-            byte[] claim = new Claim("team", Optional.of("flow.yaml"), sizes).toBytes();
-            var store = new RunStore(RecordJournal.of(RunStorage.of(api.session())));
+            var claim = new Claim("team", Optional.of("flow.yaml"))
+                    .withPools(List.of(
+                            new Claim.Pool("api", new PoolShares.Size(Integer.MAX_VALUE, Duration.ofMillis(60_500))),
+                            new Claim.Pool("db", new PoolShares.Size(4, Duration.ZERO)),
+                            new Claim.Pool("lock", new PoolShares.Size(1, Duration.ZERO))));
+            var journal = RecordJournal.of(RunStorage.of(api.session()));
             for (String workflow : List.of("sales", "stock"))
-                store.commit(new Transaction().setHeader(Claim.Kind.WORKFLOW.stream(workflow), claim));
+                journal.commit(RecordJournal.setHeader(new Transaction(), Claim.Kind.WORKFLOW.stream(workflow), claim));
 
             assertEquals(0, api.get("/api/v1/pools").ok().get("items").size());
             JsonNode pools = api.get("/api/v1/pools?idle=true").ok().get("items");

@@ -1,7 +1,5 @@
 package io.mobula.run.asset;
 
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.record.Field;
@@ -18,13 +16,4 @@ public record AssetRecipe(
         @Field(1) String asset,
         @Field(2) String step,
         @Field(3) Optional<PartitionSet> partitions,
-        @Field(4) Map<String, InputMapping> inputs) {
-    public static void write(RecordWriter out, AssetRecipe recipe) {
-        out.text(recipe.asset).text(recipe.step).optional(recipe.partitions, PartitionSet::write);
-        out.map(recipe.inputs, InputMapping::write);
-    }
-
-    public static AssetRecipe read(RecordReader in) {
-        return new AssetRecipe(in.text(), in.text(), in.optional(PartitionSet::read), in.map(InputMapping::read));
-    }
-}
+        @Field(4) Map<String, InputMapping> inputs) {}

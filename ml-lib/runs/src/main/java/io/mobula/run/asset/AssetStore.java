@@ -116,8 +116,7 @@ public record AssetStore(RecordJournal journal) {
 
     /** The code of the producing steps in each registered workflow. */
     public Map<String, Map<String, String>> registeredCode() {
-        return journal.listAll(Streams.WORKFLOW.of()).stream()
-                .map(stream -> Registration.read(stream.header()))
+        return Registration.all(journal).stream()
                 .collect(Collectors.toMap(Registration::workflow, Registration::assetCode));
     }
 

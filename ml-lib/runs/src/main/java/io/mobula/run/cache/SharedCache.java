@@ -3,11 +3,12 @@ package io.mobula.run.cache;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Digests;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.StepCache;
-import io.mobula.run.record.EarlierRecords;
+import io.mobula.run.log.Values;
+import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.StoredRecord;
+import io.mobula.run.record.UnreadableRecordException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +28,13 @@ public interface SharedCache {
      *
      * @param ageMillis that of its step's cache. No step gets it later, so a prune may then delete it
      */
-    record Entry(String key, long madeMillis, long ageMillis, StepCache.Entry result, List<StoredVersion> versions) {
+    @StoredRecord(33)
+    record Entry(
+            @Field(1) String key,
+            @Field(2) long madeMillis,
+            @Field(3) long ageMillis,
+            @Field(4) StepCache.Entry result,
+            @Field(5) List<StoredVersion> versions) {
         private static final int HASH_BYTES = 32;
 
         public boolean hasExpired(long nowMillis) {
@@ -48,17 +55,9 @@ public interface SharedCache {
             return new Entry(key, madeMillis, ageMillis, new StepCache.Entry(result.value(), uses), versions);
         }
 
-        public byte[] toBytes() {
-            byte[] record = new RecordWriter()
-                    .text(key)
-                    .number(madeMillis)
-                    .number(ageMillis)
-                    .value(result.value())
-                    .list(result.artifacts(), ArtifactUse::write)
-                    .list(
-                            versions,
-                            (out, made) -> out.bytes(EarlierRecords.get().toEarlier(RecordCodec.bytes(made))))
-                    .toBytes();
+        /** Release {@code f9ca2fbd} takes an entry in today's format for a miss, and its prunes keep the entry. */
+        public byte[] toBytes(Values values) {
+            byte[] record = values.bytesToSave(this);
             byte[] all = Arrays.copyOf(record, record.length + HASH_BYTES);
             System.arraycopy(Digests.sha256(record), 0, all, record.length, HASH_BYTES);
             return all;
@@ -71,14 +70,8 @@ public interface SharedCache {
             if (!Arrays.equals(Digests.sha256(record), Arrays.copyOfRange(all, record.length, all.length)))
                 return Optional.empty();
             try {
-                var in = new RecordReader(record);
-                return Optional.of(new Entry(
-                        in.text(),
-                        in.number(),
-                        in.number(),
-                        new StepCache.Entry(in.value(), in.list(ArtifactUse::read)),
-                        in.list(made -> RecordCodec.read(made.bytes(), StoredVersion.class))));
-            } catch (IllegalStateException otherFormat) {
+                return Optional.of(RecordCodec.read(record, Entry.class));
+            } catch (UnreadableRecordException otherFormat) {
                 return Optional.empty();
             }
         }

@@ -42,11 +42,12 @@ final class AssetFormats {
             addedLater(list(7, PARTITION)),
             addedLater(map(8, MAPPING)));
 
+    static final Format VERSION_RECORD = positional(VERSION);
     static final Form RECIPE = message(text(1), text(2), list(3, message(PARTITION_SET)), map(4, MAPPING));
     static final Form METADATA = message(list(1, TEXT), map(2, TEXT), list(3, TEXT));
 
     static final Map<Integer, Format> ALL = Map.of(
-            40, positional(VERSION),
+            40, VERSION_RECORD,
             41, positional(CHECK),
             42, positional(text(1), number(3), text(4), field(2, message(VERSION))), // Pin
             43, positional(PARTITION_SET),
@@ -58,7 +59,7 @@ final class AssetFormats {
     private AssetFormats() {}
 
     /** A part at the end of a record that the first releases did not have, and that later ones always wrote. */
-    private static Layout addedLater(Layout part) {
+    static Layout addedLater(Layout part) {
         return new Layout(part.fields(), ifMore(part).reader(), part.writer());
     }
 }

@@ -1,10 +1,107 @@
 package io.mobula.run.earlier;
 
+import static io.mobula.run.earlier.AssetFormats.addedLater;
+import static io.mobula.run.earlier.EventLayout.ARTIFACT;
+import static io.mobula.run.earlier.Form.NUMBER;
+import static io.mobula.run.earlier.Form.TEXT;
+import static io.mobula.run.earlier.Form.message;
+import static io.mobula.run.earlier.Format.positional;
+import static io.mobula.run.earlier.Layout.field;
+import static io.mobula.run.earlier.Layout.ifMore;
+import static io.mobula.run.earlier.Layout.list;
+import static io.mobula.run.earlier.Layout.map;
+import static io.mobula.run.earlier.Layout.number;
+import static io.mobula.run.earlier.Layout.text;
+import static io.mobula.run.earlier.ValueForms.VALUE;
+import static java.util.Map.entry;
+
+import io.mobula.api.spi.PrintableText;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The earlier formats of registered workflows, pools, the cache and settings. */
 final class DefinitionFormats {
-    static final Map<Integer, Format> ALL = Map.ofEntries();
+    private static final int ZONE = 7;
+    private static final int VERSION = 8;
+
+    private static final Form VERSION_FORM =
+            message(number(1), number(2), text(3), field(4, AssetFormats.METADATA), list(5, TEXT));
+
+    private static final Format REGISTRATION = positional(Layout.of(
+                    text(1),
+                    text(2),
+                    number(3),
+                    text(4),
+                    text(5),
+                    ifMore(map(6, TEXT), ifMore(text(ZONE), ifMore(field(VERSION, VERSION_FORM)))))
+            .disguised(registration -> registration, DefinitionFormats::withoutDefaultZone));
+
+    private static final Form POOL_SIZE = message(number(1), field(2, message(number(1), number(2))));
+
+    private static final Format POOL_SHARES =
+            positional(list(1, TEXT), map(2, NUMBER), addedLater(Layout.of(map(3, NUMBER), list(4, POOL_SIZE))));
+
+    private static final Form CACHE_ENTRY = message(field(1, VALUE), addedLater(list(2, ARTIFACT)));
+
+    /** The version of an asset in a shared entry was a whole record, with its length before it. */
+    private static final Form ASSET_VERSION = new Form(
+            in -> AssetFormats.VERSION_RECORD.reader().apply(in.withLength()).toBytes(),
+            (value, out) -> out.withLength(AssetFormats.VERSION_RECORD.writer().apply(Fields.of(value))));
+
+    private static final Format SHARED_ENTRY =
+            positional(text(1), number(2), number(3), field(4, CACHE_ENTRY), list(5, ASSET_VERSION));
+
+    static final Map<Integer, Format> ALL = Map.ofEntries(
+            entry(20, REGISTRATION),
+            entry(21, positional(field(1, VALUE), list(2, AssetFormats.RECIPE))), // StoredWorkflow.Sources
+            entry(22, positional(ClaimLayout.CLAIM)),
+            entry(23, POOL_SHARES),
+            entry(24, positional(number(1), field(2, CACHE_ENTRY))), // StepCache.Result
+            entry(25, positional(number(1))), // StepCache.Expiry
+            entry(26, positional(field(1, message(number(1))), number(2))), // Retention, in whole seconds
+            entry(27, positional(number(1), number(2))), // CleanupClock
+            entry(28, positional(number(1), number(2))), // DeciderStarts
+            entry(29, Format.PLAIN_TEXT), // HostEntry
+            entry(30, positional(text(1), text(2), list(3, TEXT), map(4, TEXT))), // StoredCause
+            entry(31, new Format(DefinitionFormats::factsFromLines, DefinitionFormats::factsAsLines)),
+            entry(32, positional(list(1, VALUE))), // Values.Gathered
+            entry(33, SHARED_ENTRY));
 
     private DefinitionFormats() {}
+
+    private static Fields withoutDefaultZone(Fields registration) {
+        return !registration.has(VERSION) && registration.text(ZONE).equals("Z")
+                ? registration.remove(ZONE)
+                : registration;
+    }
+
+    /** A fingerprint was a text with one line for each fact, and tabs between its fields. */
+    private static Fields factsFromLines(byte[] text) {
+        var fingerprint = new Fields();
+        new String(text, StandardCharsets.UTF_8).lines().forEach(line -> {
+            String[] parts = line.split("\t", -1);
+            int isCode = parts[2].equals("code") ? 1 : 0;
+            fingerprint.add(
+                    1,
+                    new Fields()
+                            .add(1, parts[0])
+                            .add(2, parts[1])
+                            .add(3, isCode)
+                            .add(4, parts[3]));
+        });
+        return fingerprint;
+    }
+
+    private static byte[] factsAsLines(Fields fingerprint) {
+        return fingerprint.messages(1).stream()
+                .map(fact -> String.join(
+                        "\t",
+                        fact.text(1),
+                        PrintableText.of(fact.text(2)),
+                        fact.number(3) != 0 ? "code" : "graph",
+                        fact.text(4)))
+                .collect(Collectors.joining("\n"))
+                .getBytes(StandardCharsets.UTF_8);
+    }
 }

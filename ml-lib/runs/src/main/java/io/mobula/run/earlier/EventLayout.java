@@ -44,7 +44,7 @@ final class EventLayout {
     private static final Form STEP = message(Layout.of(number(STEP_KIND), number(2), text(STEP_DETAIL), number(4))
             .disguised(EventLayout::argumentsFromDetail, EventLayout::argumentsInDetail));
 
-    private static final Form ARTIFACT =
+    static final Form ARTIFACT =
             message(text(1), text(2), number(3), text(4), field(5, message(text(1), text(2))), field(6, VALUE));
 
     /** The fields after the path, for the kinds from 1 on. */

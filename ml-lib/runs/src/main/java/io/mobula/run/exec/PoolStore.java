@@ -4,8 +4,8 @@ import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.PoolShares;
-import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,61 +26,62 @@ public record PoolStore(RunStorage storage, String program, long token) {
      *
      * @param living the shares without those of programs that have ended
      */
-    record Stored(String name, long version, PoolShares written, PoolShares living) {}
+    record Stored(Header<PoolShares> header, PoolShares living) {
+        PoolShares written() {
+            return header.value().orElse(PoolShares.UNUSED);
+        }
+
+        long version() {
+            return header.version();
+        }
+    }
 
     Stored read(String name) {
-        return RecordJournal.of(storage)
-                .find(Streams.POOL.of(name))
-                .map(this::stored)
-                .orElseGet(() -> new Stored(name, Journal.ABSENT, PoolShares.UNUSED, PoolShares.UNUSED));
+        return stored(PoolShares.of(journal(), name));
     }
 
     /** The pools with shares of this program, or of one that has ended. */
     List<String> poolsToCorrect() {
         var names = new ArrayList<String>();
-        store().forEach(Streams.POOL.of(), stream -> {
-            Stored pool = stored(stream);
+        for (Header<PoolShares> header : journal().headers(Streams.POOL.of(), PoolShares.class)) {
+            Stored pool = stored(header);
             if (pool.written().programs().contains(program) || !pool.living().equals(pool.written()))
-                names.add(pool.name());
-        });
+                names.add(header.stream().substring(Streams.POOL.of().length()));
+        }
         return names;
     }
 
     /** Returns false if the pool has changed since it was read, or if the decider was replaced. */
     boolean write(Stored pool, PoolShares next) {
-        String stream = Streams.POOL.of(pool.name());
-        Transaction change =
-                new Transaction().expect(Streams.DECIDER.of(program), token).expect(stream, pool.version());
+
+        Transaction change = new Transaction().expect(Streams.DECIDER.of(program), token);
         // A program on a cluster may have come back since it was found ended.
         for (String other : pool.written().programs())
             if (!storage.isEmbedded() && !pool.living().programs().contains(other))
                 change.expect(Streams.DECIDER.of(other), Journal.ABSENT);
-        return store().commit(
-                        next.equals(PoolShares.UNUSED)
-                                ? change.delete(stream)
-                                : change.setHeader(stream, next.toBytes()))
-                .isPresent();
+        if (next.equals(PoolShares.UNUSED)) pool.header().delete(change);
+        else pool.header().replace(change, next);
+        return journal().commit(change).isPresent();
     }
 
     boolean hasCurrentToken() {
-        return store().version(Streams.DECIDER.of(program)) == token;
+        return journal().version(Streams.DECIDER.of(program)) == token;
     }
 
     /** Completes when the pool should be read again. */
     CompletableFuture<Void> changed(Stored pool) {
-        CompletableFuture<Void> changed =
-                RecordJournal.of(storage).changed(Streams.POOL.of(pool.name()), pool.version());
+        CompletableFuture<Void> changed = journal().changed(pool.header().stream(), pool.version());
         return storage.isEmbedded() && pool.living().programs().size() > 1
                 ? changed.completeOnTimeout(null, EMBEDDED_POLL_MILLIS, TimeUnit.MILLISECONDS)
                 : changed;
     }
 
-    private Stored stored(Journal.Stream stream) {
-        PoolShares written = PoolShares.read(stream.header());
+    private Stored stored(Header<PoolShares> header) {
+        PoolShares written = header.value().orElse(PoolShares.UNUSED);
         PoolShares living = written;
         for (String other : written.programs())
             if (hasEnded(other)) living = living.dequeued(other).withSlots(other, 0);
-        return new Stored(Streams.lastPart(stream), stream.version(), written, living);
+        return new Stored(header, living);
     }
 
     /** On a cluster, a program without the stream of a decider has no live run (STEP-7). */
@@ -88,10 +89,10 @@ public record PoolStore(RunStorage storage, String program, long token) {
         if (other.equals(program)) return false;
         return storage.isEmbedded()
                 ? !storage.isOpen(other)
-                : store().version(Streams.DECIDER.of(other)) == Journal.ABSENT;
+                : journal().version(Streams.DECIDER.of(other)) == Journal.ABSENT;
     }
 
-    private RunStore store() {
-        return new RunStore(RecordJournal.of(storage));
+    private RecordJournal journal() {
+        return RecordJournal.of(storage);
     }
 }

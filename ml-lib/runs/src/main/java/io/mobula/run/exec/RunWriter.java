@@ -125,7 +125,7 @@ final class RunWriter {
         this.refused = refused;
         this.summary = run.summary();
         this.stored = run;
-        this.streamVersion = store.version(stream);
+        this.streamVersion = store.journal().version(stream);
     }
 
     /** Writes the events together, after a short wait for more. */
@@ -298,7 +298,7 @@ final class RunWriter {
     private OptionalLong commitWithRetries(Transaction change) {
         for (int failures = 0; failures == 0 || !abandoned; failures++) {
             try {
-                OptionalLong number = store.commit(change);
+                OptionalLong number = store.journal().commit(change);
                 return number.isPresent() || failures == 0 ? number : findUnansweredCommit();
             } catch (RuntimeException failure) {
                 if (failures % RETRIES_PER_WARNING == 0 && !abandoned)
@@ -314,9 +314,9 @@ final class RunWriter {
 
     /** Finds a commit whose answer was lost. It must be ours, because nobody else writes here while the token is current. */
     private OptionalLong findUnansweredCommit() {
-        long version = store.version(stream);
+        long version = store.journal().version(stream);
         boolean ours = version > streamVersion
-                && store.version(Streams.DECIDER.of(stored.summary().program())) == token;
+                && store.journal().version(Streams.DECIDER.of(stored.summary().program())) == token;
         return ours ? OptionalLong.of(version) : OptionalLong.empty();
     }
 

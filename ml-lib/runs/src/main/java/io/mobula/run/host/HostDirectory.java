@@ -1,13 +1,12 @@
 package io.mobula.run.host;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
-import io.mobula.run.log.RunStore;
+import io.mobula.run.log.HostEntry;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,10 +19,14 @@ import java.util.Optional;
  * @param token the decider's token; a replaced decider can start no host
  */
 record HostDirectory(Mobula mobula, RunStorage storage, String program, long token) {
+
     /** The hosts that earlier deciders have recorded in the journal, each with its node. */
     Map<String, String> inherited() {
         var nodes = new LinkedHashMap<String, String>();
-        store().forEach(stream(""), host -> nodes.put(Streams.lastPart(host), new String(host.header(), UTF_8)));
+        for (Header<HostEntry> host : journal().headers(stream(""), HostEntry.class))
+            nodes.put(
+                    host.stream().substring(stream("").length()),
+                    host.value().orElseThrow().node());
         return nodes;
     }
 
@@ -34,7 +37,8 @@ record HostDirectory(Mobula mobula, RunStorage storage, String program, long tok
     Optional<ActorHandle<StepHost>> start(String name, String node) {
         var factory = new StepHost.Factory(stream(name), node);
         if (storage.isEmbedded()) return Optional.of(mobula.start(factory));
-        if (store().commit(fenced().setHeader(stream(name), node.getBytes(UTF_8)))
+        if (journal()
+                .commit(RecordJournal.setHeader(fenced(), stream(name), new HostEntry(node)))
                 .isEmpty()) return Optional.empty();
         return Optional.of(mobula.actor().name(name).onNode(node).detached().start(factory));
     }
@@ -42,7 +46,7 @@ record HostDirectory(Mobula mobula, RunStorage storage, String program, long tok
     /** Removes a host's entry. Returns false if a newer decider is responsible for the host. */
     boolean remove(String name) {
         return storage.isEmbedded()
-                || store().commit(fenced().delete(stream(name))).isPresent();
+                || journal().commit(fenced().delete(stream(name))).isPresent();
     }
 
     private Transaction fenced() {
@@ -53,7 +57,7 @@ record HostDirectory(Mobula mobula, RunStorage storage, String program, long tok
         return Streams.HOST.of(program, name);
     }
 
-    private RunStore store() {
-        return new RunStore(RecordJournal.of(storage));
+    private RecordJournal journal() {
+        return RecordJournal.of(storage);
     }
 }

@@ -26,14 +26,4 @@ public record ArtifactUse(
     public boolean isRead() {
         return store.equals(Value.NOTHING);
     }
-
-    public static void write(RecordWriter out, ArtifactUse use) {
-        out.text(use.name).text(use.sha256).number(use.sizeBytes).text(use.location);
-        out.text(use.origin.run).text(use.origin.step).value(use.store);
-    }
-
-    public static ArtifactUse read(RecordReader in) {
-        return new ArtifactUse(
-                in.text(), in.text(), in.number(), in.text(), new Origin(in.text(), in.text()), in.value());
-    }
 }

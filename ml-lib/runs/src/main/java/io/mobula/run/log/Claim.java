@@ -1,7 +1,10 @@
 package io.mobula.run.log;
 
-import io.mobula.api.spi.Journal;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -12,9 +15,15 @@ import java.util.TreeMap;
  *
  * @param source a name that a user has chosen, or a place that begins with its kind and a colon, such as {@code git:}
  * @param file the place of the file with the definition; empty for a program
- * @param facts for a workflow, the size of each of its pools; for a deployment, its applied state
+ * @param pools the pools that a workflow's file uses, sorted by name. A name may come with several sizes
+ * @param deployed the applied state of a deployment; empty during a deploy
  */
-public record Claim(String source, Optional<String> file, SortedMap<String, String> facts) {
+@StoredRecord(22)
+public record Claim(
+        @Field(1) String source,
+        @Field(2) Optional<String> file,
+        @Field(3) List<Pool> pools,
+        @Field(4) Optional<Deployed> deployed) {
     public enum Kind {
         WORKFLOW,
         DEPLOYMENT;
@@ -28,39 +37,43 @@ public record Claim(String source, Optional<String> file, SortedMap<String, Stri
         }
     }
 
-    /** A claim as it was read from the journal. */
-    public record Stored(Claim claim, long version) {
-        private static Stored of(Journal.Stream stream) {
-            var in = new RecordReader(stream.header());
-            return new Stored(
-                    new Claim(in.text(), in.optional(RecordReader::text), in.sortedMap(RecordReader::text)),
-                    stream.version());
-        }
+    public record Pool(@Field(1) String name, @Field(2) PoolShares.Size size) {}
+
+    /**
+     * The state of a deployment after an apply.
+     *
+     * @param hash identifies its keys, code, files, model and secrets
+     * @param version the number of the version that the apply has made
+     */
+    public record Deployed(@Field(1) String hash, @Field(2) Optional<Long> version) {}
+
+    public Claim(String source, Optional<String> file) {
+        this(source, file, List.of(), Optional.empty());
     }
 
-    public static Optional<Stored> find(RecordJournal journal, Kind kind, String name) {
-        return journal.find(kind.stream(name)).map(Stored::of);
+    public static Header<Claim> find(RecordJournal journal, Kind kind, String name) {
+        return journal.header(kind.stream(name), Claim.class);
     }
 
     /** The claims of one kind, by the names of their definitions. */
-    public static SortedMap<String, Stored> all(RecordJournal journal, Kind kind) {
-        var all = new TreeMap<String, Stored>();
-        journal.forEach(kind.stream(""), stream -> all.put(Streams.lastPart(stream), Stored.of(stream)));
-        return all;
+    public static SortedMap<String, Claim> all(RecordJournal journal, Kind kind) {
+        return byName(journal, kind.stream(""));
     }
 
     /** The claim that a workflow had when it was last pruned or unregistered. It may have a new one. */
     public static Optional<Claim> former(RecordJournal journal, String workflow) {
-        return journal.find(Streams.FORMER_CLAIM.of(workflow))
-                .map(stream -> Stored.of(stream).claim());
+        return journal.header(Streams.FORMER_CLAIM.of(workflow), Claim.class).value();
     }
 
     /** All {@linkplain #former former} claims, by the names of their workflows. */
     public static SortedMap<String, Claim> allFormer(RecordJournal journal) {
+        return byName(journal, Streams.FORMER_CLAIM.of());
+    }
+
+    private static SortedMap<String, Claim> byName(RecordJournal journal, String prefix) {
         var all = new TreeMap<String, Claim>();
-        journal.forEach(
-                Streams.FORMER_CLAIM.of(),
-                stream -> all.put(Streams.lastPart(stream), Stored.of(stream).claim()));
+        for (Header<Claim> header : journal.headers(prefix, Claim.class))
+            header.value().ifPresent(claim -> all.put(header.stream().substring(prefix.length()), claim));
         return all;
     }
 
@@ -69,11 +82,11 @@ public record Claim(String source, Optional<String> file, SortedMap<String, Stri
         return !source.contains(":");
     }
 
-    public byte[] toBytes() {
-        return new RecordWriter()
-                .text(source)
-                .optional(file, RecordWriter::text)
-                .map(facts, RecordWriter::text)
-                .toBytes();
+    public Claim withPools(List<Pool> used) {
+        return new Claim(source, file, used, deployed);
+    }
+
+    public Claim withDeployed(Deployed state) {
+        return new Claim(source, file, pools, Optional.of(state));
     }
 }

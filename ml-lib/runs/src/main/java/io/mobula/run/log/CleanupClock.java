@@ -2,6 +2,9 @@ package io.mobula.run.log;
 
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -12,19 +15,19 @@ import java.util.Optional;
  * @param trustedMillis a reading of the clock from at least a day before {@code seenMillis}, or the first reading
  * @param seenMillis the latest reading that was stored
  */
-public record CleanupClock(long trustedMillis, long seenMillis) {
+@StoredRecord(27)
+public record CleanupClock(
+        @Field(1) long trustedMillis, @Field(2) long seenMillis) {
     private static final String SETTING = Streams.SETTING.of("cleanup-clock");
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
     /** Stores the clock's reading about once a day, and returns the time for the cleanup. */
-    public static long read(RunStore store, long nowMillis) {
-        Optional<CleanupClock> stored = store.journal()
-                .find(SETTING)
-                .map(stream -> new RecordReader(stream.header()))
-                .map(in -> new CleanupClock(in.number(), in.number()));
+    public static long read(RecordJournal journal, long nowMillis) {
+        Optional<CleanupClock> stored =
+                journal.header(SETTING, CleanupClock.class).value();
         CleanupClock next =
                 stored.map(clock -> clock.at(nowMillis)).orElseGet(() -> new CleanupClock(nowMillis, nowMillis));
-        if (!stored.equals(Optional.of(next))) next.write(store);
+        if (!stored.equals(Optional.of(next))) next.write(journal);
         return Math.min(nowMillis, next.trustedMillis + 2 * DAY_MILLIS);
     }
 
@@ -33,11 +36,10 @@ public record CleanupClock(long trustedMillis, long seenMillis) {
         return nowMillis - seenMillis >= DAY_MILLIS ? new CleanupClock(seenMillis, nowMillis) : this;
     }
 
-    private void write(RunStore store) {
-        byte[] times =
-                new RecordWriter().number(trustedMillis).number(seenMillis).toBytes();
+    private void write(RecordJournal journal) {
+
         try {
-            store.commit(new Transaction().setHeader(SETTING, times));
+            journal.commit(RecordJournal.setHeader(new Transaction(), SETTING, this));
         } catch (ObjectStoreFullException full) {
             // The cleanup must continue, because it makes room.
         }

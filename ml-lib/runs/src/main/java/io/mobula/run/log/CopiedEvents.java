@@ -66,7 +66,7 @@ public record CopiedEvents(RunStore store, RunStorage storage) {
             Transaction change = new Transaction()
                     .expect(pending(run), pending.get().version())
                     .expect(log, events.map(Journal.Stream::version).orElse(Journal.ABSENT));
-            store.commit(left.isEmpty() ? change.delete(pending(run)) : change.append(log, load(left.get())));
+            store.journal().commit(left.isEmpty() ? change.delete(pending(run)) : change.append(log, load(left.get())));
         }
     }
 

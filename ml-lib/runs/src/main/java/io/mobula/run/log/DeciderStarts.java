@@ -1,19 +1,21 @@
 package io.mobula.run.log;
 
+import io.mobula.run.record.Field;
+import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
+
 /**
  * Counts the starts of a program's decider that came in quick succession. It is the header of the decider's stream.
  *
  * @param count the number of starts, each less than a minute after the one before
  */
-public record DeciderStarts(int count, long latestMillis) {
+@StoredRecord(28)
+public record DeciderStarts(@Field(1) int count, @Field(2) long latestMillis) {
     private static final long QUICK_MILLIS = 60_000;
 
-    public static DeciderStarts read(RunStore store, String program) {
-        return store.journal()
-                .find(Streams.DECIDER.of(program))
-                .filter(stream -> stream.header().length > 0)
-                .map(stream -> new RecordReader(stream.header()))
-                .map(in -> new DeciderStarts(in.smallNumber(), in.number()))
+    public static DeciderStarts read(RecordJournal journal, String program) {
+        return journal.header(Streams.DECIDER.of(program), DeciderStarts.class)
+                .value()
                 .orElse(new DeciderStarts(0, 0));
     }
 
@@ -23,10 +25,7 @@ public record DeciderStarts(int count, long latestMillis) {
     }
 
     /** The header after one more start. */
-    public byte[] next(long nowMillis) {
-        return new RecordWriter()
-                .number(recent(nowMillis) + 1)
-                .number(nowMillis)
-                .toBytes();
+    public DeciderStarts next(long nowMillis) {
+        return new DeciderStarts(recent(nowMillis) + 1, nowMillis);
     }
 }

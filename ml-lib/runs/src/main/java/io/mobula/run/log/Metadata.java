@@ -86,11 +86,6 @@ public record Metadata(
                 .list(owners, RecordWriter::text);
     }
 
-    static Metadata read(RecordReader in) {
-        return new Metadata(
-                in.optional(RecordReader::text), in.sortedMap(RecordReader::text), in.list(RecordReader::text));
-    }
-
     private static String checkKey(String key) {
         if (KEY.matcher(key).matches()) return key;
         throw new IllegalArgumentException(

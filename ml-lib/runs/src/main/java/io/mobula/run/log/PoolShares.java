@@ -1,5 +1,9 @@
 package io.mobula.run.log;
 
+import io.mobula.run.record.Field;
+import io.mobula.run.record.Header;
+import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -10,8 +14,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -25,8 +27,12 @@ import java.util.stream.Stream;
  * @param priorities the priority of the next step of each program in the queue, unless it is 0
  * @param size the limits that the program with the turn has used last, for people only
  */
+@StoredRecord(23)
 public record PoolShares(
-        List<String> queue, Map<String, Integer> slots, Map<String, Integer> priorities, Optional<Size> size) {
+        @Field(1) List<String> queue,
+        @Field(2) Map<String, Integer> slots,
+        @Field(3) Map<String, Integer> priorities,
+        @Field(4) Optional<Size> size) {
     public static final PoolShares UNUSED = new PoolShares(List.of(), Map.of(), Map.of(), Optional.empty());
 
     /**
@@ -34,23 +40,11 @@ public record PoolShares(
      *
      * @param interval the least time between two starts
      */
-    public record Size(int slots, Duration interval) {
-        private static final Pattern WORDS = Pattern.compile("(\\d+) slots?|a start every ([\\d.hms]+)");
-
-        /** The text for plans. A {@link Claim} stores it, so its form stays. */
+    public record Size(@Field(1) int slots, @Field(2) Duration interval) {
+        /** The text for plans. */
         public String toWords() {
             if (interval.isZero()) return slots + (slots == 1 ? " slot" : " slots");
             return "a start every " + interval.toString().substring(2).toLowerCase(Locale.ROOT);
-        }
-
-        /** Reads the size at the start of the text. Empty if the text has another form. */
-        public static Optional<Size> fromWords(String text) {
-            Matcher words = WORDS.matcher(text);
-            if (!words.lookingAt()) return Optional.empty();
-            return Optional.of(
-                    words.group(1) != null
-                            ? new Size(Integer.parseInt(words.group(1)), Duration.ZERO)
-                            : new Size(Integer.MAX_VALUE, Duration.parse("PT" + words.group(2))));
         }
     }
 
@@ -58,29 +52,8 @@ public record PoolShares(
         if (queue.isEmpty() && slots.isEmpty()) size = Optional.empty();
     }
 
-    public static PoolShares read(byte[] header) {
-        var in = new RecordReader(header);
-        List<String> queue = in.list(RecordReader::text);
-        Map<String, Integer> slots = in.map(RecordReader::smallNumber);
-        if (!in.hasMore()) return new PoolShares(queue, slots, Map.of(), Optional.empty());
-        return new PoolShares(
-                queue,
-                slots,
-                in.map(_ -> (int) in.number()),
-                in.optional(_ -> new Size((int) in.number(), Duration.ofSeconds(in.number(), in.number()))));
-    }
-
-    public byte[] toBytes() {
-        return new RecordWriter()
-                .list(queue, RecordWriter::text)
-                .map(slots, (out, number) -> out.number(number))
-                .map(priorities, (out, number) -> out.number(number))
-                .optional(
-                        size,
-                        (out, limits) -> out.number(limits.slots)
-                                .number(limits.interval.toSeconds())
-                                .number(limits.interval.toNanosPart()))
-                .toBytes();
+    public static Header<PoolShares> of(RecordJournal journal, String pool) {
+        return journal.header(Streams.POOL.of(pool), PoolShares.class);
     }
 
     public Set<String> programs() {

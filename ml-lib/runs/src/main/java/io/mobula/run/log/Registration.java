@@ -1,7 +1,12 @@
 package io.mobula.run.log;
 
+import io.mobula.run.record.Field;
+import io.mobula.run.record.Header;
+import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,34 +21,30 @@ import java.util.Optional;
  *     from the zone with the name {@code UTC}
  * @param version empty if an earlier release has registered the workflow
  */
+@StoredRecord(20)
 public record Registration(
-        String workflow,
-        String program,
-        long registeredMillis,
-        String inputType,
-        String exampleInput,
-        Map<String, String> assetCode,
-        ZoneId zone,
-        Optional<Version> version) {
+        @Field(1) String workflow,
+        @Field(2) String program,
+        @Field(3) long registeredMillis,
+        @Field(4) String inputType,
+        @Field(5) String exampleInput,
+        @Field(6) Map<String, String> assetCode,
+        @Field(7) ZoneId zone,
+        @Field(8) Optional<Version> version) {
     /**
      * A numbered version of a workflow.
      *
      * @param hash identifies the code, the files and the metadata
      * @param source the source that has made the version
      */
-    public record Version(int number, long createdMillis, String hash, Metadata metadata, Optional<String> source) {
+    public record Version(
+            @Field(1) int number,
+            @Field(2) long createdMillis,
+            @Field(3) String hash,
+            @Field(4) Metadata metadata,
+            @Field(5) Optional<String> source) {
         public Version withNumber(int other) {
             return new Version(other, createdMillis, hash, metadata, source);
-        }
-
-        private void write(RecordWriter out) {
-            metadata.write(out.number(number).number(createdMillis).text(hash));
-            out.optional(source, RecordWriter::text);
-        }
-
-        private static Version read(RecordReader in) {
-            return new Version(
-                    in.smallNumber(), in.number(), in.text(), Metadata.read(in), in.optional(RecordReader::text));
         }
     }
 
@@ -64,26 +65,14 @@ public record Registration(
         return !inputType.equals(Void.class.getName());
     }
 
-    public byte[] toBytes() {
-        var out = new RecordWriter().text(workflow).text(program).number(registeredMillis);
-        out.text(inputType).text(exampleInput);
-        boolean hasZone = version.isPresent() || !zone.equals(ZoneOffset.UTC);
-        if (hasZone || !assetCode.isEmpty()) out.map(assetCode, RecordWriter::text);
-        if (hasZone) out.text(zone.getId());
-        version.ifPresent(known -> known.write(out));
-        return out.toBytes();
+    public static Header<Registration> current(RecordJournal journal, String workflow) {
+        return journal.header(Streams.WORKFLOW.of(workflow), Registration.class);
     }
 
-    public static Registration read(byte[] record) {
-        var in = new RecordReader(record);
-        return new Registration(
-                in.text(),
-                in.text(),
-                in.number(),
-                in.text(),
-                in.text(),
-                in.hasMore() ? in.map(RecordReader::text) : Map.of(),
-                in.hasMore() ? ZoneId.of(in.text()) : ZoneOffset.UTC,
-                in.hasMore() ? Optional.of(Version.read(in)) : Optional.empty());
+    /** The current registrations of all workflows, sorted by name. */
+    public static List<Registration> all(RecordJournal journal) {
+        return journal.headers(Streams.WORKFLOW.of(), Registration.class).stream()
+                .flatMap(header -> header.value().stream())
+                .toList();
     }
 }

@@ -1,8 +1,6 @@
 package io.mobula.run.log;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.mobula.api.spi.Journal;
+import io.mobula.run.record.Header;
 import java.util.Comparator;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -25,19 +23,21 @@ public record RepeatedKey(String first, int number) {
     }
 
     /** The key of one of a workflow's {@link Streams#KEY} streams. */
-    public static RepeatedKey of(String workflow, Journal.Stream stream) {
-        return parse(stream.name().substring(Streams.KEY.of(workflow, "").length()));
+    public static RepeatedKey of(String workflow, Header<RunId> key) {
+        return parse(key.stream().substring(Streams.KEY.of(workflow, "").length()));
     }
 
     /** The ids of the runs with this first key, the oldest first. */
     public static NavigableMap<RepeatedKey, String> runs(RunStore store, String workflow, String first) {
         var ids = new TreeMap<RepeatedKey, String>(Comparator.comparingInt(RepeatedKey::number));
-        Consumer<Journal.Stream> add = stream -> {
-            RepeatedKey key = of(workflow, stream);
-            if (key.first.equals(first)) ids.put(key, new String(stream.header(), UTF_8));
+        Consumer<Header<RunId>> add = header -> {
+            RepeatedKey key = of(workflow, header);
+            if (key.first.equals(first)) header.value().ifPresent(run -> ids.put(key, run.id()));
         };
-        store.journal().find(Streams.KEY.of(workflow, first)).ifPresent(add);
-        store.forEach(Streams.KEY.of(workflow, first + "~"), add);
+        add.accept(store.journal().header(Streams.KEY.of(workflow, first), RunId.class));
+        store.journal()
+                .headers(Streams.KEY.of(workflow, first + "~"), RunId.class)
+                .forEach(add);
         return ids;
     }
 

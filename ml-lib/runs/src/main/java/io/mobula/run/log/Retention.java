@@ -2,13 +2,17 @@ package io.mobula.run.log;
 
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 
 /** Limits for ended runs: one is deleted when it is older than {@code age}, or when newer ones fill {@code sizeBytes}. */
-public record Retention(Duration age, long sizeBytes) {
+@StoredRecord(26)
+public record Retention(@Field(1) Duration age, @Field(2) long sizeBytes) {
     public static final Duration MAX_CLEANUP_INTERVAL = Duration.ofHours(1);
 
     private static final Duration MIN_CLEANUP_INTERVAL = Duration.ofMinutes(1);
@@ -17,18 +21,12 @@ public record Retention(Duration age, long sizeBytes) {
     /** A run is not deleted for its size during this time, so that its result can be read and a failure retried. */
     private static final Duration PROTECTED = Duration.ofDays(1);
 
-    public static Retention read(RunStore store) {
-        return store.journal()
-                .find(SETTING)
-                .map(stream -> new RecordReader(stream.header()))
-                .map(in -> new Retention(Duration.ofSeconds(in.number()), in.number()))
-                .orElse(DEFAULT);
+    public static Retention read(RecordJournal journal) {
+        return journal.header(SETTING, Retention.class).value().orElse(DEFAULT);
     }
 
-    public void write(RunStore store) {
-        byte[] limits =
-                new RecordWriter().number(age.toSeconds()).number(sizeBytes).toBytes();
-        store.commit(new Transaction().setHeader(SETTING, limits));
+    public void write(RecordJournal journal) {
+        journal.commit(RecordJournal.setHeader(new Transaction(), SETTING, this));
     }
 
     /** The time between two cleanups. It follows a short age, so that runs do not stay many times as long as asked. */
@@ -41,10 +39,12 @@ public record Retention(Duration age, long sizeBytes) {
     public void apply(RunStore store, List<RunStore.Stored> runs, long nowMillis) {
         var sizes = new HashMap<String, Long>();
         for (Streams kind : List.of(Streams.RUN, Streams.EVENTS, Streams.COMMANDS, Streams.PROGRESS))
-            store.forEach(kind.of(), stream -> sizes.merge(Streams.lastPart(stream), stream.sizeBytes(), Long::sum));
-        store.forEach(
-                Streams.DATA.of(),
-                stream -> sizes.merge(stream.name().split("/", -1)[1], stream.sizeBytes(), Long::sum));
+            store.journal()
+                    .forEach(kind.of(), stream -> sizes.merge(Streams.lastPart(stream), stream.sizeBytes(), Long::sum));
+        store.journal()
+                .forEach(
+                        Streams.DATA.of(),
+                        stream -> sizes.merge(stream.name().split("/", -1)[1], stream.sizeBytes(), Long::sum));
         List<RunStore.Stored> newestFirst = runs.stream()
                 .filter(run -> run.summary().state().hasEnded())
                 .sorted(Comparator.comparingLong(run -> -run.summary().changedMillis()))
@@ -59,11 +59,7 @@ public record Retention(Duration age, long sizeBytes) {
             Duration old = Duration.ofMillis(nowMillis - summary.changedMillis());
             if (old.compareTo(age) > 0 || (total > sizeBytes && old.compareTo(PROTECTED) > 0)) store.delete(run);
         }
-        store.forEach(Streams.CACHE.of(), entry -> {
-            if (StepCache.hasExpired(entry, nowMillis))
-                store.commit(
-                        new Transaction().expect(entry.name(), entry.version()).delete(entry.name()));
-        });
+        StepCache.deleteExpired(store.journal(), nowMillis);
         new RunFeed(store.journal()).trim();
     }
 

@@ -31,7 +31,7 @@ public record RunCopy(RunSummary summary, Optional<Ending> ending, Commands comm
         String stream = Streams.EVENTS.of(id);
         for (var run = store.find(id); run.isPresent(); run = store.find(id)) {
             var events = new ArrayList<byte[]>();
-            store.read(stream, 0, events::add);
+            store.journal().readBytes(stream, 0, events::add);
             var copy = new RunCopy(run.get().summary(), store.ending(id), store.commands(id), events);
             boolean compacted = !events.isEmpty()
                     && store.journal().read(stream, 0).stream()
@@ -45,7 +45,7 @@ public record RunCopy(RunSummary summary, Optional<Ending> ending, Commands comm
     /** Copies a live run while nobody writes its events. Empty if it does not exist. */
     public static Optional<RunCopy> ofResting(RunStore store, String id) {
         var events = new ArrayList<byte[]>();
-        store.read(Streams.EVENTS.of(id), 0, events::add);
+        store.journal().readBytes(Streams.EVENTS.of(id), 0, events::add);
         Commands commands = store.commands(id);
         return store.find(id).map(run -> new RunCopy(run.summary(), Optional.empty(), commands, events));
     }

@@ -1,7 +1,5 @@
 package io.mobula.run.log;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.Journal;
@@ -43,7 +41,7 @@ public record RunStore(RecordJournal journal) {
     /** All runs, sorted by id. */
     public List<Stored> list() {
         var runs = new ArrayList<Stored>();
-        forEach(Streams.RUN.of(), stream -> runs.add(stored(stream)));
+        journal.forEach(Streams.RUN.of(), stream -> runs.add(stored(stream)));
         return runs;
     }
 
@@ -107,15 +105,15 @@ public record RunStore(RecordJournal journal) {
         if (!identity.key().isEmpty()) change.delete(Streams.KEY.of(identity.workflow(), identity.key()));
         var data = new ArrayList<String>();
         var children = new ArrayList<String>();
-        forEach(Streams.DATA.of(identity.id(), ""), stream -> {
+        journal.forEach(Streams.DATA.of(identity.id(), ""), stream -> {
             data.add(stream.name());
             if (stream.name().startsWith(Streams.children(identity.id())))
-                children.add(new String(stream.header(), UTF_8));
+                children.add(RecordCodec.read(stream.header(), RunId.class).id());
         });
         for (int from = 0; from == 0 || from < data.size(); from += DELETES_PER_COMMIT) {
             Transaction part = from == 0 ? change : new Transaction();
             data.subList(from, Math.min(data.size(), from + DELETES_PER_COMMIT)).forEach(part::delete);
-            if ((from == 0 ? commitDeletion(part, run.summary()) : commit(part)).isEmpty()) return false;
+            if ((from == 0 ? commitDeletion(part, run.summary()) : journal.commit(part)).isEmpty()) return false;
         }
         for (String child : children) while (!find(child).map(this::delete).orElse(true)) {}
         return true;
@@ -126,9 +124,9 @@ public record RunStore(RecordJournal journal) {
         deletion.parts().forEach(reported::add);
         RunFeed.addDeletion(reported, run, new RunFeed(journal.monotonic()).start(run.id()));
         try {
-            return commit(reported);
+            return journal.commit(reported);
         } catch (ObjectStoreFullException full) {
-            return commit(deletion); // a full journal accepts only deletions, and they make room
+            return journal.commit(deletion); // a full journal accepts only deletions, and they make room
         }
     }
 
@@ -153,7 +151,12 @@ public record RunStore(RecordJournal journal) {
     /** Stores commands for a run, and tells its decider of them. */
     public static void addCommands(Transaction change, RunSummary run, List<? extends RunCommand> commands) {
         appendCommands(change, run.id(), commands);
-        change.append(Streams.INBOX.of(run.program()), run.id().getBytes(UTF_8));
+        tellDecider(change, run);
+    }
+
+    /** Makes the run's decider read the run again. */
+    public static void tellDecider(Transaction change, RunSummary run) {
+        RecordJournal.append(change, Streams.INBOX.of(run.program()), new RunId(run.id()));
     }
 
     /** Stores further commands in a transaction that tells the decider already. */
@@ -175,7 +178,7 @@ public record RunStore(RecordJournal journal) {
     /** Throws {@code ObjectStoreFullException} if the journal refuses to grow. Changes nothing. */
     public void checkRoom() {
         String never = Streams.SETTING.of("never");
-        commit(new Transaction().expect(never, Long.MAX_VALUE).setHeader(never, new byte[0]));
+        journal.commit(new Transaction().expect(never, Long.MAX_VALUE).setHeader(never, new byte[0]));
     }
 
     public long version(String stream) {

@@ -2,6 +2,9 @@ package io.mobula.run.log;
 
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.StoredRecord;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +17,12 @@ import java.util.TreeMap;
  * @param kind the name of a constant of the public {@code Cause.Kind}
  * @param source the name of the trigger or the backfill
  */
-public record StoredCause(String kind, String source, List<String> files, Map<String, String> details) {
+@StoredRecord(30)
+public record StoredCause(
+        @Field(1) String kind,
+        @Field(2) String source,
+        @Field(3) List<String> files,
+        @Field(4) Map<String, String> details) {
     public static final StoredCause NONE = new StoredCause("NONE", "", List.of(), Map.of());
 
     /** The key of the detail with the zone of the run's scheduled time. */
@@ -24,6 +32,10 @@ public record StoredCause(String kind, String source, List<String> files, Map<St
     public static final int MAX_CHAIN = 100;
 
     private static final String CHAIN = "chain";
+
+    public StoredCause {
+        details = new TreeMap<>(details);
+    }
 
     /**
      * The cause of a run that another run brings about. It keeps that run's zone.
@@ -50,24 +62,13 @@ public record StoredCause(String kind, String source, List<String> files, Map<St
         return new StoredCause(kind, source, files, more);
     }
 
-    public void write(RecordWriter out) {
-        out.text(kind).text(source).list(files, RecordWriter::text);
-        out.map(new TreeMap<>(details), RecordWriter::text);
-    }
-
-    public static StoredCause read(RecordReader in) {
-        return new StoredCause(in.text(), in.text(), in.list(RecordReader::text), in.sortedMap(RecordReader::text));
-    }
-
     /** Saves the cause as bytes, so that it can be read without any program's classes. */
     public Value save(Values values) {
-        var out = new RecordWriter();
-        write(out);
-        return values.save(out.toBytes(), "the cause of a run");
+        return values.save(values.bytesToSave(this), "the cause of a run");
     }
 
     public static StoredCause load(Value saved, Values values) {
-        return values.load(saved) instanceof byte[] bytes ? read(new RecordReader(bytes)) : NONE;
+        return values.load(saved) instanceof byte[] bytes ? RecordCodec.read(bytes, StoredCause.class) : NONE;
     }
 
     /** The cause of a run; {@link #NONE} if it has lost the files of a large cause. */

@@ -51,7 +51,7 @@ public enum Streams {
     REFRESH_CLAIM("refresh-claim/"),
     /** For each model: a record for each recorded version, from which the numbers of the versions follow. */
     MODEL("model/"),
-    /** For each cache key: the times as the header, and the value as the only record. */
+    /** For each cache key: its {@link StepCache.Expiry} as the header, and its {@link StepCache.Result} as the only record. */
     CACHE("cache/"),
     /** For each registered workflow: its {@link Registration} as the header and first record, its fingerprint, and last its code. */
     WORKFLOW("workflow/"),

@@ -10,6 +10,10 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.api.spi.ValueDigest;
+import io.mobula.run.record.EarlierRecords;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.StoredRecord;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.Modifier;
@@ -41,6 +45,10 @@ public record Values(RunStorage storage, ClassLoader classes, Duration patience)
     private static final Duration NODE_RETURN = Duration.ofMinutes(5);
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(Values.class);
+
+    /** The contents of a value that {@linkplain Value#isList is a list}. */
+    @StoredRecord(32)
+    public record Gathered(@Field(1) List<Value> items) {}
 
     public Values(RunStorage storage, ClassLoader classes) {
         this(storage, classes, Duration.ZERO);
@@ -75,14 +83,22 @@ public record Values(RunStorage storage, ClassLoader classes, Duration patience)
 
     /** Gathers values without loading them. The list does not keep their files. */
     public Value gather(List<Value> items, String name) {
-        return new Value(
-                storage.save(new RecordWriter().list(items, RecordWriter::value).toBytes(), name), true);
+        return new Value(storage.save(bytesToSave(new Gathered(items)), name), true);
     }
 
     /** The items of a {@linkplain #gather gathered} list. */
     public List<Value> items(Value list) {
         byte[] bytes = (byte[]) Objects.requireNonNull(load(list.saved()));
-        return new RecordReader(bytes).list(RecordReader::value);
+        return RecordCodec.read(bytes, Gathered.class).items();
+    }
+
+    /**
+     * The bytes for a stored record inside a saved value. A cluster accepts programs of release {@code f9ca2fbd}, and its nodes
+     * cannot translate a saved value for them. So it gets that release's format.
+     */
+    public byte[] bytesToSave(Object record) {
+        byte[] bytes = RecordCodec.bytes(record);
+        return storage.isEmbedded() ? bytes : EarlierRecords.get().toEarlier(bytes);
     }
 
     public @Nullable Object load(Value value) {

@@ -1,6 +1,5 @@
 package io.mobula.run.partition;
 
-import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.record.Field;
 import java.util.List;
@@ -57,9 +56,5 @@ public record InputMapping(@Field(1) Kind kind, @Field(2) int count) {
 
     public static void write(RecordWriter out, InputMapping mapping) {
         out.constant(mapping.kind).number(mapping.count);
-    }
-
-    public static InputMapping read(RecordReader in) {
-        return new InputMapping(in.constant(Kind.values()), in.smallNumber());
     }
 }

@@ -10,7 +10,6 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
-import io.mobula.run.log.Streams;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -59,10 +58,7 @@ public record PoolView(String name, Optional<PoolShares.Size> size, List<Use> us
         return uses.entrySet().stream()
                 .map(pool -> new PoolView(
                         pool.getKey(),
-                        store.journal()
-                                .find(Streams.POOL.of(pool.getKey()))
-                                .flatMap(stream ->
-                                        PoolShares.read(stream.header()).size()),
+                        PoolShares.of(store.journal(), pool.getKey()).value().flatMap(PoolShares::size),
                         pool.getValue().stream().sorted(ORDER).toList()))
                 .toList();
     }

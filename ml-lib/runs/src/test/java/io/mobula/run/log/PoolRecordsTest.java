@@ -5,10 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mobula.api.Priority;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,18 +19,6 @@ class PoolRecordsTest {
             .enqueued("c", 1)
             .withSlots("a", 2)
             .withSize(new PoolShares.Size(Integer.MAX_VALUE, Duration.ofNanos(1_500_000_001)));
-
-    /** The same queue and slots as earlier releases write them. */
-    private static final byte[] EARLIER_FORMAT = {1, 3, 1, 'a', 1, 'b', 1, 'c', 1, 1, 'a', 2};
-
-    @Test
-    void sharesBeginWithTheFieldsOfEarlierReleases() {
-        assertEquals(-1, Arrays.mismatch(EARLIER_FORMAT, Arrays.copyOf(SHARES.toBytes(), EARLIER_FORMAT.length)));
-        assertEquals(SHARES, PoolShares.read(SHARES.toBytes()));
-        assertEquals(
-                new PoolShares(SHARES.queue(), SHARES.slots(), Map.of(), Optional.empty()),
-                PoolShares.read(EARLIER_FORMAT));
-    }
 
     @Test
     void higherPrioritiesGetTheTurnFirst() {

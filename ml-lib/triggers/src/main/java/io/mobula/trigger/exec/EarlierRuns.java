@@ -1,13 +1,12 @@
 package io.mobula.trigger.exec;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.mobula.api.spi.Journal;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.RepeatedKey;
+import io.mobula.run.log.RunId;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Header;
 import io.mobula.trigger.log.BackfillItems;
 import io.mobula.trigger.log.BackfillPlan;
 import java.util.HashMap;
@@ -44,10 +43,9 @@ public final class EarlierRuns {
     /** The items that need a run now. It reads each run once, and nothing for an item without one. */
     public static Stream<BackfillItems.Item> needed(RunClient client, BackfillPlan plan) {
         var ids = new HashMap<String, NumberedRun>();
-        client.store()
-                .forEach(
-                        Streams.KEY.of(plan.workflow(), plan.items().keyPrefix()),
-                        stream -> add(ids, plan.workflow(), stream));
+        client.journal()
+                .headers(Streams.KEY.of(plan.workflow(), plan.items().keyPrefix()), RunId.class)
+                .forEach(key -> add(ids, plan.workflow(), key));
         var states = new HashMap<String, RunSummary.State>();
         for (RunStore.Stored run : client.store().listOf(plan.workflow()))
             states.put(run.summary().id(), state(client, run));
@@ -64,9 +62,9 @@ public final class EarlierRuns {
     }
 
     /** Keeps the run with the highest number for each item's key. */
-    private static void add(Map<String, NumberedRun> ids, String workflow, Journal.Stream keyStream) {
+    private static void add(Map<String, NumberedRun> ids, String workflow, Header<RunId> keyStream) {
         RepeatedKey key = RepeatedKey.of(workflow, keyStream);
-        var run = new NumberedRun(key.number(), new String(keyStream.header(), UTF_8));
+        var run = new NumberedRun(key.number(), keyStream.value().orElseThrow().id());
         ids.merge(key.first(), run, (one, other) -> one.number() > other.number() ? one : other);
     }
 }

@@ -49,7 +49,7 @@ final class WebhookUpkeep implements CauseFinder {
         LongStream.Builder all = LongStream.builder();
         store.journal().forEach(prefix, request -> all.add(receivedMillis(request)));
         long[] times = all.build().sorted().toArray();
-        long byAge = CleanupClock.read(client.store(), client.now()) - MEMORY.toMillis();
+        long byAge = CleanupClock.read(client.journal(), client.now()) - MEMORY.toMillis();
         long oldestMillis = times.length > MOST_REQUESTS ? Math.max(byAge, times[times.length - MOST_REQUESTS]) : byAge;
         if (times.length == 0 || times[0] >= oldestMillis) return;
         var old = new ArrayList<String>();

@@ -130,13 +130,21 @@ public final class TriggerCodec {
     public static byte[] bytes(PendingCause pending) {
         var out = new RecordWriter().text(pending.key()).text(pending.description());
         out.number(pending.scheduledForMillis()).optional(pending.inputJson(), RecordWriter::text);
-        pending.cause().write(out);
+        StoredCause cause = pending.cause();
+        out.text(cause.kind())
+                .text(cause.source())
+                .list(cause.files(), RecordWriter::text)
+                .map(cause.details(), RecordWriter::text);
         return out.toBytes();
     }
 
     public static PendingCause pendingCause(byte[] record) {
         var in = new RecordReader(record);
         return new PendingCause(
-                in.text(), in.text(), in.number(), in.optional(RecordReader::text), StoredCause.read(in));
+                in.text(),
+                in.text(),
+                in.number(),
+                in.optional(RecordReader::text),
+                new StoredCause(in.text(), in.text(), in.list(RecordReader::text), in.map(RecordReader::text)));
     }
 }

@@ -1,12 +1,12 @@
 package io.mobula.workflow.file.cli;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.Claim;
-import io.mobula.run.log.RunStore;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,23 +17,25 @@ import java.util.stream.Gatherers;
 final class Claims {
     private static final int CLAIMS_PER_COMMIT = 200;
 
-    private final RunStore store;
+    private final RecordJournal journal;
     private final Claim.Kind kind;
-    private final SortedMap<String, Claim.Stored> known;
+    /** By the names of their streams. */
+    private final Map<String, Header<Claim>> known = new HashMap<>();
 
     Claims(Mobula mobula, Claim.Kind kind) {
-        this.store = new RunStore(RecordJournal.of(RunStorage.of(mobula)));
+        this.journal = RecordJournal.of(RunStorage.of(mobula));
         this.kind = kind;
-        this.known = Claim.all(store.journal(), kind);
+        journal.headers(kind.stream(""), Claim.class).forEach(header -> known.put(header.stream(), header));
     }
 
     Optional<Claim> find(String name) {
-        return Optional.ofNullable(known.get(name)).map(Claim.Stored::claim);
+        return header(name).value();
     }
 
     SortedMap<String, Claim> all() {
         var all = new TreeMap<String, Claim>();
-        known.forEach((name, stored) -> all.put(name, stored.claim()));
+        known.forEach((stream, header) -> header.value()
+                .ifPresent(claim -> all.put(stream.substring(kind.stream("").length()), claim)));
         return all;
     }
 
@@ -43,43 +45,39 @@ final class Claims {
                 .gather(Gatherers.windowFixed(CLAIMS_PER_COMMIT))
                 .forEach(batch -> {
                     var change = new Transaction();
-                    batch.forEach(one -> change.setHeader(
-                            expect(change, one.getKey()), one.getValue().toBytes()));
+                    batch.forEach(one -> header(one.getKey()).replace(change, one.getValue()));
                     long version = commit(change);
-                    batch.forEach(one -> known.put(one.getKey(), new Claim.Stored(one.getValue(), version)));
+                    for (Map.Entry<String, Claim> one : batch) {
+                        String stream = kind.stream(one.getKey());
+                        known.put(stream, new Header<>(stream, version, Optional.of(one.getValue())));
+                    }
                 });
     }
 
     /** Throws if the token may not write in the project, or the journal is full. Changes nothing. */
     void checkWritable() {
-        store.commit(new Transaction().expect(kind.stream(""), Long.MAX_VALUE).setHeader(kind.stream(""), new byte[0]));
+        journal.commit(
+                new Transaction().expect(kind.stream(""), Long.MAX_VALUE).setHeader(kind.stream(""), new byte[0]));
     }
 
     /** Throws if another command has changed the claim. */
     void check(String name) {
-        if (store.version(kind.stream(name)) != version(name)) throw overtaken();
+        if (journal.version(kind.stream(name)) != header(name).version()) throw overtaken();
     }
 
     /** Deletes the claim, together with the other changes. */
     void release(String name, Transaction others) {
-        var change = new Transaction();
-        change.delete(expect(change, name));
+        Transaction change = header(name).delete(new Transaction());
         others.parts().forEach(change::add);
         var _ = commit(change);
     }
 
-    /** Returns the stream of the claim. */
-    private String expect(Transaction change, String name) {
-        change.expect(kind.stream(name), version(name));
-        return kind.stream(name);
-    }
-
-    private long version(String name) {
-        return known.containsKey(name) ? known.get(name).version() : Journal.ABSENT;
+    private Header<Claim> header(String name) {
+        return known.getOrDefault(kind.stream(name), Header.absent(kind.stream(name)));
     }
 
     private long commit(Transaction change) {
-        return store.commit(change).orElseThrow(this::overtaken);
+        return journal.commit(change).orElseThrow(this::overtaken);
     }
 
     private IllegalStateException overtaken() {

@@ -1,10 +1,13 @@
 package io.mobula.workflow.file.cli;
 
+import io.mobula.run.log.Claim;
 import io.mobula.run.log.PoolShares;
 import io.mobula.workflow.Pool;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -19,14 +22,19 @@ import java.util.TreeSet;
 record Declarations(SortedSet<String> assets, SortedMap<String, String> pools) {
     static final Declarations NONE = new Declarations(Collections.emptySortedSet(), Collections.emptySortedMap());
 
-    static Declarations of(LoadedFile file) {
-        var pools = new TreeMap<String, String>();
-        for (Pool pool : file.pools()) pools.merge(pool.name(), size(pool), (one, other) -> one + " and " + other);
-        return new Declarations(new TreeSet<>(file.workflow().assets()), pools);
+    static Declarations of(Collection<String> assets, List<Claim.Pool> pools) {
+        var sizes = new TreeMap<String, String>();
+        for (Claim.Pool pool : pools)
+            sizes.merge(pool.name(), pool.size().toWords(), (one, other) -> one + " and " + other);
+        return new Declarations(new TreeSet<>(assets), sizes);
     }
 
-    private static String size(Pool pool) {
-        return new PoolShares.Size(pool.slots(), pool.interval()).toWords();
+    /** The pools of a file, as its claim has them. */
+    static List<Claim.Pool> poolsOf(LoadedFile file) {
+        return file.pools().stream()
+                .sorted(Comparator.comparing(Pool::name))
+                .map(pool -> new Claim.Pool(pool.name(), new PoolShares.Size(pool.slots(), pool.interval())))
+                .toList();
     }
 
     /** The assets and the sizes of pools that the earlier declarations lack. */

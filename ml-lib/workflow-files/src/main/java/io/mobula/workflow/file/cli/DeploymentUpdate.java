@@ -9,13 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Plans and makes the changes to the deployments of one project. A claim records the hash and the version that were applied. */
 final class DeploymentUpdate {
-    private static final String HASH = "hash";
-    private static final String VERSION = "version";
 
     private record Change(SourceFolder.DeploymentEntry entry, Origin origin, String hash, boolean deploys) {}
 
@@ -52,7 +49,8 @@ final class DeploymentUpdate {
         plan.attempt(entry.path(), () -> entry.file().hash(entry.name(), sessions.view(project)))
                 .ifPresent(hash -> {
                     var lines = new ArrayList<String>();
-                    if (!isNew && !fact(entry.name(), HASH).equals(Optional.of(hash)))
+                    if (!isNew
+                            && !deployed(entry.name()).map(Claim.Deployed::hash).equals(Optional.of(hash)))
                         lines.add("~ its keys, code, files, model or secrets");
                     drift(entry.name()).ifPresent(text -> lines.add("~ " + text));
                     changes.add(new Change(entry, origin, hash, isNew || !lines.isEmpty()));
@@ -71,25 +69,24 @@ final class DeploymentUpdate {
     }
 
     private Optional<String> drift(String name) {
-        return fact(name, VERSION)
+        return appliedVersion(name)
                 .flatMap(applied -> version(name)
                         .filter(now -> !now.equals(applied))
                         .map(now -> "version " + now + " has replaced the applied version " + applied));
     }
 
-    /** The claim has no facts during a deploy, so a killed or failed one is repeated. */
+    /** The claim has no applied state during a deploy, so a killed or failed one is repeated. */
     void apply() {
         for (Change change : changes) {
             String name = change.entry.name();
-            var facts = new TreeMap<String, String>();
+
             if (change.deploys) {
-                claims.set(Map.of(name, change.origin.claim(claims.find(name), new TreeMap<>())));
+                claims.set(Map.of(name, change.origin.claim(claims.find(name))));
                 change.entry.file().deploy(List.of(name), sessions.terminal(project, change.entry.file()));
                 versions = null;
             }
-            facts.put(HASH, change.hash);
-            (change.deploys ? version(name) : fact(name, VERSION)).ifPresent(number -> facts.put(VERSION, number));
-            claims.set(Map.of(name, change.origin.claim(claims.find(name), facts)));
+            var state = new Claim.Deployed(change.hash, change.deploys ? version(name) : appliedVersion(name));
+            claims.set(Map.of(name, change.origin.claim(claims.find(name)).withDeployed(state)));
         }
     }
 
@@ -105,12 +102,16 @@ final class DeploymentUpdate {
         }
     }
 
-    private Optional<String> fact(String name, String key) {
-        return claims.find(name).map(claim -> claim.facts().get(key));
+    private Optional<Claim.Deployed> deployed(String name) {
+        return claims.find(name).flatMap(Claim::deployed);
     }
 
-    private Optional<String> version(String name) {
+    private Optional<Long> appliedVersion(String name) {
+        return deployed(name).flatMap(Claim.Deployed::version);
+    }
+
+    private Optional<Long> version(String name) {
         if (versions == null) versions = serving.versions(sessions.view(project));
-        return Optional.ofNullable(versions.get(name)).map(String::valueOf);
+        return Optional.ofNullable(versions.get(name));
     }
 }

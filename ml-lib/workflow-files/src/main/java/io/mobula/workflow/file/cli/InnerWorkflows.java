@@ -42,7 +42,7 @@ record InnerWorkflows(List<SourceFolder> folders, Sessions sessions) {
 
     private boolean isRegistered(LoadedFile file, String source, ProjectName project) {
         return Claim.find(RecordJournal.of(RunStorage.of(sessions.view(project))), Claim.Kind.WORKFLOW, file.name())
-                .map(Claim.Stored::claim)
+                .value()
                 .filter(claim -> claim.file().isPresent()
                         && Origin.of(source, file.path()).owns(claim))
                 .isPresent();

@@ -4,8 +4,6 @@ import io.mobula.run.log.Claim;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * The source that wants a definition, and the {@linkplain Places place} of its file.
@@ -23,18 +21,18 @@ record Origin(String source, String file) {
     }
 
     /** The claim after an apply. A file that is applied alone stays with the folder above it, so that a prune finds it. */
-    Claim claim(Optional<Claim> before, SortedMap<String, String> facts) {
+    Claim claim(Optional<Claim> before) {
         String owner = before.filter(this::owns)
                 .map(Claim::source)
                 .filter(outer -> source.startsWith(outer + "/"))
                 .orElse(source);
-        return new Claim(owner, Optional.of(file), facts);
+        return new Claim(owner, Optional.of(file));
     }
 
     /** The line of a plan for a definition that exists, if it gets another owner. */
     Optional<String> changeOfOwner(Optional<Claim> owner) {
         Optional<String> before = owner.map(Claim::source);
-        String after = claim(owner, new TreeMap<>()).source();
+        String after = claim(owner).source();
         return before.equals(Optional.of(after))
                 ? Optional.empty()
                 : Optional.of("~ the source: " + before.orElse("none") + " -> " + after);

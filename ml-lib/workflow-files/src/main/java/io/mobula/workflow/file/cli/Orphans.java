@@ -23,9 +23,9 @@ record Orphans(FolderRequest request, Map<ProjectName, List<SourceFolder>> folde
         String prefix = place + "/";
         var titles = new ArrayList<String>();
         for (Claim.Kind kind : Claim.Kind.values())
-            Claim.all(journal.monotonic(), kind).forEach((name, stored) -> {
+            Claim.all(journal.monotonic(), kind).forEach((name, claim) -> {
                 String title = kind.word() + " " + name;
-                Claim claim = stored.claim();
+
                 if (isPlanned(project, title, claim) || (place.startsWith(Places.UPLOAD) && !isOfSource(claim))) return;
                 claim.file()
                         .filter(file -> file.startsWith(prefix))

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -64,8 +63,8 @@ record ProjectState(
 
     /** The assets and pools of a registered workflow. Pools are known only for files. */
     Declarations declarations(String workflow) {
-        return new Declarations(
-                new TreeSet<>(assets.getOrDefault(workflow, List.of())),
-                claims.find(workflow).map(Claim::facts).orElseGet(TreeMap::new));
+        return Declarations.of(
+                assets.getOrDefault(workflow, List.of()),
+                claims.find(workflow).map(Claim::pools).orElse(List.of()));
     }
 }

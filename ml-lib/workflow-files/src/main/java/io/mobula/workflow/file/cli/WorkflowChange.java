@@ -45,7 +45,7 @@ final class WorkflowChange {
         this.state = state;
         owner = state.claims().find(file.name());
         before = state.declarations(file.name());
-        after = Declarations.of(file);
+        after = Declarations.of(file.workflow().assets(), Declarations.poolsOf(file));
         attached = AttachmentChanges.of(file.name(), file.attachments(), state.attachments());
         attached.toSet().forEach(one -> checkUnlessHidden(() -> one.check(mobula, file.workflow())));
         missingSecrets = new TreeMap<>(file.ifSecretIsMissing());
@@ -81,7 +81,7 @@ final class WorkflowChange {
     }
 
     Claim claim() {
-        return origin.claim(owner, after.pools());
+        return origin.claim(owner).withPools(Declarations.poolsOf(file));
     }
 
     AttachmentChanges attached() {

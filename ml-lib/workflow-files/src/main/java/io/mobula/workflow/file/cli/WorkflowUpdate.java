@@ -5,7 +5,6 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.VersionStore;
 import io.mobula.run.log.Claim;
-import io.mobula.run.log.RunStore;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.TriggerStatus;
 import io.mobula.trigger.Triggers;
@@ -210,7 +209,7 @@ final class WorkflowUpdate {
             claims().check(name);
             attached.apply(mobula, audit);
             VersionStore.keepClaim(
-                    new RunStore(RecordJournal.of(RunStorage.of(mobula))),
+                    RecordJournal.of(RunStorage.of(mobula)),
                     name,
                     claims().find(name)
                             .or(() -> Optional.ofNullable(state.removed().get(name))));
