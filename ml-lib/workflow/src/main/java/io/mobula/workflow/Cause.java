@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.log.StoredCause;
 import java.time.ZoneId;
 import java.util.Collections;
@@ -39,7 +40,11 @@ public record Cause(Kind kind, String source, List<String> files, Map<String, St
     }
 
     static Cause of(StoredCause stored) {
-        return new Cause(Kind.valueOf(stored.kind()), stored.source(), stored.files(), stored.details());
+        var details = new TreeMap<>(stored.details());
+        // Steps take a cause as an argument, so without this detail their cached results would count as changed.
+        if (stored.slice().isPresent())
+            details.put("slice", String.join("\n", StoredSlice.of(stored).lines()));
+        return new Cause(Kind.valueOf(stored.kind()), stored.source(), stored.files(), details);
     }
 
     /** The body of the webhook's request; empty for other causes. */

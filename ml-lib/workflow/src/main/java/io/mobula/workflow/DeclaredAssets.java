@@ -162,7 +162,7 @@ record DeclaredAssets(
                                 new TreeMap<>(command.files()),
                                 (out, file) -> out.text(HexFormat.of().formatHex(file)));
         }
-        if (!mappings.isEmpty()) code.map(mappings, InputMapping::write);
+        if (!mappings.isEmpty()) code.map(mappings, (hash, mapping) -> mapping.addTo(hash));
         if (partitions().orElse(null) instanceof Periods periods)
             code.constant(periods.unit()).text(periods.zone().normalized().getId());
         byFile().ifPresent(files -> code.text(files.toString()));

@@ -79,7 +79,7 @@ record VersionContents(
                 .text(fingerprint.hash())
                 .map(files, RecordWriter::bytes)
                 .optional(program, RecordWriter::text);
-        metadata.write(all);
+        metadata.addTo(all);
         // The fingerprint knows some captured objects only by their classes.
         if (files.isEmpty())
             all.text(values.digest(

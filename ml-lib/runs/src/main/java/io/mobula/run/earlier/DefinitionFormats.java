@@ -52,6 +52,9 @@ final class DefinitionFormats {
     private static final Format SHARED_ENTRY =
             positional(text(1), number(2), number(3), field(4, CACHE_ENTRY), list(5, ASSET_VERSION));
 
+    private static final Format CAUSE = positional(
+            Layout.of(text(1), text(2), list(3, TEXT), map(4, TEXT)).disguised(SliceLines::reveal, SliceLines::hide));
+
     static final Map<Integer, Format> ALL = Map.ofEntries(
             entry(20, REGISTRATION),
             entry(21, positional(field(1, VALUE), list(2, AssetFormats.RECIPE))), // StoredWorkflow.Sources
@@ -63,7 +66,7 @@ final class DefinitionFormats {
             entry(27, positional(number(1), number(2))), // CleanupClock
             entry(28, positional(number(1), number(2))), // DeciderStarts
             entry(29, Format.PLAIN_TEXT), // HostEntry
-            entry(30, positional(text(1), text(2), list(3, TEXT), map(4, TEXT))), // StoredCause
+            entry(30, CAUSE),
             entry(31, new Format(DefinitionFormats::factsFromLines, DefinitionFormats::factsAsLines)),
             entry(32, positional(list(1, VALUE))), // Values.Gathered
             entry(33, SHARED_ENTRY));

@@ -80,8 +80,9 @@ public record Metadata(
         return changes;
     }
 
-    public void write(RecordWriter out) {
-        out.optional(description, RecordWriter::text)
+    /** Adds these texts to the input of a hash. The identity of a workflow's version depends on the exact bytes. */
+    public void addTo(RecordWriter hash) {
+        hash.optional(description, RecordWriter::text)
                 .map(labels, RecordWriter::text)
                 .list(owners, RecordWriter::text);
     }

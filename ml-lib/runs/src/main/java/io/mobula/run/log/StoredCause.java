@@ -16,13 +16,22 @@ import java.util.TreeMap;
  *
  * @param kind the name of a constant of the public {@code Cause.Kind}
  * @param source the name of the trigger or the backfill
+ * @param slice empty if the run executes all steps
  */
 @StoredRecord(30)
 public record StoredCause(
         @Field(1) String kind,
         @Field(2) String source,
         @Field(3) List<String> files,
-        @Field(4) Map<String, String> details) {
+        @Field(4) Map<String, String> details,
+        @Field(5) Optional<Slice> slice) {
+    /** The part of a graph that the run executes; the public {@code Slice} explains the components. */
+    public record Slice(
+            @Field(1) List<String> upTo,
+            @Field(2) List<String> from,
+            @Field(3) List<String> only,
+            @Field(4) boolean isMissingOnly) {}
+
     public static final StoredCause NONE = new StoredCause("NONE", "", List.of(), Map.of());
 
     /** The key of the detail with the zone of the run's scheduled time. */
@@ -35,6 +44,11 @@ public record StoredCause(
 
     public StoredCause {
         details = new TreeMap<>(details);
+    }
+
+    /** The cause of a run of all steps. */
+    public StoredCause(String kind, String source, List<String> files, Map<String, String> details) {
+        this(kind, source, files, details, Optional.empty());
     }
 
     /**
@@ -59,7 +73,7 @@ public record StoredCause(
     public StoredCause in(Optional<ZoneId> zone) {
         var more = new TreeMap<>(details);
         zone.ifPresent(known -> more.put(ZONE, known.getId()));
-        return new StoredCause(kind, source, files, more);
+        return new StoredCause(kind, source, files, more, slice);
     }
 
     /** Saves the cause as bytes, so that it can be read without any program's classes. */

@@ -54,7 +54,8 @@ public record InputMapping(@Field(1) Kind kind, @Field(2) int count) {
         return kind == Kind.LAST || kind == Kind.PREVIOUS;
     }
 
-    public static void write(RecordWriter out, InputMapping mapping) {
-        out.constant(mapping.kind).number(mapping.count);
+    /** Adds this mapping to the input of a hash. The version of a step's code depends on the exact bytes. */
+    public void addTo(RecordWriter hash) {
+        hash.constant(kind).number(count);
     }
 }

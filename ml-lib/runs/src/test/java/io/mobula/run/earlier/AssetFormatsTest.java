@@ -19,10 +19,12 @@ import io.mobula.run.asset.StoredFileState;
 import io.mobula.run.asset.StoredPreview;
 import io.mobula.run.asset.StoredPreview.Column;
 import io.mobula.run.asset.StoredPreview.Row;
+import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.asset.VersionReport;
 import io.mobula.run.log.Metadata;
 import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.StoredCause;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;
@@ -163,6 +165,20 @@ class AssetFormatsTest {
     }
 
     @Test
+    void theSliceOfACauseTranslates() {
+        var cause = new StoredCause("MANUAL", "s", List.of(), Map.of("partition", "eu", "zone", "UTC"));
+        var slice = new StoredSlice(List.of("b", "a"), List.of("load"), List.of("c"), true);
+        assertTranslates(
+                "01064d414e55414c0173000309706172746974696f6e02657505736c6963652866726f6d206c6f61640a"
+                        + "757020746f20610a757020746f20620a6f6e6c7920630a6d697373696e67047a6f6e6503555443",
+                slice.addTo(cause));
+        assertTranslates(
+                "01044e4f4e4500000105736c696365076d697373696e67",
+                new StoredSlice(List.of(), List.of(), List.of(), true).addTo(StoredCause.NONE));
+        assertEquals(slice, StoredSlice.of(slice.addTo(cause).in(Optional.of(ZoneOffset.UTC))));
+    }
+
+    @Test
     void aHostSendsItsReportAsEarlierDecidersExpectIt() {
         var sent = new AssetReport(
                 "58074da5bf4d503e",
@@ -186,10 +202,10 @@ class AssetFormatsTest {
         assertEquals("58074da5bf4d503e", OF_BODY.version());
         assertEquals("03e766624efbec19", ENTRY.code());
         assertEquals("33085a64bde28549", digest(DAY::addTo));
-        assertEquals("039058c6f2c0cb49", digest(hash -> InputMapping.write(hash, LAST_THREE)));
+        assertEquals("039058c6f2c0cb49", digest(LAST_THREE::addTo));
         Metadata metadata =
                 Metadata.NONE.withDescription("d").withLabel("k", "v").withOwners(List.of("o"));
-        assertEquals("2b8c68fb6282c655", digest(metadata::write));
+        assertEquals("2b8c68fb6282c655", digest(metadata::addTo));
     }
 
     private static String digest(Consumer<RecordWriter> input) {

@@ -3,7 +3,6 @@ package io.mobula.workflow.file.body;
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
 import io.mobula.api.spi.RunStorage;
-import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
@@ -61,7 +60,8 @@ public record OtherRunRecipe(
                 .filter(id -> !id.equals(own)
                         && feed.start(id)
                                 .filter(start -> isWanted.test(Instant.ofEpochMilli(start.scheduledForMillis())))
-                                .filter(start -> !StoredSlice.isIn(StoredCause.detailsOf(start, storage)))
+                                .filter(start ->
+                                        StoredCause.of(start, storage).slice().isEmpty())
                                 .isPresent())
                 .flatMap(id -> new RunStore(journal).find(id).stream())
                 .map(RunStore.Stored::summary)
