@@ -1,6 +1,7 @@
 package io.mobula.run.log;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.record.Field;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,7 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The description, labels and owners of a workflow. They do not change what its runs do. */
-public record Metadata(Optional<String> description, SortedMap<String, String> labels, List<String> owners) {
+public record Metadata(
+        @Field(1) Optional<String> description,
+        @Field(2) SortedMap<String, String> labels,
+        @Field(3) List<String> owners) {
     private static final Pattern KEY = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}._/-]{0,62}");
     private static final int MAX_DESCRIPTION_CHARS = 4_000;
     private static final int MAX_LINE_CHARS = 200;
@@ -76,15 +80,11 @@ public record Metadata(Optional<String> description, SortedMap<String, String> l
         return changes;
     }
 
-    public void write(RecordWriter out) {
-        out.optional(description, RecordWriter::text)
+    /** Adds these texts to the input of a hash. The identity of a workflow's version depends on the exact bytes. */
+    public void addTo(RecordWriter hash) {
+        hash.optional(description, RecordWriter::text)
                 .map(labels, RecordWriter::text)
                 .list(owners, RecordWriter::text);
-    }
-
-    static Metadata read(RecordReader in) {
-        return new Metadata(
-                in.optional(RecordReader::text), in.sortedMap(RecordReader::text), in.list(RecordReader::text));
     }
 
     private static String checkKey(String key) {

@@ -1,7 +1,7 @@
 package io.mobula.run.partition;
 
-import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RecordWriter;
+import io.mobula.run.record.Field;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
  *
  * @param count the size of the window of {@code LAST} and {@code PREVIOUS}
  */
-public record InputMapping(Kind kind, int count) {
+public record InputMapping(@Field(1) Kind kind, @Field(2) int count) {
     public static final InputMapping MATCHING = new InputMapping(Kind.MATCHING, 0);
 
     /** Like {@link #MATCHING}, for an input with {@code {partition}} in its path. It need not declare its partitions. */
@@ -54,11 +54,8 @@ public record InputMapping(Kind kind, int count) {
         return kind == Kind.LAST || kind == Kind.PREVIOUS;
     }
 
-    public static void write(RecordWriter out, InputMapping mapping) {
-        out.constant(mapping.kind).number(mapping.count);
-    }
-
-    public static InputMapping read(RecordReader in) {
-        return new InputMapping(in.constant(Kind.values()), in.smallNumber());
+    /** Adds this mapping to the input of a hash. The version of a step's code depends on the exact bytes. */
+    public void addTo(RecordWriter hash) {
+        hash.constant(kind).number(count);
     }
 }

@@ -2,13 +2,12 @@ package io.mobula.workflow.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.RunStorage;
-import io.mobula.api.spi.Transaction;
-import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import io.mobula.workflow.ArtifactStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +24,10 @@ import java.util.UUID;
 public record StoreUsers(StoreKeys store, RunStorage storage) {
     private static final String FOLDER = "folders/journals/";
     private static final String ID = Streams.SETTING.of("journal-id");
+
+    /** The name of a journal in the marks of all stores. */
+    @StoredRecord(47)
+    record JournalId(@Field(1) String id) {}
 
     public void addOwn() throws IOException {
         String key = FOLDER + ownId().orElseGet(this::createId);
@@ -43,20 +46,23 @@ public record StoreUsers(StoreKeys store, RunStorage storage) {
 
     /** Throws {@code STORE_NOT_PRUNED} unless this journal is the only one that uses the store, besides those given. */
     void checkAlone(Set<String> retired) throws IOException {
-        var others = new TreeSet<String>();
+        var marked = new TreeSet<String>();
         for (ArtifactStore.StoredKey mark : store.list(FOLDER))
-            others.add(mark.key().substring(FOLDER.length()));
-        for (String id : retired)
-            if (!others.remove(id)) throw refusal("it has no journal " + id + " to retire. Check the id");
-        if (ownId().filter(retired::contains).isPresent()) throw refusal("a journal cannot retire itself");
-        boolean isUser = ownId().map(others::remove).orElse(false);
-        if (!others.isEmpty())
-            throw refusal(
-                    "journal %s (%s) uses it, and may need any of its files. Give each project, cluster or Mobula folder its own store. If that journal is gone for good, add --retire %1$s"
-                            .formatted(others.first(), describe(others.first())));
-        if (!isUser && retired.isEmpty())
-            throw refusal(
-                    "this cluster or Mobula folder has never recorded a folder in it. Check the address, --project and --local");
+            marked.add(mark.key().substring(FOLDER.length()));
+        Optional<PruneRefusal> refused = PruneRefusal.of(new PruneRefusal.Users(marked, ownId(), retired));
+        if (refused.isPresent()) throw refusal(explain(refused.get()));
+    }
+
+    private String explain(PruneRefusal refused) throws IOException {
+        return switch (refused) {
+            case PruneRefusal.UnknownRetired(String id) -> "it has no journal " + id + " to retire. Check the id";
+            case PruneRefusal.RetiresItself _ -> "a journal cannot retire itself";
+            case PruneRefusal.OtherUser(String id) ->
+                "journal %s (%s) uses it, and may need any of its files. Give each project, cluster or Mobula folder its own store. If that journal is gone for good, add --retire %1$s"
+                        .formatted(id, describe(id));
+            case PruneRefusal.NeverUsed _ ->
+                "this cluster or Mobula folder has never recorded a folder in it. Check the address, --project and --local";
+        };
     }
 
     void remove(Set<String> retired) throws IOException {
@@ -72,14 +78,15 @@ public record StoreUsers(StoreKeys store, RunStorage storage) {
     }
 
     private Optional<String> ownId() {
-        return RecordJournal.of(storage).find(ID).map(stream -> new String(stream.header(), UTF_8));
+        return RecordJournal.of(storage).header(ID, JournalId.class).value().map(JournalId::id);
     }
 
     private String createId() {
-        byte[] id = UUID.randomUUID().toString().replace("-", "").getBytes(UTF_8);
-        new RunStore(RecordJournal.of(storage))
-                .commit(new Transaction().expect(ID, Journal.ABSENT).setHeader(ID, id));
-        return ownId().orElseThrow();
+        var fresh = new JournalId(UUID.randomUUID().toString().replace("-", ""));
+        return RecordJournal.of(storage)
+                .update(ID, JournalId.class, known -> Optional.of(known.orElse(fresh)))
+                .orElseThrow()
+                .id();
     }
 
     private RuntimeException refusal(String why) {
