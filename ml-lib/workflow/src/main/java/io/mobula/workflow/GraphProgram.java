@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.Scope;
+import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.Value;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.workflow.graph.AssetFlow;
@@ -25,7 +26,7 @@ record GraphProgram(
     }
 
     @Override
-    public Map<String, String> assetCode() {
+    public Map<CodeKey, String> assetCode() {
         return assets.code();
     }
 

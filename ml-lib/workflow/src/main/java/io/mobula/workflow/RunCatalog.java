@@ -8,6 +8,7 @@ import io.mobula.run.asset.VersionReport;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.exec.AssetPlaces;
 import io.mobula.run.host.StepBody;
+import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.workflow.catalog.CacheFiles;
@@ -17,11 +18,11 @@ import io.mobula.workflow.catalog.NamePattern;
 import io.mobula.workflow.catalog.StepLocations;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Lets the decider of a run use its {@link Catalog}. */
@@ -39,19 +40,18 @@ record RunCatalog(Catalog catalog, RunStorage storage) implements AssetPlaces {
     }
 
     /** The code of a workflow's steps, with the places of the assets that they produce and read. */
-    static Map<String, String> assetCode(Catalog catalog, WorkflowProgram steps) {
-        Map<String, String> code = steps.assetCode();
-        var all = new TreeMap<>(code);
+    static Map<CodeKey, String> assetCode(Catalog catalog, WorkflowProgram steps) {
+        Map<CodeKey, String> code = steps.assetCode();
+        var all = new LinkedHashMap<>(code);
         var inputs = new HashMap<String, Set<String>>();
         steps.recipes()
                 .forEach(recipe -> inputs.put(recipe.asset(), recipe.inputs().keySet()));
-        for (String key : code.keySet()) {
-            if (Place.isCodeKey(key)) continue;
-            String[] stepAndAsset = key.split("\t", 2);
+        for (CodeKey key : code.keySet()) {
+            if (key.isPlace()) continue;
             // An inner workflow with a catalog of its own has added its places already.
-            Stream.concat(Stream.of(stepAndAsset[1]), inputs.getOrDefault(stepAndAsset[1], Set.of()).stream())
+            Stream.concat(Stream.of(key.asset()), inputs.getOrDefault(key.asset(), Set.of()).stream())
                     .forEach(asset -> all.computeIfAbsent(
-                            Place.codeKey(stepAndAsset[0], asset),
+                            CodeKey.ofPlace(key.step(), asset),
                             _ -> catalog.place(asset).code()));
         }
         return all;

@@ -9,6 +9,7 @@ import io.mobula.run.exec.Blocks;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.TaskOptions;
+import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.Value;
 import io.mobula.workflow.graph.SlicePlan;
 import java.io.Serializable;
@@ -128,7 +129,7 @@ record RunOptions(
         }
 
         @Override
-        public Map<String, String> assetCode() {
+        public Map<CodeKey, String> assetCode() {
             return catalog.map(given -> RunCatalog.assetCode(given, steps)).orElseGet(steps::assetCode);
         }
 

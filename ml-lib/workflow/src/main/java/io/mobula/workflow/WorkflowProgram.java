@@ -5,6 +5,7 @@ import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.LeftOutSteps;
 import io.mobula.run.exec.RunProgram;
 import io.mobula.run.exec.Scope;
+import io.mobula.run.log.CodeKey;
 import io.mobula.workflow.graph.SlicePlan;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,8 @@ sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphPr
     /** The signals for which the workflow may wait, as far as they are known before it runs. */
     List<Signal<?>> signals();
 
-    /** The version of the code of each step that produces an asset, by {@code Producer.codeKey}. Empty for plain code. */
-    default Map<String, String> assetCode() {
+    /** The version of the code of each step that produces an asset. Empty for plain code. */
+    default Map<CodeKey, String> assetCode() {
         return Map.of();
     }
 

@@ -215,7 +215,7 @@ public final class Workflows {
                 client.now(),
                 input.typeName(),
                 example,
-                workflow.program().assetCode(),
+                Registration.AssetCode.of(workflow.program().assetCode()),
                 contents.zone(),
                 Optional.of(version));
         Value fingerprint = contents.fingerprint().stored().save(values, "the fingerprint of " + workflow);

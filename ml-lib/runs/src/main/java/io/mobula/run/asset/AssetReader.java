@@ -1,6 +1,7 @@
 package io.mobula.run.asset;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.log.CodeKey;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;
@@ -33,7 +34,7 @@ public final class AssetReader implements Staleness.Records {
     private final Map<String, List<String>> keys = new HashMap<>();
     private final Map<String, Integer> singleReads = new HashMap<>();
     private final Set<String> listed = new HashSet<>();
-    private @Nullable Map<String, Map<String, String>> code;
+    private @Nullable Map<String, Map<CodeKey, String>> code;
     private @Nullable Map<String, RecipeStore.Registered> recipes;
 
     public AssetReader(RecordJournal journal, long nowMillis) {
@@ -137,7 +138,7 @@ public final class AssetReader implements Staleness.Records {
     }
 
     @Override
-    public Optional<String> registeredCode(String workflow, String codeKey) {
+    public Optional<String> registeredCode(String workflow, CodeKey codeKey) {
         if (code == null) code = store.registeredCode();
         return Optional.ofNullable(code.getOrDefault(workflow, Map.of()).get(codeKey));
     }

@@ -2,6 +2,7 @@ package io.mobula.run.asset;
 
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.Streams;
 import io.mobula.run.partition.StoredPartition;
@@ -115,9 +116,9 @@ public record AssetStore(RecordJournal journal) {
     }
 
     /** The code of the producing steps in each registered workflow. */
-    public Map<String, Map<String, String>> registeredCode() {
+    public Map<String, Map<CodeKey, String>> registeredCode() {
         return Registration.all(journal).stream()
-                .collect(Collectors.toMap(Registration::workflow, Registration::assetCode));
+                .collect(Collectors.toMap(Registration::workflow, Registration::assetCodeByKey));
     }
 
     public boolean needsTrim(String asset) {

@@ -16,22 +16,11 @@ public record Place(
         @Field(2) String address,
         @Field(3) String reading) {
 
-    private static final String IN_CODE = "\t\t";
-
     /** The order is stored. */
     public enum Kind {
         ENTRY,
         STORE,
         ROOT
-    }
-
-    /** The key of {@link #code} among the code of a registration's steps. */
-    public static String codeKey(String step, String asset) {
-        return Producer.codeKey(step, "\t" + asset);
-    }
-
-    public static boolean isCodeKey(String key) {
-        return key.contains(IN_CODE);
     }
 
     public String code() {

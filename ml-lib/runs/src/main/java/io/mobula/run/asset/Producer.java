@@ -1,6 +1,5 @@
 package io.mobula.run.asset;
 
-import io.mobula.run.log.StepPaths;
 import io.mobula.run.record.Field;
 
 /**
@@ -15,9 +14,4 @@ public record Producer(
         @Field(3) String step,
         @Field(4) String code,
         @Field(5) long scheduledMillis,
-        @Field(6) String cacheKey) {
-    /** The key of a step's code for one asset in a {@code Registration}. */
-    public static String codeKey(String step, String asset) {
-        return StepPaths.label(step) + "\t" + asset;
-    }
-}
+        @Field(6) String cacheKey) {}

@@ -1,5 +1,6 @@
 package io.mobula.run.asset;
 
+import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.RecordWriter;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.StoredPartition;
@@ -50,8 +51,8 @@ public final class Staleness {
         /** The addresses that a step with this partition reads of an input, whether or not they have versions. */
         List<String> mapped(String input, InputMapping mapping, Optional<StoredPartition> reader);
 
-        /** The code of a step in its registered workflow, by {@link Producer#codeKey}. */
-        Optional<String> registeredCode(String workflow, String codeKey);
+        /** The digest that the registered workflow has for this key. */
+        Optional<String> registeredCode(String workflow, CodeKey codeKey);
 
         /** A registered workflow that produces the asset. */
         default Optional<String> producingWorkflow(String asset) {
@@ -111,7 +112,7 @@ public final class Staleness {
                     .isPresent()) own.add(new Reason(Kind.INPUT_CHANGED, input));
         });
         made.producer()
-                .filter(step -> records.registeredCode(step.workflow(), Producer.codeKey(step.step(), made.asset()))
+                .filter(step -> records.registeredCode(step.workflow(), CodeKey.ofCode(step.step(), made.asset()))
                                 .filter(code -> !code.equals(step.code()))
                                 .isPresent()
                         || hasMoved(made, step, records))
@@ -129,7 +130,7 @@ public final class Staleness {
     private static boolean hasMoved(StoredVersion made, Producer step, Records records) {
         return Stream.concat(Stream.of(made.asset()), made.inputs().keySet().stream())
                 .anyMatch(asset -> made.place(asset)
-                        .flatMap(then -> records.registeredCode(step.workflow(), Place.codeKey(step.step(), asset))
+                        .flatMap(then -> records.registeredCode(step.workflow(), CodeKey.ofPlace(step.step(), asset))
                                 .filter(now -> !now.equals(then.code())))
                         .isPresent());
     }

@@ -28,13 +28,31 @@ final class DefinitionFormats {
     private static final Form VERSION_FORM =
             message(number(1), number(2), text(3), field(4, AssetFormats.METADATA), list(5, TEXT));
 
+    /** A step and an asset with a tab between them, or with two tabs for a place. */
+    private static final Form CODE_KEY = new Form(
+            in -> {
+                String[] parts = in.text().split("\t", 3);
+                return new Fields()
+                        .add(1, parts[0])
+                        .add(2, parts[parts.length - 1])
+                        .add(3, parts.length == 3 ? 1 : 0)
+                        .toBytes();
+            },
+            (value, out) -> {
+                Fields key = Fields.of(value);
+                String text = key.text(1) + (key.number(3) != 0 ? "\t\t" : "\t") + key.text(2);
+                out.withLength(text.getBytes(StandardCharsets.UTF_8));
+            });
+
     private static final Format REGISTRATION = positional(Layout.of(
                     text(1),
                     text(2),
                     number(3),
                     text(4),
                     text(5),
-                    ifMore(map(6, TEXT), ifMore(text(ZONE), ifMore(field(VERSION, VERSION_FORM)))))
+                    ifMore(
+                            list(6, message(field(1, CODE_KEY), text(2))),
+                            ifMore(text(ZONE), ifMore(field(VERSION, VERSION_FORM)))))
             .disguised(registration -> registration, DefinitionFormats::withoutDefaultZone));
 
     private static final Form POOL_SIZE = message(number(1), field(2, message(number(1), number(2))));

@@ -9,6 +9,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A workflow that a program has stored under its name, so that others can start it.
@@ -16,7 +17,7 @@ import java.util.Optional;
  * @param program the program whose decider executes the runs
  * @param inputType the Java type of the input, with its type arguments
  * @param exampleInput JSON text that shows the form of the input
- * @param assetCode the version of the code for each step and asset that it produces
+ * @param assetCode the digests of the steps that produce assets
  * @param zone the zone in which the workflow reads dates. It is {@link ZoneOffset#UTC} if the workflow has none, which differs
  *     from the zone with the name {@code UTC}
  * @param version empty if an earlier release has registered the workflow
@@ -28,7 +29,7 @@ public record Registration(
         @Field(3) long registeredMillis,
         @Field(4) String inputType,
         @Field(5) String exampleInput,
-        @Field(6) Map<String, String> assetCode,
+        @Field(6) List<AssetCode> assetCode,
         @Field(7) ZoneId zone,
         @Field(8) Optional<Version> version) {
     /**
@@ -46,6 +47,18 @@ public record Registration(
         public Version withNumber(int other) {
             return new Version(other, createdMillis, hash, metadata, source);
         }
+    }
+
+    public record AssetCode(@Field(1) CodeKey key, @Field(2) String digest) {
+        public static List<AssetCode> of(Map<CodeKey, String> digests) {
+            return digests.entrySet().stream()
+                    .map(one -> new AssetCode(one.getKey(), one.getValue()))
+                    .toList();
+        }
+    }
+
+    public Map<CodeKey, String> assetCodeByKey() {
+        return assetCode.stream().collect(Collectors.toMap(AssetCode::key, AssetCode::digest));
     }
 
     public Optional<Integer> number() {

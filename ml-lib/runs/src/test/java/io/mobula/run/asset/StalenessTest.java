@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.run.asset.Staleness.Kind;
 import io.mobula.run.asset.Staleness.Reason;
+import io.mobula.run.log.CodeKey;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.StoredPartition;
 import java.time.Duration;
@@ -25,14 +26,14 @@ class StalenessTest {
     }
 
     private static Map<String, List<Reason>> reasons(
-            List<StoredVersion> current, Map<String, String> code, long nowMillis) {
+            List<StoredVersion> current, Map<CodeKey, String> code, long nowMillis) {
         Map<String, StoredVersion> byName =
                 current.stream().collect(Collectors.toMap(StoredVersion::asset, made -> made));
         return Staleness.of(byName.keySet(), new Whole(byName, code, nowMillis));
     }
 
     /** Assets without partitions. */
-    private record Whole(Map<String, StoredVersion> byName, Map<String, String> code, long nowMillis)
+    private record Whole(Map<String, StoredVersion> byName, Map<CodeKey, String> code, long nowMillis)
             implements Staleness.Records {
         @Override
         public Optional<StoredVersion> current(String address) {
@@ -45,7 +46,7 @@ class StalenessTest {
         }
 
         @Override
-        public Optional<String> registeredCode(String workflow, String codeKey) {
+        public Optional<String> registeredCode(String workflow, CodeKey codeKey) {
             return Optional.ofNullable(code.get(codeKey));
         }
     }
@@ -91,7 +92,7 @@ class StalenessTest {
         var table = List.of(new StoredVersion(
                 "table", report, 100, Optional.of(Duration.ofMillis(50)), Optional.of(producer), Map.of()));
         var failed = new Reason(Kind.CHECK_FAILED, "hard");
-        String key = Producer.codeKey("each/load", "table");
+        var key = CodeKey.ofCode("each/load", "table");
         assertEquals(List.of(failed), reasons(table, Map.of(key, "old"), 150).get("table"));
         assertEquals(
                 List.of(failed, new Reason(Kind.CODE_CHANGED, "etl"), new Reason(Kind.TOO_OLD, "")),
@@ -110,8 +111,8 @@ class StalenessTest {
         var own = new Place(Place.Kind.ENTRY, "/d/table.csv", "csv");
         var input = new Place(Place.Kind.ROOT, "/d", "");
         var table = List.of(placed(own, input));
-        String ownKey = Place.codeKey("load", "table");
-        String inputKey = Place.codeKey("load", "raw");
+        var ownKey = CodeKey.ofPlace("load", "table");
+        var inputKey = CodeKey.ofPlace("load", "raw");
         var changed = Map.of("table", List.of(new Reason(Kind.CODE_CHANGED, "etl")));
         assertEquals(Map.of("table", List.of()), reasons(table, Map.of(ownKey, own.code(), inputKey, input.code()), 0));
         assertEquals(Map.of("table", List.of()), reasons(table, Map.of(), 0));

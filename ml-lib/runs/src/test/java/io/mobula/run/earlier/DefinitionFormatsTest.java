@@ -14,6 +14,7 @@ import io.mobula.run.cache.SharedCache;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Claim;
 import io.mobula.run.log.CleanupClock;
+import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.DeciderStarts;
 import io.mobula.run.log.HostEntry;
 import io.mobula.run.log.Metadata;
@@ -44,6 +45,10 @@ class DefinitionFormatsTest {
             VALUE, List.of(new ArtifactUse("n", "h", 2, "l", new ArtifactUse.Origin("r", "s"), VALUE)));
     private static final String VALUE_BYTES = "0107 01 0166 ac02 01";
     private static final String RESULT_BYTES = VALUE_BYTES + "01 016e 0168 02 016c 0172 0173" + VALUE_BYTES;
+    private static final List<Registration.AssetCode> CODE = List.of(
+            new Registration.AssetCode(CodeKey.ofPlace("s", "a"), "p"),
+            new Registration.AssetCode(CodeKey.ofCode("s", "a"), "c"));
+    private static final String CODE_BYTES = "02 0473090961 0170 03730961 0163";
     private static final Claim OF_FILE = new Claim("s", Optional.of("f"));
 
     @Test
@@ -51,23 +56,23 @@ class DefinitionFormatsTest {
         var metadata = new Metadata(Optional.of("d"), new TreeMap<>(Map.of("k", "v")), List.of("o"));
         var version = new Registration.Version(2, 3, "h", metadata, Optional.of("g"));
         assertTranslates(
-                "01 0177 0170 ac02 0174 0165 0101730163 03555443 02 03 0168 010164 01016b0176 01016f 010167",
-                new Registration("w", "p", 300, "t", "e", Map.of("s", "c"), ZoneId.of("UTC"), Optional.of(version)));
+                "01 0177 0170 ac02 0174 0165" + CODE_BYTES + "03555443 02 03 0168 010164 01016b0176 01016f 010167",
+                new Registration("w", "p", 300, "t", "e", CODE, ZoneId.of("UTC"), Optional.of(version)));
         var plain = new Registration.Version(1, 0, "", Metadata.NONE, Optional.empty());
         assertTranslates(
                 "01 0177 0170 ac02 0174 00 00 015a 01 00 00 000000 00",
-                new Registration("w", "p", 300, "t", "", Map.of(), ZoneOffset.UTC, Optional.of(plain)));
+                new Registration("w", "p", 300, "t", "", List.of(), ZoneOffset.UTC, Optional.of(plain)));
     }
 
     @Test
     void registrationsWithoutVersionsKeepTheirBytes() {
         String first = "01 0177 0170 ac02 0174 0165";
-        assertTranslates(first, withoutVersion(Map.of(), ZoneOffset.UTC));
-        assertTranslates(first + "0101730163", withoutVersion(Map.of("s", "c"), ZoneOffset.UTC));
-        assertTranslates(first + "00 03555443", withoutVersion(Map.of(), ZoneId.of("UTC")));
+        assertTranslates(first, withoutVersion(List.of(), ZoneOffset.UTC));
+        assertTranslates(first + CODE_BYTES, withoutVersion(CODE, ZoneOffset.UTC));
+        assertTranslates(first + "00 03555443", withoutVersion(List.of(), ZoneId.of("UTC")));
     }
 
-    private static Registration withoutVersion(Map<String, String> assetCode, ZoneId zone) {
+    private static Registration withoutVersion(List<Registration.AssetCode> assetCode, ZoneId zone) {
         return new Registration("w", "p", 300, "t", "e", assetCode, zone, Optional.empty());
     }
 

@@ -1,8 +1,8 @@
 package io.mobula.workflow.graph;
 
 import io.mobula.run.asset.AssetRecipe;
-import io.mobula.run.asset.Producer;
 import io.mobula.run.exec.TaskAssets;
+import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
@@ -42,7 +42,7 @@ public final class AssetFlow {
     /** For each step, or inner workflow, the assets that it makes. Only those of an inner workflow have their inputs. */
     private final Map<String, List<AssetRecipe>> outputs = new LinkedHashMap<>();
 
-    private final List<Consumer<Map<String, String>>> code = new ArrayList<>();
+    private final List<Consumer<Map<CodeKey, String>>> code = new ArrayList<>();
 
     /** For each node, the entries with the versions that it passes on, such as {@code load!made}. */
     private final Map<String, Set<String>> passed = new HashMap<>();
@@ -55,7 +55,7 @@ public final class AssetFlow {
 
     public void addProducer(String id, Supplier<List<TaskAssets.Output>> outputs) {
         producers.add(id);
-        code.add(all -> outputs.get().forEach(output -> all.put(Producer.codeKey(id, output.name()), output.code())));
+        code.add(all -> outputs.get().forEach(output -> all.put(CodeKey.ofCode(id, output.name()), output.code())));
     }
 
     public void addReader(String id, Map<String, InputMapping> inputs) {
@@ -66,9 +66,9 @@ public final class AssetFlow {
         outputs.computeIfAbsent(id, _ -> new ArrayList<>()).add(new AssetRecipe(asset, id, partitions, Map.of()));
     }
 
-    public void addWorkflow(String id, Supplier<Map<String, String>> innerCode, List<AssetRecipe> recipes) {
+    public void addWorkflow(String id, Supplier<Map<CodeKey, String>> innerCode, List<AssetRecipe> recipes) {
         outputs.put(id, recipes);
-        code.add(all -> innerCode.get().forEach((key, version) -> all.put(StepPaths.child(id, key), version)));
+        code.add(all -> innerCode.get().forEach((key, version) -> all.put(key.within(id), version)));
     }
 
     /** Call it when the whole graph is wired. */
@@ -131,9 +131,9 @@ public final class AssetFlow {
                 .findFirst();
     }
 
-    /** The version of the code of each step that produces an asset, by {@link Producer#codeKey}. */
-    public Map<String, String> code() {
-        var all = new TreeMap<String, String>();
+    /** The version of the code of each step that produces an asset. */
+    public Map<CodeKey, String> code() {
+        var all = new TreeMap<CodeKey, String>(CodeKey.ORDER);
         code.forEach(step -> step.accept(all));
         return all;
     }

@@ -1,7 +1,7 @@
 package io.mobula.workflow.graph;
 
-import io.mobula.run.asset.Place;
 import io.mobula.run.exec.TaskAssets;
+import io.mobula.run.log.CodeKey;
 import io.mobula.workflow.Graph;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,18 +69,17 @@ public final class SliceGraph {
     /**
      * The nodes by their ids. Each comes after those that it waits for.
      *
-     * @param produced a step's id, a tab and an asset, for each asset of each step
+     * @param produced a key for each asset of each step
      */
-    Map<String, Node> layOut(Subgraph root, Set<String> produced) {
+    Map<String, Node> layOut(Subgraph root, Set<CodeKey> produced) {
         var nodes = new LinkedHashMap<String, Node>();
         add(root, Optional.empty(), List.of(), nodes);
-        for (String key : produced) {
-            if (Place.isCodeKey(key)) continue;
-            String[] parts = key.split("\t", 2);
-            around(parts[0], nodes)
+        for (CodeKey key : produced) {
+            if (key.isPlace()) continue;
+            around(key.step(), nodes)
                     .ifPresent(step -> step.entries()
-                            .computeIfAbsent(parts[0] + TaskAssets.MADE, _ -> new ArrayList<>())
-                            .add(parts[1]));
+                            .computeIfAbsent(key.step() + TaskAssets.MADE, _ -> new ArrayList<>())
+                            .add(key.asset()));
         }
         inputs.forEach((id, assets) ->
                 around(id, nodes).ifPresent(step -> step.entries().put(id + TaskAssets.READ, assets)));
