@@ -11,6 +11,8 @@ import java.lang.annotation.Target;
  * <p>A component may be a {@code boolean}, {@code int}, {@code long}, {@code double}, {@code String}, {@code byte[]},
  * {@code ZoneId}, {@code Instant}, {@code Duration}, an enum, another such record, or a sealed interface of them. It may
  * also be an {@code Optional}, a list, a set or a map of these. Collections keep their order.
+ *
+ * <p>A {@code long[]} or a {@code double[]} is packed, so many numbers take less space in it than in a list.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.TYPE})

@@ -1,6 +1,7 @@
 package io.mobula.run.record;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -41,13 +42,22 @@ public final class RecordCodec {
      * @param type a stored record, or one variant of it
      */
     public static <T> T read(byte[] bytes, Class<T> type) {
+        return readIfKnown(bytes, type).orElseThrow(() -> notOf(type));
+    }
+
+    /** Like {@link #read}, but empty for a variant that only a later release knows. */
+    public static <T> Optional<T> readIfKnown(byte[] bytes, Class<T> type) {
         Kind kind = kindOf(type);
         var in = new WireReader(hasSchema(bytes) ? bytes : EarlierRecords.get().toCurrent(kind.number, bytes));
         in.skip(WireType.VARINT);
-        Object record = in.varint() == kind.number ? kind.schema.readFields(in) : null;
-        if (!type.isInstance(record))
-            throw new UnreadableRecordException("it is no known kind of " + type.getSimpleName());
-        return type.cast(record);
+        if (in.varint() != kind.number) throw notOf(type);
+        Object record = kind.schema.readFields(in);
+        if (record != null && !type.isInstance(record)) throw notOf(type);
+        return Optional.ofNullable(type.cast(record));
+    }
+
+    private static UnreadableRecordException notOf(Class<?> type) {
+        return new UnreadableRecordException("it is no known kind of " + type.getSimpleName());
     }
 
     /** Whether the bytes are in today's format. */

@@ -4,6 +4,7 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +82,22 @@ public final class RecordJournal implements Journal {
     public <T> Optional<T> record(String stream, long index, Class<T> type) {
         List<byte[]> page = bytes.read(stream, index);
         return page.isEmpty() ? Optional.empty() : Optional.of(RecordCodec.read(page.getFirst(), type));
+    }
+
+    /** The records that one request returns, from this index on. Each is decoded when it is taken from the list. */
+    public <T> List<T> page(String stream, long from, Class<T> type) {
+        List<byte[]> page = bytes.read(stream, from);
+        return new AbstractList<>() {
+            @Override
+            public T get(int index) {
+                return RecordCodec.read(page.get(index), type);
+            }
+
+            @Override
+            public int size() {
+                return page.size();
+            }
+        };
     }
 
     /** The records from this index on. */

@@ -36,6 +36,8 @@ final class Schemas {
             Map.entry(Double.class, Scalar.DOUBLE),
             Map.entry(String.class, Scalar.STRING),
             Map.entry(byte[].class, Scalar.BYTES),
+            Map.entry(long[].class, Scalar.PACKED_INT64),
+            Map.entry(double[].class, Scalar.PACKED_DOUBLE),
             Map.entry(ZoneId.class, Scalar.ZONE));
 
     private static final Map<Class<?>, Holder> HOLDERS = Map.of(

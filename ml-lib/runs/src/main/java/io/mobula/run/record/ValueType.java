@@ -24,14 +24,16 @@ sealed interface ValueType permits ValueType.Scalar, ValueType.Constants, ValueT
         DOUBLE,
         STRING,
         BYTES,
-        ZONE;
+        ZONE,
+        PACKED_INT64,
+        PACKED_DOUBLE;
 
         @Override
         public int wireType() {
             return switch (this) {
                 case BOOL, INT32, INT64 -> WireType.VARINT;
                 case DOUBLE -> WireType.EIGHT_BYTES;
-                case STRING, BYTES, ZONE -> WireType.WITH_LENGTH;
+                case STRING, BYTES, ZONE, PACKED_INT64, PACKED_DOUBLE -> WireType.WITH_LENGTH;
             };
         }
 
@@ -43,6 +45,8 @@ sealed interface ValueType permits ValueType.Scalar, ValueType.Constants, ValueT
                 case DOUBLE -> out.eightBytes(Double.doubleToRawLongBits((Double) value));
                 case STRING, ZONE -> out.withLength(value.toString().getBytes(UTF_8));
                 case BYTES -> out.withLength((byte[]) value);
+                case PACKED_INT64 -> PackedNumbers.write((long[]) value, out);
+                case PACKED_DOUBLE -> PackedNumbers.write((double[]) value, out);
             }
         }
 
@@ -56,6 +60,8 @@ sealed interface ValueType permits ValueType.Scalar, ValueType.Constants, ValueT
                 case STRING -> in.text();
                 case BYTES -> in.withLength();
                 case ZONE -> zone(in.text());
+                case PACKED_INT64 -> PackedNumbers.readLongs(in);
+                case PACKED_DOUBLE -> PackedNumbers.readDoubles(in);
             };
         }
 
