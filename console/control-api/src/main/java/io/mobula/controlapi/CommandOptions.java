@@ -2,8 +2,8 @@ package io.mobula.controlapi;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider.Terminal;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.record.RecordJournal;
 import java.util.List;
 import picocli.CommandLine;
 
@@ -22,8 +22,8 @@ final class CommandOptions {
     }
 
     /** The journal of the selected cluster, or of the folder's embedded programs if there is none. */
-    static Journal journal(Terminal terminal) {
+    static RecordJournal journal(Terminal terminal) {
         Mobula session = terminal.hasCluster() ? terminal.mobula() : terminal.embedded();
-        return RunStorage.of(session).wholeJournal();
+        return RecordJournal.ofAllProjects(RunStorage.of(session));
     }
 }

@@ -1,27 +1,38 @@
 package io.mobula.compatibility;
 
+import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.Transaction;
+import io.mobula.run.earlier.EarlierBytes;
+import io.mobula.run.log.Streams;
 import io.mobula.run.progress.Headline;
 import io.mobula.run.progress.ProgressHeader;
+import io.mobula.run.progress.ProgressReader;
 import io.mobula.run.progress.Series;
+import io.mobula.run.record.EarlierRecords;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.train.progress.TimeShares;
+import io.mobula.train.progress.TrainProgress;
 import io.mobula.train.progress.TrainUpdate;
 import io.mobula.tune.progress.SweepUpdate;
 import io.mobula.tune.progress.TrialRow;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Progress logs are stored, so the bytes of their entries must stay. */
+/** The bytes in these tests are those that earlier releases have written to progress logs. */
 class ProgressFormatTest {
     private static Series point() {
         var series = new Series();
@@ -29,13 +40,59 @@ class ProgressFormatTest {
         return series;
     }
 
-    private static String hex(Stream<RecordWriter> entries) {
-        return entries.map(entry -> HexFormat.of().formatHex(entry.toBytes())).collect(Collectors.joining(" "));
+    private static Series curve() {
+        var series = new Series();
+        series.add(0, -0.0);
+        series.add(300, 1.5);
+        return series;
+    }
+
+    private static Map<String, Object> valuesOfEachKind() {
+        Map<String, Object> values = new LinkedHashMap<>();
+        values.put("w", -1L);
+        values.put("r", 0.5);
+        values.put("t", "é");
+        values.put("0", 0L);
+        values.put("e", "");
+        return values;
     }
 
     @Test
-    void theEntriesOfSweepsStay() {
+    void theEntriesOfSweepsAreTranslated() {
+        assertTranslates(
+                "010101730161010201016c01016f0201740170",
+                new SweepUpdate.Setup("s", "a", true, 2, List.of("l"), Map.of("o", "t"), "p"));
+        assertTranslates("010100000000000000", new SweepUpdate.Setup("", "", false, 0, List.of(), Map.of(), ""));
+        assertTranslates("010301015300020304010177", new SweepUpdate.Totals(Map.of("S", 2L), 3, 4, List.of("w")));
+        assertTranslates("01030101530000000000", new SweepUpdate.Totals(Map.of("S", 0L), 0, 0, List.of()));
+        assertTranslates("0104017401630173", new SweepUpdate.FirstFailure("t", "c", "s"));
+    }
+
+    @Test
+    void aChangedTrialIsTranslated() {
         var row = new TrialRow(
+                2,
+                "t",
+                "S",
+                TrialRow.Stage.ENDED,
+                3,
+                OptionalDouble.of(0.25),
+                4,
+                List.of("n", "m"),
+                Duration.ofSeconds(5, 6),
+                "c",
+                valuesOfEachKind(),
+                Map.of("b", 7L));
+        assertTranslates(
+                "01020201740153010380808080808080e83f0402016e016d86e497d012016305017700ffffffffffffffffff01017201"
+                        + "80808080808080f03f01740202c3a901300000016502000101620007010161020080808080808080808001ac02808080"
+                        + "80808080fc3f",
+                new SweepUpdate.TrialChanged(row, Map.of("a", curve())));
+    }
+
+    @Test
+    void aValueOfZeroDiffersFromNoValue() {
+        var zero = new TrialRow(
                 2,
                 "t",
                 "S",
@@ -48,41 +105,84 @@ class ProgressFormatTest {
                 "c",
                 Map.of("a", 6L),
                 Map.of("b", 0.0));
-        assertEquals(
-                "010101730161010201016c01016f0201740170"
-                        + " 010202017401530203000401016e05016301016100060101620100010161010100"
-                        + " 010301015300020304010177 0104017401630173",
-                hex(Stream.<SweepUpdate>of(
-                                new SweepUpdate.Setup("s", "a", true, 2, List.of("l"), Map.of("o", "t"), "p"),
-                                new SweepUpdate.TrialChanged(row, Map.of("a", point())),
-                                new SweepUpdate.Totals(Map.of("S", 2L), 3, 4, List.of("w")),
-                                new SweepUpdate.FirstFailure("t", "c", "s"))
-                        .map(SweepUpdate::encode)));
+        assertTranslates(
+                "010202017401530203000401016e05016301016100060101620100010161010100",
+                new SweepUpdate.TrialChanged(zero, Map.of("a", point())));
+        var none = new TrialRow(
+                0,
+                "",
+                "",
+                TrialRow.Stage.OPEN,
+                0,
+                OptionalDouble.empty(),
+                0,
+                List.of(),
+                Duration.ZERO,
+                "",
+                Map.of(),
+                Map.of());
+        assertTranslates(
+                "0102000000000080808080808080fc7f000000000000010000",
+                new SweepUpdate.TrialChanged(none, Map.of("", new Series())));
     }
 
     @Test
-    void theEntriesOfTrainingRunsStay() {
-        assertEquals(
-                "0101017402000170 010203 0103030401016e 01040161010100 01050304010005060708 0106030405060170 01070301630173",
-                hex(Stream.<TrainUpdate>of(
-                                new TrainUpdate.Setup("t", 2, Map.of(), "p"),
-                                new TrainUpdate.Reserving(3),
-                                new TrainUpdate.Started(3, 4, List.of("n")),
-                                new TrainUpdate.Points("a", point()),
-                                new TrainUpdate.Reached(
-                                        3, 4, List.of(new TrainUpdate.Rank(Map.of(), new TimeShares(5, 6, 7, 8)))),
-                                new TrainUpdate.Committed(3, 4, 5, 6, "p"),
-                                new TrainUpdate.Failed(3, "c", "s"))
-                        .map(TrainUpdate::encode)));
+    void theEntriesOfTrainingRunsAreTranslated() {
+        assertTranslates("0101017402000170", new TrainUpdate.Setup("t", 2, Map.of(), "p"));
+        assertTranslates(
+                "010101740205017700ffffffffffffffffff0101720180808080808080f03f01740202c3a901300000016502000170",
+                new TrainUpdate.Setup("t", 2, valuesOfEachKind(), "p"));
+        assertTranslates("010203", new TrainUpdate.Reserving(3));
+        assertTranslates("010200", new TrainUpdate.Reserving(0));
+        assertTranslates("0103030401016e", new TrainUpdate.Started(3, 4, List.of("n")));
+        assertTranslates("01040161010100", new TrainUpdate.Points("a", point()));
+        assertTranslates(
+                "01040161020080808080808080808001ac0280808080808080fc3f", new TrainUpdate.Points("a", curve()));
+        var time = new TimeShares(5, 6, 7, 8);
+        assertTranslates(
+                "01050304010005060708", new TrainUpdate.Reached(3, 4, List.of(new TrainUpdate.Rank(Map.of(), time))));
+        var idle = new TrainUpdate.Rank(Map.of(), new TimeShares(0, 0, 0, 0));
+        assertTranslates(
+                "01050304020101610180808080808080f03f050607080000000000",
+                new TrainUpdate.Reached(3, 4, List.of(new TrainUpdate.Rank(Map.of("a", 0.5), time), idle)));
+        assertTranslates("0106030405060170", new TrainUpdate.Committed(3, 4, 5, 6, "p"));
+        assertTranslates("01070301630173", new TrainUpdate.Failed(3, "c", "s"));
+        assertTranslates("01080172", new TrainUpdate.Resizing("r"));
     }
 
     @Test
-    void theHeaderStaysAndUnknownEntriesAreSkipped() {
-        var header = new ProgressHeader(
-                new ProgressHeader.Edition(2, 3), true, 4, new Headline(5, 6, Map.of()), Optional.empty());
-        assertEquals("0102030104050600", HexFormat.of().formatHex(header.toBytes()));
-        byte[] unknown = new RecordWriter().number(99).toBytes();
-        assertEquals(Optional.empty(), SweepUpdate.decode(new RecordReader(unknown)));
-        assertEquals(Optional.empty(), TrainUpdate.decode(new RecordReader(unknown)));
+    void theHeaderIsTranslatedWithAndWithoutAJob() {
+        var edition = new ProgressHeader.Edition(2, 3);
+        assertTranslates(
+                "0102030104050600",
+                new ProgressHeader(edition, true, 4, new Headline(5, 6, Map.of()), Optional.empty()));
+        assertTranslates(
+                "0102030104050605017700ffffffffffffffffff0101720180808080808080f03f01740202c3a9013000000165020001"
+                        + "6a",
+                new ProgressHeader(edition, true, 4, new Headline(5, 6, valuesOfEachKind()), Optional.of("j")));
+        assertTranslates(
+                "0100000000000000",
+                new ProgressHeader(
+                        new ProgressHeader.Edition(0, 0), false, 0, new Headline(0, 0, Map.of()), Optional.empty()));
+    }
+
+    @Test
+    void entriesOfUnknownKindsAreSkippedInBothFormats(@TempDir Path folder) {
+        byte[] earlier = EarlierBytes.of("01 63");
+        byte[] later = EarlierBytes.of("02 60 9a06 00"); // the variant 99 of a TrainUpdate
+        assertEquals(Optional.empty(), RecordCodec.readIfKnown(earlier, SweepUpdate.class));
+        assertArrayEquals(EarlierBytes.of("01 00"), EarlierRecords.get().toEarlier(later));
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
+            RecordJournal journal = RecordJournal.of(RunStorage.of(mobula));
+            String log = Streams.PROGRESS.of("train.t-1");
+            var change = new Transaction()
+                    .setHeader(log, EarlierBytes.of("0102030104050600"))
+                    .append(log, earlier)
+                    .append(log, later);
+            journal.commit(RecordJournal.append(change, log, new TrainUpdate.Points("a", curve())));
+            var reader = new ProgressReader<>("train.t-1", TrainProgress::new);
+            assertEquals(
+                    Map.of("a", curve()), reader.refresh(journal).orElseThrow().curves());
+        }
     }
 }

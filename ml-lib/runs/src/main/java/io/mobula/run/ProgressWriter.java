@@ -2,8 +2,6 @@ package io.mobula.run;
 
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
@@ -14,7 +12,9 @@ import io.mobula.run.progress.ProgressHeader;
 import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.ProgressReader;
 import io.mobula.run.progress.ProgressSource;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread safety: one thread. Methods block.
  */
-final class ProgressWriter {
+final class ProgressWriter<E> {
     /** The log may grow by this much before it is rewritten, or by its size after the last rewrite if that is more. */
     static final long GROWTH_BYTES = 4 << 20;
 
@@ -48,15 +48,17 @@ final class ProgressWriter {
     record End(State state, String problem) {}
 
     private final RunStore store;
-    private final ProgressSource source;
+    private final ProgressSource<E> source;
     private final Optional<String> job;
     private final long writer = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
     private Target target;
 
     /** Null before the first write. */
-    private @Nullable ProgressModel model;
+    private @Nullable ProgressModel<E> model;
 
+    /** The versions of the last write fence off other writers, and spare a read before each write. */
     private long runVersion = Journal.ABSENT;
+
     private long logVersion = Journal.ABSENT;
     private boolean ownsLog;
     private boolean needsRewrite = true;
@@ -64,7 +66,7 @@ final class ProgressWriter {
     private long roomBytes;
     private long writtenNanos;
 
-    ProgressWriter(RunStore store, Target target, ProgressSource source, Optional<String> job) {
+    ProgressWriter(RunStore store, Target target, ProgressSource<E> source, Optional<String> job) {
         this.job = job;
         this.store = store;
         this.target = target;
@@ -91,13 +93,14 @@ final class ProgressWriter {
                             .refresh(store.journal())
                             .orElseGet(source::newModel)
                     : source.newModel();
-        List<RecordWriter> entries = source.changes();
-        for (RecordWriter entry : entries) model.add(new RecordReader(entry.toBytes()));
+        List<E> changes = source.changes();
+        List<byte[]> entries = encoded(changes);
+        changes.forEach(model::add);
         roomBytes -= size(entries);
         boolean rewrite = needsRewrite || roomBytes < 0;
         if (!rewrite && entries.isEmpty() && !isHeartbeatDue() && end.isEmpty()) return true;
         if (rewrite) {
-            entries = model.compact();
+            entries = encoded(model.compact());
             rewrites++;
             roomBytes = Math.max(GROWTH_BYTES, size(entries));
         }
@@ -105,8 +108,7 @@ final class ProgressWriter {
         int from = 0;
         do {
             int to = from;
-            for (long bytes = 0; to < entries.size() && bytes < BATCH_BYTES; to++)
-                bytes += entries.get(to).size();
+            for (long bytes = 0; to < entries.size() && bytes < BATCH_BYTES; to++) bytes += entries.get(to).length;
             var batch = new Batch(entries.subList(from, to), rewrite && from == 0);
             if (!commit(batch, model, to == entries.size() ? end : Optional.empty())) return false;
             from = to;
@@ -120,28 +122,31 @@ final class ProgressWriter {
         return target instanceof Target.Unsaved && System.nanoTime() - writtenNanos >= UnsavedRuns.HEARTBEAT.toNanos();
     }
 
-    private static long size(List<RecordWriter> entries) {
-        return entries.stream().mapToLong(RecordWriter::size).sum();
+    private List<byte[]> encoded(List<E> entries) {
+        return entries.stream().map(RecordCodec::bytes).toList();
     }
 
-    private record Batch(List<RecordWriter> entries, boolean replacesLog) {}
+    private static long size(List<byte[]> entries) {
+        return entries.stream().mapToLong(entry -> entry.length).sum();
+    }
 
-    private boolean commit(Batch batch, ProgressModel sum, Optional<End> end) {
+    private record Batch(List<byte[]> entries, boolean replacesLog) {}
+
+    private boolean commit(Batch batch, ProgressModel<E> sum, Optional<End> end) {
         if (target instanceof Target.Saved && runVersion == Journal.ABSENT && !readVersions()) return false;
         do {
             String log = Streams.PROGRESS.of(id());
             var change =
                     new Transaction().expect(Streams.RUN.of(id()), runVersion).expect(log, logVersion);
             if (batch.replacesLog) change.delete(log);
-            batch.entries.forEach(entry -> change.append(log, entry.toBytes()));
+            batch.entries.forEach(entry -> change.append(log, entry));
             var edition = new ProgressHeader.Edition(writer, rewrites);
             boolean unsaved = target instanceof Target.Unsaved;
-            change.setHeader(
-                    log,
-                    new ProgressHeader(edition, unsaved, System.currentTimeMillis(), sum.headline(), job).toBytes());
+            RecordJournal.setHeader(
+                    change, log, new ProgressHeader(edition, unsaved, System.currentTimeMillis(), sum.headline(), job));
             boolean changesRun = unsaved && (runVersion == Journal.ABSENT || end.isPresent());
             if (changesRun) setSummary(change, (Target.Unsaved) target, end);
-            OptionalLong version = store.commit(change);
+            OptionalLong version = store.journal().commit(change);
             if (version.isPresent()) {
                 logVersion = version.getAsLong();
                 if (changesRun) runVersion = logVersion;
@@ -155,9 +160,8 @@ final class ProgressWriter {
     private void setSummary(Transaction change, Target.Unsaved unsaved, Optional<End> end) {
         RunSummary.Identity run = unsaved.identity;
         if (runVersion == Journal.ABSENT)
-            change.append(
-                    Streams.COMMANDS.of(run.id()),
-                    RecordCodec.bytes(new RunCommand.Start(Value.NOTHING, run.startedMillis())));
+            RecordJournal.append(
+                    change, Streams.COMMANDS.of(run.id()), new RunCommand.Start(Value.NOTHING, run.startedMillis()));
         RunSummary summary = UnsavedRuns.running(run, unsaved.process);
         if (end.isPresent()) AttachedRuns.release(change, summary, end.get().state, end.get().problem);
         else RunStore.setSummary(change, summary);
@@ -166,9 +170,9 @@ final class ProgressWriter {
     /** Finds out what others have changed. Returns false if this writer must stop. */
     private boolean readVersions() {
         Optional<RunStore.Stored> run = store.find(id());
-        Optional<Journal.Stream> log = store.journal().find(Streams.PROGRESS.of(id()));
-        boolean own = log.filter(found -> ProgressHeader.of(found).edition().writer() == writer)
-                .isPresent();
+        Header<ProgressHeader> log = store.journal().header(Streams.PROGRESS.of(id()), ProgressHeader.class);
+        boolean own =
+                log.value().filter(found -> found.edition().writer() == writer).isPresent();
         if (!own && !ownsLog && target instanceof Target.Unsaved(var taken, String process, Runnable onCancel)) {
             // A run of the same name has started in the same second, so the number gets three more digits.
             long second = taken.number() < 100_000_000_000_000L ? taken.number() : taken.number() / 1_000;
@@ -179,7 +183,7 @@ final class ProgressWriter {
         }
         if (run.isEmpty() || (ownsLog && !own)) return false;
         runVersion = run.get().version();
-        logVersion = log.map(Journal.Stream::version).orElse(Journal.ABSENT);
+        logVersion = log.version();
         State state = run.get().summary().state();
         if (target instanceof Target.Unsaved unsaved && (state == State.CANCELLING || state == State.CANCELLED))
             unsaved.onCancel.run();

@@ -62,7 +62,8 @@ public final class RunRecorder {
      * @param lease empty for a run without {@code resume()}
      * @param onCancel stops the run; it must not block
      */
-    public static RunRecorder start(Mobula mobula, Optional<RunLease> lease, ProgressSource source, Runnable onCancel) {
+    public static RunRecorder start(
+            Mobula mobula, Optional<RunLease> lease, ProgressSource<?> source, Runnable onCancel) {
         var recorder = new RunRecorder(lease);
         if (lease.isPresent()) {
             lease.get().onCancel(onCancel);
@@ -88,7 +89,7 @@ public final class RunRecorder {
         lease.get().release(state, problem);
     }
 
-    private RunRecorder start(RunStorage storage, Target target, ProgressSource source) {
+    private RunRecorder start(RunStorage storage, Target target, ProgressSource<?> source) {
         var created = new OfSession(ConcurrentHashMap.newKeySet(), new AtomicLong());
         OfSession known = SESSIONS.putIfAbsent(storage, created);
         OfSession session = known == null ? created : known;
@@ -103,7 +104,7 @@ public final class RunRecorder {
             try {
                 var store = new RunStore(RecordJournal.of(storage));
                 if (cleansUp) Threads.start(() -> deleteOld(store));
-                record(new ProgressWriter(store, target, source, storage.job()));
+                record(new ProgressWriter<>(store, target, source, storage.job()));
                 if (sessionClosed) lease.ifPresent(RunLease::leave);
             } catch (RuntimeException failure) {
                 LOG.debug("Could not open the journal to record progress", failure);
@@ -115,7 +116,7 @@ public final class RunRecorder {
         return this;
     }
 
-    private void record(ProgressWriter writer) {
+    private void record(ProgressWriter<?> writer) {
         boolean logged = false;
         for (int triesLeft = TRIES_AFTER_END; triesLeft > 0; ) {
             Optional<End> last = Optional.ofNullable(end.getNow(null));

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.host.Threads;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.Value;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -67,10 +69,11 @@ class RunLeaseTest {
     @Test
     void anEntryMayBeLargerThanATransaction() {
         RunLease lease = runs.claim(NAME).orElseThrow();
-        String text = "x".repeat(Transaction.MOST_BYTES + 1);
+        var entry =
+                new RunData.OneValue(new Value(new SavedValue(new byte[Transaction.MOST_BYTES + 1], List.of()), false));
         var change = new Transaction();
-        lease.data().append(change, new RecordWriter().text(text), List.of());
+        lease.data().append(change, entry);
         assertTrue(lease.write(change));
-        assertEquals(1, lease.data().read(0, in -> assertEquals(text, in.text())));
+        assertEquals(1, lease.data().read(0, RunData.OneValue.class, read -> assertEquals(entry, read)));
     }
 }

@@ -1,6 +1,5 @@
 package io.mobula.train;
 
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.progress.PlainValues;
 import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.ProgressSource;
@@ -22,7 +21,7 @@ import java.util.stream.IntStream;
  * Collects the events of a training run for its progress log. The thread of the run only queues them; the recorder's
  * thread reads the metrics.
  */
-final class TrainRecording implements ProgressSource {
+final class TrainRecording implements ProgressSource<TrainUpdate> {
     /** When the queue is full, every other step leaves it, and all but the newest checkpoints. */
     static final int MOST_QUEUED = 2_000;
 
@@ -90,12 +89,12 @@ final class TrainRecording implements ProgressSource {
     }
 
     @Override
-    public ProgressModel newModel() {
+    public ProgressModel<TrainUpdate> newModel() {
         return new TrainProgress();
     }
 
     @Override
-    public List<RecordWriter> changes() {
+    public List<TrainUpdate> changes() {
         List<TrainUpdate> updates = new ArrayList<>();
         List<Step> steps = new ArrayList<>();
         for (Object item : take()) {
@@ -106,7 +105,7 @@ final class TrainRecording implements ProgressSource {
             }
         }
         moveSteps(steps, updates);
-        return updates.stream().map(TrainUpdate::encode).toList();
+        return updates;
     }
 
     /** Replaces consecutive steps of one attempt by the points of their metrics and the rows of the last step. */

@@ -13,7 +13,6 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.ProgressWriter.End;
 import io.mobula.run.ProgressWriter.Target;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
@@ -26,6 +25,7 @@ import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.ProgressReader;
 import io.mobula.run.progress.ProgressSource;
 import io.mobula.run.progress.Series;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.train.progress.TrainProgress;
 import io.mobula.train.progress.TrainUpdate;
@@ -58,7 +58,7 @@ class ProgressWriterTest {
     private RunStore store;
 
     /** Adds the same number of points to one curve at each call. */
-    private static final class Counter implements ProgressSource {
+    private static final class Counter implements ProgressSource<TrainUpdate> {
         private final int points;
         private long step;
 
@@ -72,15 +72,15 @@ class ProgressWriterTest {
         }
 
         @Override
-        public ProgressModel newModel() {
+        public ProgressModel<TrainUpdate> newModel() {
             return new TrainProgress();
         }
 
         @Override
-        public List<RecordWriter> changes() {
+        public List<TrainUpdate> changes() {
             var series = new Series();
             for (int i = 0; i < points; i++) series.add(++step, 0.1 * i);
-            return List.of(new TrainUpdate.Points("loss", series).encode());
+            return List.of(new TrainUpdate.Points("loss", series));
         }
     }
 
@@ -96,8 +96,8 @@ class ProgressWriterTest {
         mobula.close();
     }
 
-    private ProgressWriter writer(RecordJournal journal, int points) {
-        return new ProgressWriter(
+    private ProgressWriter<TrainUpdate> writer(RecordJournal journal, int points) {
+        return new ProgressWriter<>(
                 new RunStore(journal),
                 new Target.Unsaved(run, storage.process(), () -> cancelled.set(true)),
                 new Counter(points),
@@ -114,7 +114,7 @@ class ProgressWriterTest {
 
     @Test
     void aLongRunStaysSmallAndItsReaderFollowsEachRewrite() {
-        ProgressWriter writer = writer(store.journal(), 50_000);
+        ProgressWriter<TrainUpdate> writer = writer(store.journal(), 50_000);
         var reader = new ProgressReader<>(run.id(), TrainProgress::new);
         for (int round = 1; round <= 16; round++) {
             assertTrue(writer.write(GOES_ON));
@@ -137,7 +137,7 @@ class ProgressWriterTest {
             if (number != 1) RecordJournal.of(storage).write(change).join();
             return CompletableFuture.failedFuture(new IllegalStateException("no answer"));
         });
-        ProgressWriter writer = writer(RecordJournal.ofPrivate(faulty.journal()), 1);
+        ProgressWriter<TrainUpdate> writer = writer(RecordJournal.ofPrivate(faulty.journal()), 1);
         for (int i = 0; i < 3; i++) assertThrows(IllegalStateException.class, () -> writer.write(GOES_ON));
         assertTrue(writer.write(Optional.of(new End(State.SUCCEEDED, ""))));
         assertEquals(
@@ -148,8 +148,8 @@ class ProgressWriterTest {
 
     @Test
     void runsOfOneNameAndSecondGetDifferentIdsAndAreNotListed() {
-        ProgressWriter first = writer(store.journal(), 1);
-        ProgressWriter second = writer(store.journal(), 1);
+        ProgressWriter<TrainUpdate> first = writer(store.journal(), 1);
+        ProgressWriter<TrainUpdate> second = writer(store.journal(), 1);
         assertTrue(first.write(GOES_ON) && second.write(GOES_ON));
         assertTrue(first.id().matches("train\\.a_b_c-\\d{14}"), first.id());
         assertNotEquals(first.id(), second.id());
@@ -159,7 +159,7 @@ class ProgressWriterTest {
 
     @Test
     void aCancelReachesTheProgramAndADeletionEndsTheWriter() {
-        ProgressWriter writer = writer(store.journal(), 1);
+        ProgressWriter<TrainUpdate> writer = writer(store.journal(), 1);
         assertTrue(writer.write(GOES_ON));
         Workflows.on(mobula).find(run.id()).orElseThrow().cancel();
         assertTrue(writer.write(GOES_ON));
@@ -178,11 +178,11 @@ class ProgressWriterTest {
                 .orElseThrow()
                 .data()
                 .id();
-        var older = new ProgressWriter(store, new Target.Saved(id), new Counter(3), Optional.empty());
+        var older = new ProgressWriter<>(store, new Target.Saved(id), new Counter(3), Optional.empty());
         assertTrue(older.write(GOES_ON));
         var later = new Counter(2);
         later.step = 3;
-        assertTrue(new ProgressWriter(store, new Target.Saved(id), later, Optional.empty()).write(GOES_ON));
+        assertTrue(new ProgressWriter<>(store, new Target.Saved(id), later, Optional.empty()).write(GOES_ON));
         assertFalse(older.write(GOES_ON));
         assertEquals(5, curve(new ProgressReader<>(id, TrainProgress::new)).size());
     }
@@ -225,7 +225,7 @@ class ProgressWriterTest {
                     if (version.isPresent()) throw new IllegalStateException("no answer");
                     return version;
                 }));
-        ProgressWriter writer = writer(RecordJournal.ofPrivate(faulty.journal()), 1);
+        ProgressWriter<TrainUpdate> writer = writer(RecordJournal.ofPrivate(faulty.journal()), 1);
         var end = Optional.of(new End(State.SUCCEEDED, ""));
         assertThrows(IllegalStateException.class, () -> writer.write(end));
         assertFalse(writer.write(end));
@@ -294,6 +294,6 @@ class ProgressWriterTest {
         RunStore.setSummary(change, UnsavedRuns.running(run, process));
         var header = new ProgressHeader(
                 new ProgressHeader.Edition(1, 1), true, writtenMillis, new Headline(0, 0, Map.of()), Optional.empty());
-        return change.setHeader(Streams.PROGRESS.of(run.id()), header.toBytes());
+        return change.setHeader(Streams.PROGRESS.of(run.id()), RecordCodec.bytes(header));
     }
 }

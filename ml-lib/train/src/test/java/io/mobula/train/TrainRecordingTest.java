@@ -7,9 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.progress.Series;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.train.group.GroupSize;
 import io.mobula.train.progress.TimeShares;
 import io.mobula.train.progress.TrainProgress;
@@ -42,9 +41,9 @@ class TrainRecordingTest {
         recording.add(new Report(step, ranks), List.of(TIME, TIME));
     }
 
-    private static TrainProgress sum(List<RecordWriter> entries) {
+    private static TrainProgress sum(List<TrainUpdate> entries) {
         var progress = new TrainProgress();
-        entries.forEach(entry -> progress.add(new RecordReader(entry.toBytes())));
+        entries.forEach(entry -> progress.add(RecordCodec.read(RecordCodec.bytes(entry), TrainUpdate.class)));
         return progress;
     }
 

@@ -9,7 +9,6 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.run.RunLease;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunStore;
-import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.tune.TrialHost.Order;
@@ -19,6 +18,7 @@ import io.mobula.tune.exec.TaskId;
 import io.mobula.tune.exec.TrialRunner;
 import io.mobula.tune.setup.SweepSetup;
 import io.mobula.tune.state.Checkpoint;
+import io.mobula.tune.state.HostSlot;
 import io.mobula.tune.state.SweepJournal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,8 +109,8 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
                 .restarts()
                 .size();
         for (String name : data.slots(SLOT)) {
-            boolean isCurrent = data.get(SLOT + name)
-                    .filter(slot -> slot.iteration() == generation)
+            boolean isCurrent = data.get(SLOT + name, HostSlot.class)
+                    .filter(slot -> slot.generation() == generation)
                     .isPresent();
             Optional<ActorHandle<TrialHost<?, ?>>> actor = find(name);
             if (isCurrent && actor.isPresent() && inherit(name, actor.get())) continue;
@@ -182,7 +182,7 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
         long token = lease.token();
         String name = "trials-" + token + "-" + ++hostsStarted;
         var change = new Transaction();
-        lease.data().put(change, SLOT + name, new RunData.Slot(generation, Value.NOTHING));
+        lease.data().put(change, SLOT + name, new HostSlot(generation));
         SweepJournal.write(setup, lease, change);
         var factory = new TrialHost.Factory(setup.name(), lease.data().id(), SLOT + name, node.name());
         var host = new Host(

@@ -19,6 +19,7 @@ import io.mobula.tune.core.Event;
 import io.mobula.tune.exec.TaskFailure;
 import io.mobula.tune.exec.TaskId;
 import io.mobula.tune.setup.SweepSetup;
+import io.mobula.tune.state.HostSlot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -273,7 +274,7 @@ final class TrialHost<C, M> extends ReportInbox implements AutoCloseable {
     }
 
     private boolean isNeeded() {
-        return data.get(identity.slot).isPresent()
+        return data.get(identity.slot, HostSlot.class).isPresent()
                 && new RunStore(RecordJournal.of(data.storage()))
                         .find(identity.run)
                         .map(RunStore.Stored::summary)

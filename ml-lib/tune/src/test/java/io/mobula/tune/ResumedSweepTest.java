@@ -13,14 +13,11 @@ import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
-import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RunFeed;
-import io.mobula.run.log.Value;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.tune.SweepException.Code;
 import io.mobula.tune.Sweeps.Config;
 import io.mobula.tune.Sweeps.Epoch;
-import io.mobula.tune.state.SweepEntry;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.RunStatus;
 import io.mobula.workflow.Trace;
@@ -30,7 +27,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -345,28 +341,5 @@ class ResumedSweepTest {
                 assertThrows(IllegalStateException.class, () -> PLAIN.detached().start(mobula, "s", learning(4)));
         assertTrue(refusal.getMessage().contains("without a cluster"), refusal::getMessage);
         assertFalse(Files.exists(folder.resolve("home")));
-    }
-
-    @Test
-    void theStoredFormOfEntriesStays() {
-        var change = new SweepEntry.Change(
-                1,
-                TrialStatus.LOST,
-                "c",
-                new SweepEntry.Counts(2, 3, 4, 5),
-                Duration.ofNanos(6),
-                List.of("n"),
-                List.of(new SweepEntry.Report(Double.MIN_VALUE, Value.NOTHING)));
-        Map.of(
-                        "010101016101620701", new SweepEntry.Begun(Map.of("a", "b"), 7, true),
-                        "01030107020001", new SweepEntry.Configured(Map.of(7, List.of(0.0, Double.MIN_VALUE))),
-                        "0102090101044c4f53540163020304050601016e0101000000",
-                                new SweepEntry.Progressed(Duration.ofNanos(9), List.of(change)))
-                .forEach((hex, entry) -> {
-                    assertEquals(hex, HexFormat.of().formatHex(entry.encode().toBytes()));
-                    assertEquals(
-                            entry,
-                            SweepEntry.decode(new RecordReader(HexFormat.of().parseHex(hex))));
-                });
     }
 }

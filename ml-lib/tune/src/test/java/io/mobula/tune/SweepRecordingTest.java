@@ -6,8 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.tune.Sweeps.Config;
 import io.mobula.tune.Sweeps.Epoch;
 import io.mobula.tune.core.Ending;
@@ -18,6 +17,7 @@ import io.mobula.tune.core.TrialState;
 import io.mobula.tune.core.Trials;
 import io.mobula.tune.exec.SweepRecording;
 import io.mobula.tune.progress.SweepProgress;
+import io.mobula.tune.progress.SweepUpdate;
 import io.mobula.tune.progress.TrialRow;
 import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.Proposals;
@@ -109,9 +109,9 @@ class SweepRecordingTest {
                 new Phase.Ended(Ending.COMPLETED, ""), 1, 0, 0, 0, Scores.of(score), 0, 0, OptionalLong.empty());
     }
 
-    private static SweepProgress sum(List<RecordWriter> entries) {
+    private static SweepProgress sum(List<SweepUpdate> entries) {
         var progress = new SweepProgress();
-        entries.forEach(entry -> progress.add(new RecordReader(entry.toBytes())));
+        entries.forEach(entry -> progress.add(RecordCodec.read(RecordCodec.bytes(entry), SweepUpdate.class)));
         return progress;
     }
 }

@@ -3,6 +3,7 @@ package io.mobula.controlapi.access;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.controlapi.operation.ApiJson;
+import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * The audit log in the journal: the streams {@code access/audit/NUMBER}, with one record for each entry. When a new
+ * The audit log in the journal: the streams {@code access/audit/NUMBER}, with one record of JSON for each entry. When a new
  * segment begins, the oldest is deleted. Several processes may append at the same time.
  */
 public final class AuditLog {
@@ -20,7 +21,7 @@ public final class AuditLog {
     /** The log keeps at most {@code segments} streams of about {@code entriesPerSegment} entries. */
     record Limits(int segments, int entriesPerSegment) {}
 
-    private final Supplier<Journal> journal;
+    private final Supplier<RecordJournal> journal;
     private final Limits limits;
 
     private final ReentrantLock reading = new ReentrantLock();
@@ -28,18 +29,18 @@ public final class AuditLog {
     /** The entries that were read before, by stream. Guarded by {@link #reading}. */
     private final Map<String, List<AuditEntry>> known = new HashMap<>();
 
-    public AuditLog(Supplier<Journal> journal) {
+    public AuditLog(Supplier<RecordJournal> journal) {
         this(journal, new Limits(50, 1_000));
     }
 
-    AuditLog(Supplier<Journal> journal, Limits limits) {
+    AuditLog(Supplier<RecordJournal> journal, Limits limits) {
         this.journal = journal;
         this.limits = limits;
     }
 
     /** Blocks until the entry is on disk. */
     public void append(AuditEntry entry) {
-        Journal streams = journal.get();
+        RecordJournal streams = journal.get();
         List<Journal.Stream> segments = streams.listAll(SEGMENTS);
         var change = new Transaction();
         long number = segments.isEmpty()
@@ -51,12 +52,12 @@ public final class AuditLog {
                 change.delete(segments.get(i).name());
         }
         change.append(SEGMENTS + "%012d".formatted(number), ApiJson.MAPPER.writeValueAsBytes(entry));
-        streams.write(change).join();
+        streams.commit(change);
     }
 
     /** All entries, newest first. Reads only those that were added since the last call. */
     public List<AuditEntry> read() throws InterruptedException {
-        Journal streams = journal.get();
+        RecordJournal streams = journal.get();
         reading.lockInterruptibly();
         try {
             List<Journal.Stream> segments = streams.listAll(SEGMENTS);
@@ -64,11 +65,11 @@ public final class AuditLog {
             var all = new ArrayList<AuditEntry>();
             for (Journal.Stream segment : segments) {
                 List<AuditEntry> entries = known.computeIfAbsent(segment.name(), _ -> new ArrayList<>());
-                while (entries.size() < segment.records()) {
-                    List<byte[]> page = streams.read(segment.name(), entries.size());
-                    if (page.isEmpty()) break; // deleted meanwhile
-                    for (byte[] record : page) entries.add(ApiJson.MAPPER.readValue(record, AuditEntry.class));
-                }
+                if (entries.size() < segment.records())
+                    streams.readBytes(
+                            segment.name(),
+                            entries.size(),
+                            record -> entries.add(ApiJson.MAPPER.readValue(record, AuditEntry.class)));
                 all.addAll(entries);
             }
             return all.reversed();

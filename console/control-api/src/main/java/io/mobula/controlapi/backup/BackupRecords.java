@@ -4,7 +4,6 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.backup.BackupStreams;
-import io.mobula.run.log.RunStore;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.core.Cron;
 import java.time.Instant;
@@ -66,11 +65,10 @@ public record BackupRecords(RecordJournal journal) {
     }
 
     void removeSchedule() {
-        new RunStore(journal).commit(new Transaction().delete(BackupStreams.SCHEDULE));
+        journal.commit(new Transaction().delete(BackupStreams.SCHEDULE));
     }
 
     private OptionalLong write(Transaction change, String stream, Record value) {
-        return new RunStore(journal)
-                .commit(change.setHeader(stream, JsonMapper.shared().writeValueAsBytes(value)));
+        return journal.commit(change.setHeader(stream, JsonMapper.shared().writeValueAsBytes(value)));
     }
 }

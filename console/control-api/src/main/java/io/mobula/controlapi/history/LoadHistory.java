@@ -1,39 +1,37 @@
 package io.mobula.controlapi.history;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.ProjectJournal;
 import io.mobula.api.spi.RunStorage;
-import io.mobula.api.spi.Transaction;
 import io.mobula.controlapi.operation.Backend;
 import io.mobula.report.ClusterUse;
 import io.mobula.report.NodeUse;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
-import io.mobula.run.log.RunStore;
+import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The load of the cluster in each minute of the last day. Each hour has a stream of the journal, which a later hour
  * replaces. Any server may write; the first sample of a minute counts.
  */
-public record LoadHistory(Journal whole) {
+public record LoadHistory(RecordJournal whole) {
     public static final Duration INTERVAL = Duration.ofMinutes(1);
     static final Duration KEPT = Duration.ofDays(1);
     private static final String PREFIX = ProjectJournal.CLUSTER_FOLDER + "history/";
     private static final long STREAMS = KEPT.toHours() + 1;
 
     /** @param time the beginning of the minute */
-    public record Load(Instant time, double cpus, long tasksWaiting) {
+    public record Load(
+            @Field(1) Instant time,
+            @Field(2) double cpus,
+            @Field(3) long tasksWaiting) {
         public Load {
             time = time.truncatedTo(ChronoUnit.MINUTES);
         }
@@ -55,49 +53,37 @@ public record LoadHistory(Journal whole) {
         private long hour() {
             return ChronoUnit.HOURS.between(Instant.EPOCH, time);
         }
+    }
 
-        private static void write(RecordWriter out, Load load) {
-            out.number(load.time.getEpochSecond())
-                    .number(Double.doubleToLongBits(load.cpus))
-                    .number(load.tasksWaiting);
-        }
-
-        private static Load read(RecordReader in) {
-            return new Load(Instant.ofEpochSecond(in.number()), Double.longBitsToDouble(in.number()), in.number());
+    /** The header of an hour's stream. */
+    @StoredRecord(99)
+    record Hour(@Field(1) List<Load> loads) {
+        /** Adds a sample unless its minute has one, and drops the samples of another hour. */
+        private Hour with(Load load) {
+            if (loads.stream().anyMatch(earlier -> earlier.time.equals(load.time))) return this;
+            Stream<Load> ofHour = loads.stream().filter(earlier -> earlier.hour() == load.hour());
+            return new Hour(Stream.concat(ofHour, Stream.of(load)).toList());
         }
     }
 
     public static LoadHistory of(Backend backend) {
-        return new LoadHistory(RunStorage.of(backend.session()).wholeJournal());
+        return new LoadHistory(RecordJournal.ofAllProjects(RunStorage.of(backend.session())));
     }
 
     public void add(Load load) {
-        String name = PREFIX + load.hour() % STREAMS;
-        Optional<Journal.Stream> stream = whole.find(name);
-        List<Load> ofHour = stream.stream()
-                .flatMap(LoadHistory::loads)
-                .filter(earlier -> earlier.hour() == load.hour())
-                .collect(Collectors.toCollection(ArrayList::new));
-        if (ofHour.stream().anyMatch(earlier -> earlier.time.equals(load.time))) return;
-        ofHour.add(load);
-        new RunStore(RecordJournal.ofPrivate(whole))
-                .commit(new Transaction()
-                        .expect(name, stream.map(Journal.Stream::version).orElse(Journal.ABSENT))
-                        .setHeader(
-                                name,
-                                new RecordWriter().list(ofHour, Load::write).toBytes()));
+        whole.update(
+                PREFIX + load.hour() % STREAMS,
+                Hour.class,
+                hour -> Optional.of(hour.orElse(new Hour(List.of())).with(load)));
     }
 
     /** The samples of the day before this time, the oldest first. */
     List<Load> before(Instant now) {
-        return whole.listAll(PREFIX).stream()
-                .flatMap(LoadHistory::loads)
+        return whole.headers(PREFIX, Hour.class).stream()
+                .flatMap(header -> header.value().stream())
+                .flatMap(hour -> hour.loads.stream())
                 .filter(load -> load.time.isAfter(now.minus(KEPT)) && !load.time.isAfter(now))
                 .sorted(Comparator.comparing(Load::time))
                 .toList();
-    }
-
-    private static Stream<Load> loads(Journal.Stream stream) {
-        return new RecordReader(stream.header()).list(Load::read).stream();
     }
 }

@@ -6,9 +6,8 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.controlapi.cluster.ScratchFolder;
 import io.mobula.controlapi.operation.ApiException;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.submit.WorkingDirectory;
 import java.io.IOException;
@@ -51,14 +50,11 @@ final class Packages {
     /** Whether the package exists. If so, it becomes the last one to be deleted. */
     boolean renew(String name) {
         RecordJournal journal = RecordJournal.of(storage.get());
-        while (true) {
-            Optional<Journal.Stream> found = journal.find(STREAMS + name);
-            if (found.isEmpty()) return false;
-            var touch = new Transaction()
-                    .expect(STREAMS + name, found.get().version())
-                    .setHeader(STREAMS + name, new byte[0]);
-            if (journal.write(touch).join().isPresent()) return true;
-        }
+        return journal.transact(change -> {
+            Header<Void> found = journal.header(STREAMS + name, Void.class);
+            if (found.exists()) found.expect(change).setHeader(found.stream(), new byte[0]);
+            return found.exists();
+        });
     }
 
     void put(String name, InputStream zip) throws IOException, InterruptedException {
@@ -87,15 +83,15 @@ final class Packages {
     /** Keeps an earlier upload of this name, because the name is a hash of the content. */
     private void save(String name, Path file) throws IOException {
         RunStorage values = storage.get();
-        var change = new Transaction().expect(STREAMS + name, Journal.ABSENT);
+        Transaction change = Header.absent(STREAMS + name).expect(new Transaction());
         try (InputStream in = Files.newInputStream(file)) {
             for (byte[] bytes = in.readNBytes(PART_BYTES); bytes.length > 0; bytes = in.readNBytes(PART_BYTES)) {
                 var part = new Value(values.save(bytes, "the working directory " + name), false);
-                change.append(STREAMS + name, new RecordWriter().value(part).toBytes())
+                RecordJournal.append(change, STREAMS + name, part)
                         .keep(STREAMS + name, part.saved().files());
             }
         }
-        RecordJournal.of(values).write(change).join();
+        RecordJournal.of(values).commit(change);
     }
 
     private void deleteOldest() {
@@ -109,7 +105,7 @@ final class Packages {
             if (i >= MOST_PACKAGES || (i > 0 && bytes > mostBytes))
                 change.delete(newestFirst.get(i).name());
         }
-        if (!change.parts().isEmpty()) journal.write(change).join();
+        if (!change.parts().isEmpty()) journal.commit(change);
     }
 
     /** Writes the package to a file in this folder. Empty if the cluster does not have it, or has lost a part of it. */
@@ -118,19 +114,15 @@ final class Packages {
         RecordJournal journal = RecordJournal.of(values);
         Optional<Journal.Stream> found = journal.find(STREAMS + name);
         if (found.isEmpty()) return Optional.empty();
+        List<Value> parts = journal.records(STREAMS + name, 0, Value.class);
+        if (parts.size() != found.get().records()) return Optional.empty(); // deleted meanwhile
         Path file = folder.resolve("working-directory.zip");
         try (OutputStream out = Files.newOutputStream(file)) {
-            for (long next = 0; next < found.get().records(); ) {
-                List<byte[]> parts = journal.read(STREAMS + name, next);
-                if (parts.isEmpty()) return Optional.empty(); // deleted meanwhile
-                for (byte[] part : parts)
-                    out.write((byte[])
-                            values.load(new RecordReader(part).value().saved(), ClassLoader.getPlatformClassLoader()));
-                next += parts.size();
-            }
+            for (Value part : parts)
+                out.write((byte[]) values.load(part.saved(), ClassLoader.getPlatformClassLoader()));
             return Optional.of(file);
         } catch (ObjectLostException lost) {
-            journal.write(new Transaction().delete(STREAMS + name)).join(); // so that the client uploads it again
+            journal.commit(new Transaction().delete(STREAMS + name)); // so that the client uploads it again
             return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

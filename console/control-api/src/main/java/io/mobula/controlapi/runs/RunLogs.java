@@ -7,7 +7,6 @@ import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Streams;
-import io.mobula.run.record.RecordCodec;
 import io.mobula.run.view.RunProgress;
 import io.mobula.run.view.StepLog;
 import java.time.Instant;
@@ -56,7 +55,7 @@ record RunLogs(RunReader reader) {
         long endNanos = System.nanoTime() + request.millis("waitMillis").toNanos();
         String stream = Streams.EVENTS.of(id);
         while (true) {
-            long version = reader.store().version(stream);
+            long version = reader.store().journal().version(stream);
             Part part = read(reader.steps(id), step, offset);
             long leftNanos = endNanos - System.nanoTime();
             if (!part.entries().isEmpty() || part.more() || part.ended() || leftNanos <= 0) return part;
@@ -81,10 +80,10 @@ record RunLogs(RunReader reader) {
         int next = nextRecord(run, Math.max(range.first(), offset > run.records() ? 0 : offset), range);
         for (int reads = 0; next < run.records() && reads < MOST_READS && !isFull(entries, chars); reads++) {
             int first = next;
-            List<byte[]> page = reader.store().journal().read(Streams.EVENTS.of(id), first);
+            List<EventBatch> page = reader.store().journal().page(Streams.EVENTS.of(id), first, EventBatch.class);
             while (next < Math.min(run.records(), first + page.size()) && !isFull(entries, chars)) {
                 int before = entries.size();
-                RecordCodec.read(page.get(next - first), EventBatch.class)
+                page.get(next - first)
                         .events()
                         .forEach(event -> StepLog.of(event)
                                 .filter(entry -> StepLog.isSelected(entry.step(), step))

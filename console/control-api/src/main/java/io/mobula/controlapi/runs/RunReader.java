@@ -13,7 +13,6 @@ import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
-import io.mobula.run.record.RecordCodec;
 import io.mobula.run.view.RunView;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.WorkflowException;
@@ -202,11 +201,10 @@ final class RunReader {
 
     /** Reads the event that has ended an attempt. Empty if the log was replaced meanwhile. */
     Optional<RunEvent> end(String id, IndexedStep.Attempt attempt) {
-        var events = new ArrayList<RunEvent>();
-        store.journal().read(Streams.EVENTS.of(id), attempt.endRecord()).stream()
-                .limit(1)
-                .forEach(record ->
-                        RecordCodec.read(record, EventBatch.class).events().forEach(events::add));
+        List<RunEvent> events = store.journal()
+                .record(Streams.EVENTS.of(id), attempt.endRecord(), EventBatch.class)
+                .map(EventBatch::events)
+                .orElse(List.of());
         return events.reversed().stream()
                 .filter(event -> event.path().equals(attempt.began().path()))
                 .filter(event -> switch (event) {

@@ -11,12 +11,10 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Streams;
-import io.mobula.run.record.RecordCodec;
 import io.mobula.run.view.RunView;
 import io.mobula.run.view.StepLog;
 import io.mobula.run.view.StepView;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -79,7 +77,7 @@ final class RunSteps {
     }
 
     private void readRestarts() {
-        long version = store.version(Streams.COMMANDS.of(id));
+        long version = store.journal().version(Streams.COMMANDS.of(id));
         if (version == commandsVersion) return;
         for (RunCommand command : store.commands(id, commandsRead)) {
             commandsRead++;
@@ -96,7 +94,7 @@ final class RunSteps {
     }
 
     private void readEvents() {
-        long version = store.version(Streams.EVENTS.of(id));
+        long version = store.journal().version(Streams.EVENTS.of(id));
         if (version == events.version) return;
         snapshot = null;
         if (events.records > 0 && !events.readMore()) startAgain();
@@ -146,7 +144,12 @@ final class RunSteps {
 
         void readAll() {
             var history = new RunHistory();
-            store.read(Streams.EVENTS.of(id), 0, record -> add(record, restarts.isEmpty() ? null : history));
+            store.journal()
+                    .read(
+                            Streams.EVENTS.of(id),
+                            0,
+                            EventBatch.class,
+                            batch -> add(batch, restarts.isEmpty() ? null : history));
             if (restarts.isEmpty()) return;
             history.discard(restarts);
             for (String path : steps.keySet()) if (history.take(path).isEmpty()) discarded.add(path);
@@ -156,21 +159,21 @@ final class RunSteps {
         boolean readMore() {
             String stream = Streams.EVENTS.of(id);
             int from = anchor;
-            List<byte[]> page = store.journal().read(stream, from);
-            if (page.isEmpty() || Arrays.hashCode(page.getFirst()) != anchorHash) return false;
+            List<EventBatch> page = store.journal().page(stream, from, EventBatch.class);
+            if (page.isEmpty() || page.getFirst().hashCode() != anchorHash) return false;
             for (int i = records - from; i < page.size(); i++) add(page.get(i), null);
-            store.read(stream, records, record -> add(record, null));
+            store.journal().read(stream, records, EventBatch.class, batch -> add(batch, null));
             return true;
         }
 
-        private void add(byte[] record, @Nullable RunHistory history) {
-            RecordCodec.read(record, EventBatch.class).events().forEach(event -> {
+        private void add(EventBatch batch, @Nullable RunHistory history) {
+            batch.events().forEach(event -> {
                 add(event);
                 if (history != null) history.add(IndexedStep.withoutValues(event, event.path()));
             });
-            if (records == 0 || record.length > 1) {
+            if (records == 0 || !batch.events().isEmpty()) {
                 anchor = records;
-                anchorHash = Arrays.hashCode(record);
+                anchorHash = batch.hashCode();
             }
             records++;
             if (steps.size() > omitAt) omitOldest();

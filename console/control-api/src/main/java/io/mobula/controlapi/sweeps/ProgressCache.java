@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Keeps the progress of the runs that were viewed last, so that a poll reads only new entries. */
-final class ProgressCache<M extends ProgressModel> {
+final class ProgressCache<M extends ProgressModel<?>> {
     private static final int MOST_RUNS = 8;
 
     /**

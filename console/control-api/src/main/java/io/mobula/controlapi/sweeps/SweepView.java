@@ -81,7 +81,7 @@ record SweepView(Recorded<SweepProgress> recorded) {
         SweepProgress progress = progress();
         SweepUpdate.Setup setup = progress.setup();
         Map<String, Long> counts = new LinkedHashMap<>();
-        progress.totals().counts().forEach((status, count) -> counts.merge(shown(status), (Long) count, Long::sum));
+        progress.totals().counts().forEach((status, count) -> counts.merge(shown(status), count, Long::sum));
         List<TrialRow> trials = progress.trials();
         return new Sweep(
                 recorded.run().id(),

@@ -6,6 +6,7 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.cli.watch.WatchSource.Event;
+import io.mobula.run.record.RecordJournal;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +18,7 @@ class AuditHistoryTest {
     @Test
     void commandsAndRequestsAreMergedByTime(@TempDir Path folder) throws InterruptedException {
         try (Mobula session = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
-            var requests = new AuditLog(() -> RunStorage.of(session).journal());
+            var requests = new AuditLog(() -> RecordJournal.of(RunStorage.of(session)));
             AuditEntry request = entry(2, "ci", "stopJob", Optional.of("job-1"), "127.0.0.1");
             requests.append(request);
             List<Event> events = List.of(

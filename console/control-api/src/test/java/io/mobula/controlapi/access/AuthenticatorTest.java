@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.access.RecentCopy;
-import io.mobula.api.spi.Journal;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.credential.Grants;
 import io.mobula.credential.Role;
 import io.mobula.journal.FolderJournal;
+import io.mobula.run.record.RecordJournal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,9 +41,9 @@ class AuthenticatorTest {
         journal.close();
     }
 
-    private Journal journal() {
+    private RecordJournal journal() {
         if (journalIsDown) throw ApiException.unavailable("no leader");
-        return journal;
+        return RecordJournal.ofPrivate(journal);
     }
 
     private void pass(Duration time) {

@@ -1,5 +1,6 @@
 package io.mobula.controlapi.history;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.controlapi.history.HistoryOperations.Ends;
@@ -7,9 +8,13 @@ import io.mobula.controlapi.history.LoadHistory.Load;
 import io.mobula.journal.FolderJournal;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
+import io.mobula.run.record.EarlierRecords;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -23,7 +28,7 @@ class HistoryTest {
     @Test
     void theLoadOfOneDayIsKeptWithOneSampleForEachMinute(@TempDir Path folder) {
         try (var journal = FolderJournal.open(folder)) {
-            var history = new LoadHistory(journal);
+            var history = new LoadHistory(RecordJournal.ofPrivate(journal));
             List<Load> all = IntStream.range(0, 120)
                     .mapToObj(i -> new Load(minute(30 * i), i / 4.0, i))
                     .toList();
@@ -34,6 +39,15 @@ class HistoryTest {
             assertEquals(25, journal.listAll("").size());
             assertEquals(List.of(), history.before(minute(30 * 120 + 24 * 60)));
         }
+    }
+
+    @Test
+    void anHourOfAnEarlierReleaseIsTranslated() {
+        var hour = new LoadHistory.Hour(
+                List.of(new Load(Instant.ofEpochSecond(60), 1.5, 2), new Load(Instant.ofEpochSecond(120), 0, 0)));
+        byte[] earlier = HexFormat.of().parseHex("01023c80808080808080fc3f02780000");
+        assertEquals(hour, RecordCodec.read(earlier, LoadHistory.Hour.class));
+        assertArrayEquals(earlier, EarlierRecords.get().toEarlier(RecordCodec.bytes(hour)));
     }
 
     @Test

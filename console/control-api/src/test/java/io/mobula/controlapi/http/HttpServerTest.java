@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
-import io.mobula.api.spi.Journal;
 import io.mobula.controlapi.ApiFixture.Answer;
 import io.mobula.controlapi.ApiFixture.Client;
 import io.mobula.controlapi.access.AuditLog;
@@ -24,6 +23,7 @@ import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.Reply;
 import io.mobula.credential.Role;
 import io.mobula.journal.FolderJournal;
+import io.mobula.run.record.RecordJournal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -87,7 +87,7 @@ class HttpServerTest {
                 "createThing", request -> Reply.created(request.body(Thing.class)),
                 "getThing", request -> Reply.text("text/plain", request.path("id")),
                 "custom", request -> custom.handle(request));
-        Supplier<Journal> none = () -> {
+        Supplier<RecordJournal> none = () -> {
             throw new IllegalStateException("this server has no audit log");
         };
         InstantSource clock = () -> Instant.now().plus(clockAhead);

@@ -12,6 +12,7 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
 import io.mobula.run.progress.Headline;
 import io.mobula.run.progress.ProgressHeader;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
@@ -86,7 +87,7 @@ class RunChangesTest {
     private static Transaction heartbeat(long rewrites, long nowMillis) {
         var edition = new ProgressHeader.Edition(1, rewrites);
         var header = new ProgressHeader(edition, true, nowMillis, new Headline(0, 0, Map.of()), Optional.empty());
-        return new Transaction().setHeader(Streams.PROGRESS.of("sweep.s-1"), header.toBytes());
+        return new Transaction().setHeader(Streams.PROGRESS.of("sweep.s-1"), RecordCodec.bytes(header));
     }
 
     @Test

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.python.PythonException;
 import io.mobula.run.exec.CapturedCode;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.record.EarlierRecords;
+import io.mobula.run.record.RecordCodec;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -159,21 +159,21 @@ public record PackedProject(String code, Environment environment, List<String> p
         Archive.write(Archive.read(Files.readAllBytes(fetch(cache))), folder);
     }
 
-    /** The form in which the definition of a workflow file holds a project. */
+    /**
+     * The form in which the definition of a workflow file holds a project. It is the format of the earlier releases,
+     * because the hash of the definition covers these bytes: other bytes would make a new version of each workflow.
+     */
     public byte[] toBytes() {
-        return new RecordWriter()
-                .text(code)
-                .text(environment.python())
-                .optional(environment.lock(), RecordWriter::text)
-                .list(preload, RecordWriter::text)
-                .bytes(archive.bytes())
-                .toBytes();
+        var stored = new StoredProject(code, environment.python(), environment.lock(), preload, archive.bytes());
+        return EarlierRecords.get().toEarlier(RecordCodec.bytes(stored));
     }
 
     public static PackedProject fromBytes(byte[] bytes) {
-        var in = new RecordReader(bytes);
-        String code = in.text();
-        var environment = new Environment(in.text(), in.optional(RecordReader::text));
-        return new PackedProject(code, environment, in.list(RecordReader::text), new Archive(code, in.bytes()));
+        StoredProject stored = RecordCodec.read(bytes, StoredProject.class);
+        return new PackedProject(
+                stored.code(),
+                new Environment(stored.python(), stored.lock()),
+                stored.preload(),
+                new Archive(stored.code(), stored.archive()));
     }
 }

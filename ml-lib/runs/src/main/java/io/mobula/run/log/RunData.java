@@ -3,7 +3,10 @@ package io.mobula.run.log;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -11,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The progress that a library keeps with a run: a log of entries, and slots that each hold one replaceable value. The
+ * The progress that a library keeps with a run: a log of entries, and slots that each hold one replaceable record. The
  * library decides what both mean. They are deleted with the run.
  *
  * @param id the id of the run
@@ -20,8 +23,44 @@ public record RunData(RunStorage storage, String id) {
     /** A larger entry is saved as a file, so that no entry is too large for a transaction. */
     private static final int MOST_INLINE_BYTES = 512 << 10;
 
-    /** The value in a slot, with the number of the iteration that it belongs to. */
-    public record Slot(long iteration, Value value) {}
+    /** A {@link StoredRecord} that is an entry of the log or the content of a slot. */
+    public interface Item {
+        /** The values within the record, whose files must stay. */
+        default List<Value> keptValues() {
+            return List.of();
+        }
+    }
+
+    /** A checkpoint in a slot. */
+    @StoredRecord(91)
+    public record Checkpoint(
+            @Field(1) long iteration, @Field(2) Value value) implements Item {
+        @Override
+        public List<Value> keptValues() {
+            return List.of(value);
+        }
+    }
+
+    /** The content of a slot that holds nothing but a value. */
+    @StoredRecord(92)
+    public record OneValue(@Field(1) Value value) implements Item {
+        @Override
+        public List<Value> keptValues() {
+            return List.of(value);
+        }
+    }
+
+    /** A record of the log. It holds the bytes of a library's entry, which is a stored record itself. */
+    @StoredRecord(90)
+    sealed interface Envelope {
+        @Field(1)
+        @SuppressWarnings("ArrayRecordComponent") // never compared or changed
+        record Inline(@Field(1) byte[] entry) implements Envelope {}
+
+        @Field(2)
+        record InFile(
+                @Field(value = 1, as = StoredBytes.class) SavedValue entry) implements Envelope {}
+    }
 
     /** The stream of the log. Its name is the prefix of the slots' streams. */
     public String log() {
@@ -29,63 +68,56 @@ public record RunData(RunStorage storage, String id) {
     }
 
     /** Reads the entries from this one on, and returns the index of the next. */
-    public long read(long from, Consumer<RecordReader> each) {
-        return store().read(log(), from, record -> {
-            var in = new RecordReader(record);
-            boolean isFile = in.flag();
-            SavedValue entry = in.value().saved();
-            Object bytes = isFile ? storage.load(entry, RunData.class.getClassLoader()) : entry.bytes();
-            each.accept(new RecordReader((byte[]) Objects.requireNonNull(bytes)));
-        });
+    public <T extends Item> long read(long from, Class<T> type, Consumer<T> each) {
+        return journal()
+                .read(log(), from, Envelope.class, envelope -> each.accept(RecordCodec.read(open(envelope), type)));
     }
 
-    /** @param named the values within the entry, whose files must stay */
-    public void append(Transaction change, RecordWriter entry, List<Value> named) {
-        boolean isFile = entry.size() > MOST_INLINE_BYTES;
-        SavedValue saved = isFile
-                ? storage.save(entry.toBytes(), "the progress of " + id)
-                : new SavedValue(entry.toBytes(), List.of());
-        change.append(
-                        log(),
-                        new RecordWriter()
-                                .flag(isFile)
-                                .value(new Value(saved, false))
-                                .toBytes())
-                .keep(log(), saved.files());
-        named.forEach(value -> change.keep(log(), value.saved().files()));
+    private byte[] open(Envelope envelope) {
+        return switch (envelope) {
+            case Envelope.Inline(byte[] entry) -> entry;
+            case Envelope.InFile(SavedValue entry) ->
+                (byte[]) Objects.requireNonNull(storage.load(entry, RunData.class.getClassLoader()));
+        };
+    }
+
+    public void append(Transaction change, Item entry) {
+        byte[] bytes = RecordCodec.bytes(entry);
+        if (bytes.length <= MOST_INLINE_BYTES) RecordJournal.append(change, log(), new Envelope.Inline(bytes));
+        else {
+            SavedValue saved = storage.save(journal().readableByAll(bytes), "the progress of " + id);
+            RecordJournal.append(change, log(), new Envelope.InFile(saved)).keep(log(), saved.files());
+        }
+        keepValues(change, log(), entry);
     }
 
     /** The names of the slots that begin with the prefix, without it. */
     public List<String> slots(String prefix) {
         var names = new ArrayList<String>();
         String start = log() + prefix;
-        store().forEach(start, stream -> names.add(stream.name().substring(start.length())));
+        journal().forEach(start, stream -> names.add(stream.name().substring(start.length())));
         return names;
     }
 
-    public Optional<Slot> get(String slot) {
-        return RecordJournal.of(storage).read(log() + slot, 0).stream()
-                .findFirst()
-                .map(RecordReader::new)
-                .map(in -> new Slot(in.number(), in.value()));
+    public <T extends Item> Optional<T> get(String slot, Class<T> type) {
+        return journal().record(log() + slot, 0, type);
     }
 
-    public void put(Transaction change, String slot, Slot content) {
+    public void put(Transaction change, String slot, Item content) {
         String stream = log() + slot;
-        byte[] record = new RecordWriter()
-                .number(content.iteration())
-                .value(content.value())
-                .toBytes();
-        change.delete(stream)
-                .append(stream, record)
-                .keep(stream, content.value().saved().files());
+        RecordJournal.append(change.delete(stream), stream, content);
+        keepValues(change, stream, content);
     }
 
     public void remove(Transaction change, String slot) {
         change.delete(log() + slot);
     }
 
-    private RunStore store() {
-        return new RunStore(RecordJournal.of(storage));
+    private static void keepValues(Transaction change, String stream, Item item) {
+        item.keptValues().forEach(value -> change.keep(stream, value.saved().files()));
+    }
+
+    private RecordJournal journal() {
+        return RecordJournal.of(storage);
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.run.progress;
 
+import io.mobula.run.record.Field;
 import java.util.Map;
 
 /**
@@ -9,4 +10,7 @@ import java.util.Map;
  * @param size the trials of a sweep, or the ranks of a training run
  * @param metrics the best value of a sweep, or the first metrics of the newest step
  */
-public record Headline(long done, long size, Map<String, Object> metrics) {}
+public record Headline(
+        @Field(1) long done,
+        @Field(2) long size,
+        @Field(value = 3, as = StoredPlainValue.class) Map<String, Object> metrics) {}

@@ -3,8 +3,6 @@ package io.mobula.run.progress;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.InaccessibleObjectException;
@@ -13,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Converts the user's values to a {@code Long}, a finite {@code Double} or a short {@code String}, and stores them. */
+/** Converts the user's values to a {@code Long}, a finite {@code Double} or a short {@code String}. */
 public final class PlainValues {
     /** Further metrics of a report are not recorded. */
     public static final int MOST_METRICS = 32;
@@ -22,10 +20,6 @@ public final class PlainValues {
     private static final int MOST_VALUE_CHARS = 200;
     private static final int MOST_MESSAGE_CHARS = 2_000;
     private static final int MOST_STACK_CHARS = 8_000;
-
-    private static final int WHOLE = 0;
-    private static final int REAL = 1;
-    private static final int TEXT = 2;
 
     private PlainValues() {}
 
@@ -103,27 +97,5 @@ public final class PlainValues {
     private static String shorten(String given, int mostChars) {
         String text = SecretMask.ofProcess().apply(given);
         return text.length() <= mostChars ? text : text.substring(0, mostChars - 1) + "…";
-    }
-
-    public static void write(RecordWriter out, Map<String, Object> values) {
-        out.map(values, (_, value) -> {
-            switch (value) {
-                case Long whole -> out.number(WHOLE).number(whole);
-                case Double real -> out.number(REAL).number(Double.doubleToLongBits(real));
-                case Object text -> out.number(TEXT).text((String) text);
-            }
-        });
-    }
-
-    public static Map<String, Object> read(RecordReader in) {
-        return in.map(PlainValues::readValue);
-    }
-
-    private static Object readValue(RecordReader in) {
-        int kind = in.smallNumber();
-        if (kind == WHOLE) return in.number();
-        if (kind == REAL) return Double.longBitsToDouble(in.number());
-        if (kind == TEXT) return in.text();
-        throw RecordReader.unreadable("it has a value of the unknown kind " + kind);
     }
 }

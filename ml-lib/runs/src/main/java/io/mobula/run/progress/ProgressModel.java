@@ -1,14 +1,14 @@
 package io.mobula.run.progress;
 
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import java.util.List;
 
 /**
  * The sum of the entries of a progress log. Both the writer and the viewers of a log keep one. Each library lists its
  * model as a service.
+ *
+ * @param <E> the stored record of the entries
  */
-public interface ProgressModel {
+public interface ProgressModel<E> {
     /**
      * A line of {@code mobula runs logs}.
      *
@@ -24,11 +24,12 @@ public interface ProgressModel {
 
     List<Line> log();
 
-    /** Applies an entry. One of an unknown kind is ignored. */
-    void add(RecordReader entry);
+    Class<E> entryType();
+
+    void add(E entry);
 
     /** Thins the curves to a bounded size, and returns the entries from which a new model equals this one. */
-    List<RecordWriter> compact();
+    List<E> compact();
 
     Headline headline();
 }

@@ -1,16 +1,15 @@
 package io.mobula.run.progress;
 
 import io.mobula.api.spi.Journal;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the progress log of one run, and reads only the entries that are new. */
-public final class ProgressReader<M extends ProgressModel> {
+public final class ProgressReader<M extends ProgressModel<?>> {
     private final String stream;
     private final Supplier<M> empty;
     private M model;
@@ -43,10 +42,15 @@ public final class ProgressReader<M extends ProgressModel> {
                 entriesRead = 0;
             } else if (!first || entriesRead >= log.get().records()) return Optional.of(model);
             // The log may be rewritten during this read. The next round notices that.
-            new RunStore(journal).read(stream, entriesRead, entry -> {
-                model.add(new RecordReader(entry));
+            journal.readBytes(stream, entriesRead, entry -> {
+                add((ProgressModel<?>) model, entry);
                 entriesRead++;
             });
         }
+    }
+
+    /** Skips an entry of a kind that only a later release knows. */
+    private static <E> void add(ProgressModel<E> model, byte[] entry) {
+        RecordCodec.readIfKnown(entry, model.entryType()).ifPresent(model::add);
     }
 }

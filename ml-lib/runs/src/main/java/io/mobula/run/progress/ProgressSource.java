@@ -1,16 +1,15 @@
 package io.mobula.run.progress;
 
-import io.mobula.run.log.RecordWriter;
 import java.util.List;
 
 /** Turns a running sweep or training run into entries of its progress log. Called on the recorder's thread. */
-public interface ProgressSource {
+public interface ProgressSource<E> {
     /** The name that the user has given the run. */
     String name();
 
     /** Creates an empty model for these entries. */
-    ProgressModel newModel();
+    ProgressModel<E> newModel();
 
     /** The entries for all changes since the last call. */
-    List<RecordWriter> changes();
+    List<E> changes();
 }

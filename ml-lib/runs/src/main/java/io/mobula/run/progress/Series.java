@@ -1,8 +1,7 @@
 package io.mobula.run.progress;
 
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** The values of one metric, in the order of their steps. Steps may be missing. */
 public final class Series {
@@ -69,15 +68,15 @@ public final class Series {
         return thin;
     }
 
-    public void write(RecordWriter out) {
-        out.number(size);
-        for (int i = 0; i < size; i++) out.number(steps[i]).number(Double.doubleToLongBits(values[i]));
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Series series
+                && Arrays.equals(steps(), series.steps())
+                && Arrays.equals(values(), series.values());
     }
 
-    public static Series read(RecordReader in) {
-        var series = new Series();
-        for (int left = in.smallNumber(); left > 0; left--)
-            series.add(in.number(), Double.longBitsToDouble(in.number()));
-        return series;
+    @Override
+    public int hashCode() {
+        return 31 * Arrays.hashCode(steps()) + Arrays.hashCode(values());
     }
 }

@@ -22,10 +22,11 @@ public record RunProgress(RecordJournal journal, String run) {
                 .toList();
     }
 
-    private Optional<ProgressModel> read() {
+    @SuppressWarnings("rawtypes") // a class literal has no type arguments
+    private Optional<ProgressModel<?>> read() {
         return ServiceLoader.load(ProgressModel.class, ProgressModel.class.getClassLoader()).stream()
                 .filter(provider -> run.startsWith(provider.get().kind() + "."))
                 .findFirst()
-                .flatMap(provider -> new ProgressReader<>(run, provider).refresh(journal));
+                .flatMap(provider -> new ProgressReader<ProgressModel<?>>(run, provider::get).refresh(journal));
     }
 }

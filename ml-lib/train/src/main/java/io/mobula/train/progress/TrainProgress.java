@@ -1,7 +1,5 @@
 package io.mobula.train.progress;
 
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.progress.Headline;
 import io.mobula.run.progress.PlainValues;
 import io.mobula.run.progress.ProgressModel;
@@ -24,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The sum of the entries in the progress log of a training run, over all programs that have led it. */
-public final class TrainProgress implements ProgressModel {
+public final class TrainProgress implements ProgressModel<TrainUpdate> {
     public static final String KIND = "train";
 
     /** Only the newest checkpoints are listed. */
@@ -91,11 +89,12 @@ public final class TrainProgress implements ProgressModel {
     }
 
     @Override
-    public void add(RecordReader entry) {
-        TrainUpdate.decode(entry).ifPresent(this::add);
+    public Class<TrainUpdate> entryType() {
+        return TrainUpdate.class;
     }
 
-    private void add(TrainUpdate update) {
+    @Override
+    public void add(TrainUpdate update) {
         switch (update) {
             case Setup next -> setup = next;
             case Reserving reserving -> {
@@ -132,7 +131,7 @@ public final class TrainProgress implements ProgressModel {
     }
 
     @Override
-    public List<RecordWriter> compact() {
+    public List<TrainUpdate> compact() {
         List<TrainUpdate> updates = new ArrayList<>(List.of(setup));
         for (Attempt attempt : attempts) {
             updates.add(attempt.reserving);
@@ -144,7 +143,7 @@ public final class TrainProgress implements ProgressModel {
         updates.addAll(checkpoints);
         curves.replaceAll((_, curve) -> curve.thinned(MOST_POINTS_OF_CURVE));
         curves.forEach((metric, curve) -> updates.add(new Points(metric, curve)));
-        return updates.stream().map(TrainUpdate::encode).toList();
+        return updates;
     }
 
     @Override

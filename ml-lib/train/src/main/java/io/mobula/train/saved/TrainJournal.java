@@ -2,13 +2,11 @@ package io.mobula.train.saved;
 
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RunLease;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.Value;
 import io.mobula.train.Progress;
 import io.mobula.train.Report;
 import io.mobula.train.Result;
-import java.util.List;
 import java.util.Objects;
 
 /** Writes the entries of a {@link TrainLog}. Each is on disk when the method returns. Only for the thread that leads the run. */
@@ -27,54 +25,45 @@ public final class TrainJournal {
     }
 
     public void started(Progress.Started event) {
-        write(kind(TrainLog.STARTED)
-                .number(event.attempt())
-                .number(event.fromStep())
-                .list(event.nodes(), RecordWriter::text));
+        write(new TrainEntry.Started(event.attempt(), event.fromStep(), event.nodes()));
     }
 
     public void attemptFailed(Progress.AttemptFailed event) {
-        write(kind(TrainLog.ATTEMPT_FAILED).number(event.attempt()).text(event.cause()));
+        write(new TrainEntry.AttemptFailed(event.attempt(), event.cause()));
     }
 
     public void resizing(String reason) {
-        write(kind(TrainLog.RESIZING).text(reason));
+        write(new TrainEntry.Resizing(reason));
     }
 
     /** Saves a report together with the encoded checkpoint of rank 0. */
     public void committed(Report report, RunCheckpoints.Saved checkpoint) {
         var change = new Transaction();
         Value saved = save(Objects.requireNonNull(checkpoint.parts().get(0)), "checkpoint");
-        lease.data().put(change, TrainLog.CHECKPOINT, new RunData.Slot(report.step(), saved));
-        write(change, kind(TrainLog.COMMITTED).number(report.step()), save(report.metrics(), "metrics"));
+        lease.data().put(change, TrainLog.CHECKPOINT, new RunData.Checkpoint(report.step(), saved));
+        write(change, new TrainEntry.Committed(report.step(), save(report.metrics(), "metrics")));
         committedStep = report.step();
     }
 
     public void reported(Report report) {
         if (report.step() != committedStep)
-            write(new Transaction(), kind(TrainLog.REPORTED).number(report.step()), save(report.metrics(), "metrics"));
+            write(new TrainEntry.Reported(report.step(), save(report.metrics(), "metrics")));
     }
 
     public void finished(Result<?> result) {
-        write(new Transaction(), kind(TrainLog.FINISHED).number(result.restarts()), save(result.values(), "result"));
+        write(new TrainEntry.Finished(result.restarts(), save(result.values(), "result")));
     }
 
     private Value save(Object value, String noun) {
         return earlier.values.save(value, "the " + noun + " of " + lease.data().id());
     }
 
-    private static RecordWriter kind(int kind) {
-        return new RecordWriter().number(kind);
-    }
-
-    private void write(RecordWriter entry) {
+    private void write(TrainEntry entry) {
         write(new Transaction(), entry);
     }
 
-    /** @param values the last fields of the entry */
-    private void write(Transaction change, RecordWriter entry, Value... values) {
-        for (Value value : values) entry.value(value);
-        lease.data().append(change, entry, List.of(values));
+    private void write(Transaction change, TrainEntry entry) {
+        lease.data().append(change, entry);
         write(name, lease, change);
     }
 

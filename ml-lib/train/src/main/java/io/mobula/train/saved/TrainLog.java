@@ -1,6 +1,5 @@
 package io.mobula.train.saved;
 
-import io.mobula.run.log.RecordReader;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
@@ -18,19 +17,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the saved state of a training run, and keeps the sum of its entries. The numbers of the entries'
- * kinds and the order of their fields never change.
+ * Reads the saved state of a training run, and keeps the sum of its entries.
  *
  * <p>Thread safety: one thread.
  */
 public final class TrainLog {
-    static final int STARTED = 1;
-    static final int REPORTED = 2;
-    static final int COMMITTED = 3;
-    static final int ATTEMPT_FAILED = 4;
-    static final int FINISHED = 5;
-    static final int RESIZING = 6;
-
     /** The slot of the newest checkpoint. */
     static final String CHECKPOINT = "checkpoint";
 
@@ -62,7 +53,7 @@ public final class TrainLog {
      * @param resizing gets the reason whenever the group is about to change its size
      */
     public void refresh(Consumer<Progress> listener, Consumer<String> resizing) {
-        entriesRead = data.read(entriesRead, in -> read(in, listener, resizing));
+        entriesRead = data.read(entriesRead, TrainEntry.class, entry -> add(entry, listener, resizing));
     }
 
     /** The reports that were read, by step. */
@@ -83,42 +74,45 @@ public final class TrainLog {
     }
 
     public Optional<RunCheckpoints.Saved> checkpoint() {
-        return data.get(CHECKPOINT)
+        return data.get(CHECKPOINT, RunData.Checkpoint.class)
                 .map(slot -> new RunCheckpoints.Saved(
                         slot.iteration(), new TreeMap<>(Map.of(0, (byte[]) load(slot.value())))));
     }
 
-    private void read(RecordReader in, Consumer<Progress> listener, Consumer<String> resizing) {
-        int kind = in.smallNumber();
-        switch (kind) {
-            case STARTED -> {
-                var started = new Progress.Started(in.smallNumber(), in.number(), in.list(RecordReader::text));
-                if (started.attempt() == 1) resizes = 0;
-                restarts = Math.max(0, started.attempt() - 1 - resizes);
-                reports.tailMap(started.fromStep(), false).clear();
-                listener.accept(started);
+    private void add(TrainEntry entry, Consumer<Progress> listener, Consumer<String> resizing) {
+        switch (entry) {
+            case TrainEntry.Started(int attempt, long fromStep, List<String> nodes) -> {
+                if (attempt == 1) resizes = 0;
+                restarts = Math.max(0, attempt - 1 - resizes);
+                reports.tailMap(fromStep, false).clear();
+                listener.accept(new Progress.Started(attempt, fromStep, nodes));
             }
-            case REPORTED, COMMITTED -> {
-                var report = new Report(
-                        in.number(),
-                        ((List<?>) load(in.value()))
-                                .stream().map(Record.class::cast).toList());
-                reports.put(report.step(), report);
-                if (kind == COMMITTED) listener.accept(new Progress.Committed(report.step()));
+            case TrainEntry.Reported(long step, Value metrics) ->
+                listener.accept(new Progress.Reported(addReport(step, metrics)));
+            case TrainEntry.Committed(long step, Value metrics) -> {
+                Report report = addReport(step, metrics);
+                listener.accept(new Progress.Committed(step));
                 listener.accept(new Progress.Reported(report));
             }
-            case ATTEMPT_FAILED -> listener.accept(new Progress.AttemptFailed(in.smallNumber(), in.text()));
-            case RESIZING -> {
+            case TrainEntry.AttemptFailed(int attempt, String cause) ->
+                listener.accept(new Progress.AttemptFailed(attempt, cause));
+            case TrainEntry.Resizing(String reason) -> {
                 resizes++;
-                resizing.accept(in.text());
+                resizing.accept(reason);
             }
-            case FINISHED -> {
-                restarts = in.smallNumber();
-                results = Optional.of(in.value());
+            case TrainEntry.Finished finished -> {
+                restarts = finished.restarts();
+                results = Optional.of(finished.results());
                 listener.accept(new Progress.Finished(restarts));
             }
-            default -> throw RecordReader.unreadable("it is an entry of the unknown kind " + kind);
         }
+    }
+
+    private Report addReport(long step, Value metrics) {
+        var report = new Report(
+                step, ((List<?>) load(metrics)).stream().map(Record.class::cast).toList());
+        reports.put(step, report);
+        return report;
     }
 
     private Object load(Value value) {

@@ -1,6 +1,5 @@
 package io.mobula.tune.exec;
 
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.progress.PlainValues;
 import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.ProgressSource;
@@ -34,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Describes a running sweep for its progress log. It compares the immutable states of the sweep, so the sweep's thread
  * does no work for it.
  */
-public final class SweepRecording<C, M> implements ProgressSource {
+public final class SweepRecording<C, M> implements ProgressSource<SweepUpdate> {
     /** Of the trials with higher numbers, only those are recorded that end better than all before them. */
     public static final int MOST_TRIALS = 20_000;
 
@@ -69,12 +68,12 @@ public final class SweepRecording<C, M> implements ProgressSource {
     }
 
     @Override
-    public ProgressModel newModel() {
+    public ProgressModel<SweepUpdate> newModel() {
         return new SweepProgress();
     }
 
     @Override
-    public List<RecordWriter> changes() {
+    public List<SweepUpdate> changes() {
         SweepState state = records.state();
         List<SweepUpdate> updates = new ArrayList<>();
         if (recorded == null) {
@@ -101,7 +100,7 @@ public final class SweepRecording<C, M> implements ProgressSource {
         SweepUpdate.Totals next = totals(state);
         if (!next.equals(totals)) updates.add(next);
         totals = next;
-        return updates.stream().map(SweepUpdate::encode).toList();
+        return updates;
     }
 
     private void count(Phase phase, int change) {
@@ -154,7 +153,7 @@ public final class SweepRecording<C, M> implements ProgressSource {
     }
 
     private SweepUpdate.Totals totals(SweepState state) {
-        Map<String, Object> byStatus = new LinkedHashMap<>();
+        Map<String, Long> byStatus = new LinkedHashMap<>();
         counts.forEach((status, count) -> {
             if (count > 0) byStatus.put(status.name(), count);
         });

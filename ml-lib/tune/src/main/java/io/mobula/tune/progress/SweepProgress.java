@@ -1,7 +1,5 @@
 package io.mobula.tune.progress;
 
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.progress.Headline;
 import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.Series;
@@ -25,7 +23,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The sum of the entries in the progress log of a sweep. */
-public final class SweepProgress implements ProgressModel {
+public final class SweepProgress implements ProgressModel<SweepUpdate> {
     public static final String KIND = "sweep";
 
     /** The points of all curves together after {@link #compact}, unless that leaves a curve fewer than four. */
@@ -86,11 +84,12 @@ public final class SweepProgress implements ProgressModel {
     }
 
     @Override
-    public void add(RecordReader entry) {
-        SweepUpdate.decode(entry).ifPresent(this::add);
+    public Class<SweepUpdate> entryType() {
+        return SweepUpdate.class;
     }
 
-    private void add(SweepUpdate update) {
+    @Override
+    public void add(SweepUpdate update) {
         switch (update) {
             case Setup next -> {
                 setup = next;
@@ -113,18 +112,18 @@ public final class SweepProgress implements ProgressModel {
     }
 
     @Override
-    public List<RecordWriter> compact() {
+    public List<SweepUpdate> compact() {
         List<Series> all = curves.values().stream()
                 .flatMap(ofTrial -> ofTrial.values().stream())
                 .toList();
         int most = MOST_POINTS_OF_CURVE;
         while (most > 4 && points(all, most) > MOST_POINTS) most = Math.max(4, most * 3 / 4);
-        List<RecordWriter> entries = new ArrayList<>(List.of(setup.encode(), totals.encode()));
-        firstFailure.ifPresent(failure -> entries.add(failure.encode()));
+        List<SweepUpdate> entries = new ArrayList<>(List.of(setup, totals));
+        firstFailure.ifPresent(entries::add);
         for (TrialRow row : rows.values()) {
             Map<String, Series> ofTrial = Objects.requireNonNull(curves.get(row.number()));
             for (var curve : ofTrial.entrySet()) curve.setValue(curve.getValue().thinned(most));
-            entries.add(new TrialChanged(row, ofTrial).encode());
+            entries.add(new TrialChanged(row, ofTrial));
         }
         return entries;
     }
@@ -147,9 +146,8 @@ public final class SweepProgress implements ProgressModel {
 
     /** The number of trials, which is less than in the setup if the search has ended early. */
     public int plannedTrials() {
-        long counted = totals.counts().values().stream()
-                .mapToLong(count -> (Long) count)
-                .sum();
+        long counted =
+                totals.counts().values().stream().mapToLong(Long::longValue).sum();
         return counted > 0 ? (int) counted : setup.trials();
     }
 

@@ -1,8 +1,8 @@
 package io.mobula.tune.progress;
 
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.progress.PlainValues;
+import io.mobula.run.progress.StoredPlainValue;
+import io.mobula.run.record.Field;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
  * @param metrics the last report
  */
 public record TrialRow(
-        int number,
-        String id,
-        String status,
-        Stage stage,
-        int iterations,
-        OptionalDouble value,
-        int attempts,
-        List<String> nodes,
-        Duration computed,
-        String cause,
-        Map<String, Object> config,
-        Map<String, Object> metrics) {
+        @Field(1) int number,
+        @Field(2) String id,
+        @Field(3) String status,
+        @Field(4) Stage stage,
+        @Field(5) int iterations,
+        @Field(6) OptionalDouble value,
+        @Field(7) int attempts,
+        @Field(8) List<String> nodes,
+        @Field(9) Duration computed,
+        @Field(10) String cause,
+        @Field(value = 11, as = StoredPlainValue.class) Map<String, Object> config,
+        @Field(value = 12, as = StoredPlainValue.class) Map<String, Object> metrics) {
     /** Precedes the name of a parameter in the name of its column. */
     public static final String CONFIG = "config.";
 
@@ -81,36 +81,5 @@ public record TrialRow(
     public TrialRow withStatus(String other) {
         return new TrialRow(
                 number, id, other, stage, iterations, value, attempts, nodes, computed, cause, config, metrics);
-    }
-
-    void write(RecordWriter out) {
-        out.number(number).text(id).text(status).constant(stage).number(iterations);
-        out.number(Double.doubleToLongBits(value.orElse(Double.NaN)));
-        out.number(attempts)
-                .list(nodes, RecordWriter::text)
-                .number(computed.toNanos())
-                .text(cause);
-        PlainValues.write(out, config);
-        PlainValues.write(out, metrics);
-    }
-
-    static TrialRow read(RecordReader in) {
-        return new TrialRow(
-                in.smallNumber(),
-                in.text(),
-                in.text(),
-                in.constant(Stage.values()),
-                in.smallNumber(),
-                optional(Double.longBitsToDouble(in.number())),
-                in.smallNumber(),
-                in.list(RecordReader::text),
-                Duration.ofNanos(in.number()),
-                in.text(),
-                PlainValues.read(in),
-                PlainValues.read(in));
-    }
-
-    private static OptionalDouble optional(double value) {
-        return Double.isNaN(value) ? OptionalDouble.empty() : OptionalDouble.of(value);
     }
 }

@@ -69,8 +69,8 @@ public final class SweepHistory<C, M> {
 
     /** Reads the entries that are new. */
     public void refresh() {
-        var _ = data.read(entriesRead, in -> {
-            switch (SweepEntry.decode(in)) {
+        var _ = data.read(entriesRead, SweepEntry.class, entry -> {
+            switch (entry) {
                 case SweepEntry.Begun begun -> add(begun);
                 case SweepEntry.Progressed progressed -> add(progressed);
                 case SweepEntry.Configured configured -> add(configured);
@@ -125,7 +125,7 @@ public final class SweepHistory<C, M> {
     /** Whether all trials have finished, or a limit has ended the sweep and this program sets the same limits. */
     public boolean isComplete() {
         return allFinished()
-                || data.get(REACHED_LIMITS)
+                || data.get(REACHED_LIMITS, RunData.OneValue.class)
                         .filter(slot -> SweepDefinition.limits(options).equals(values.load(slot.value())))
                         .isPresent();
     }
@@ -159,7 +159,7 @@ public final class SweepHistory<C, M> {
     public Map<Integer, Checkpoint> loadCheckpoints() {
         Map<Integer, Checkpoint> all = new HashMap<>();
         for (int trial : checkpointed())
-            data.get(CHECKPOINT + trial)
+            data.get(CHECKPOINT + trial, RunData.Checkpoint.class)
                     .ifPresent(slot -> all.put(
                             trial,
                             new Checkpoint((int) slot.iteration(), Objects.requireNonNull(values.load(slot.value())))));
@@ -190,7 +190,8 @@ public final class SweepHistory<C, M> {
 
     private void add(SweepEntry.Configured entry) {
         allComputed = false;
-        entry.values().forEach((trial, numbers) -> configs.put(trial, options.access.fromValues(space, numbers)));
+        entry.configs()
+                .forEach((trial, config) -> configs.put(trial, options.access.fromValues(space, config.values())));
     }
 
     private C compute(int trial) {

@@ -88,12 +88,8 @@ public final class SweepJournal<C, M> {
                         .toList());
         var change = new Transaction();
         lease.data().remove(change, SweepHistory.REACHED_LIMITS);
-        lease.data()
-                .append(
-                        change,
-                        new SweepEntry.Begun(history.definition, proposals.planned(), afresh).encode(),
-                        List.of());
-        if (!again.isEmpty()) lease.data().append(change, new SweepEntry.Retried(again).encode(), List.of());
+        lease.data().append(change, new SweepEntry.Begun(history.definition, proposals.planned(), afresh));
+        if (!again.isEmpty()) lease.data().append(change, new SweepEntry.Retried(again));
         write(setup, lease, change);
         history.refresh();
         return proposals;
@@ -150,19 +146,19 @@ public final class SweepJournal<C, M> {
         }
         if (!changes.isEmpty() || !newCheckpoints.isEmpty()) {
             var change = new Transaction();
-            if (!newConfigs.isEmpty()) lease.data().append(change, configured().encode(), List.of());
+            if (!newConfigs.isEmpty()) lease.data().append(change, configured());
             newCheckpoints.forEach((trial, checkpoint) -> {
                 Value value = values.save(checkpoint.value(), "the checkpoint of " + records.id(trial));
                 lease.data()
-                        .put(change, SweepHistory.CHECKPOINT + trial, new RunData.Slot(checkpoint.iteration(), value));
+                        .put(
+                                change,
+                                SweepHistory.CHECKPOINT + trial,
+                                new RunData.Checkpoint(checkpoint.iteration(), value));
             });
             Duration elapsed =
                     Duration.ofNanos(System.nanoTime() - state.openedNanos().orElseThrow());
-            List<Value> metrics = changes.stream()
-                    .flatMap(trial -> trial.reports().stream())
-                    .map(SweepEntry.Report::metrics)
-                    .toList();
-            lease.data().append(change, new SweepEntry.Progressed(elapsed, changes).encode(), metrics);
+
+            lease.data().append(change, new SweepEntry.Progressed(elapsed, changes));
             write(setup, lease, change);
         }
         written = state.trials();
@@ -176,14 +172,17 @@ public final class SweepJournal<C, M> {
     public void recordReachedLimit() {
         Value limits = values.save(SweepDefinition.limits(setup.options()), "the limits of sweep " + setup.name());
         var change = new Transaction();
-        lease.data().put(change, SweepHistory.REACHED_LIMITS, new RunData.Slot(0, limits));
+        lease.data().put(change, SweepHistory.REACHED_LIMITS, new RunData.OneValue(limits));
         write(setup, lease, change);
     }
 
     private SweepEntry configured() {
-        Map<Integer, List<Double>> all = new LinkedHashMap<>();
+        Map<Integer, SweepEntry.Config> all = new LinkedHashMap<>();
         for (int trial : newConfigs)
-            all.put(trial, setup.options().access.valuesOf(setup.options().space, records.config(trial)));
+            all.put(
+                    trial,
+                    new SweepEntry.Config(
+                            setup.options().access.valuesOf(setup.options().space, records.config(trial))));
         return new SweepEntry.Configured(all);
     }
 

@@ -54,7 +54,7 @@ public final class DetachedRuns {
             Consumer<Transaction> write) {
         String id = lease.data().id();
         var change = new Transaction();
-        lease.data().put(change, PLAN_SLOT, new RunData.Slot(0, plan));
+        lease.data().put(change, PLAN_SLOT, new RunData.OneValue(plan));
         write.accept(change);
         lease.release(State.PAUSED, "");
         Workflow<@Nullable Void, @Nullable Void> workflow =
@@ -72,7 +72,7 @@ public final class DetachedRuns {
     /** Loads the plan with the classes of this thread. Refs within it then belong to this process. */
     public static Object plan(RunData run) {
         var values = new Values(run.storage(), Thread.currentThread().getContextClassLoader());
-        return Objects.requireNonNull(
-                values.load(run.get(PLAN_SLOT).orElseThrow().value()));
+        return Objects.requireNonNull(values.load(
+                run.get(PLAN_SLOT, RunData.OneValue.class).orElseThrow().value()));
     }
 }

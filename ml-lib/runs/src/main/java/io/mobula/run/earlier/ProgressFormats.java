@@ -1,0 +1,154 @@
+package io.mobula.run.earlier;
+
+import static io.mobula.run.earlier.Form.DOUBLE_BITS;
+import static io.mobula.run.earlier.Form.NUMBER;
+import static io.mobula.run.earlier.Form.TEXT;
+import static io.mobula.run.earlier.Form.message;
+import static io.mobula.run.earlier.Format.positional;
+import static io.mobula.run.earlier.Layout.field;
+import static io.mobula.run.earlier.Layout.ifMore;
+import static io.mobula.run.earlier.Layout.list;
+import static io.mobula.run.earlier.Layout.map;
+import static io.mobula.run.earlier.Layout.number;
+import static io.mobula.run.earlier.Layout.oneOf;
+import static io.mobula.run.earlier.Layout.text;
+
+import io.mobula.run.earlier.Layout.Variant;
+import io.mobula.run.record.WireReader;
+import io.mobula.run.record.WireWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The earlier formats of the progress logs of sweeps and training runs. */
+final class ProgressFormats {
+    /** Nanoseconds, for a {@code Duration}. */
+    static final Form NANOS = new Form(
+            in -> {
+                Duration span = Duration.ofNanos(in.varint());
+                return new Fields()
+                        .add(1, span.getSeconds())
+                        .add(2, span.getNano())
+                        .toBytes();
+            },
+            (value, out) -> {
+                Fields span = Fields.of(value);
+                out.varint(Duration.ofSeconds(span.number(1), span.number(2)).toNanos());
+            });
+
+    private static final int WHOLE = 0;
+    private static final int STEPS = 1;
+    private static final int VALUES = 2;
+    private static final int TRIAL_VALUE = 6;
+
+    private static final Form PLAIN_VALUE =
+            message(oneOf(new Variant(WHOLE, 1, NUMBER), new Variant(1, 2, DOUBLE_BITS), new Variant(2, 3, TEXT)));
+
+    /** A count was written as a plain value that is a whole number. */
+    private static final Form COUNT =
+            new Form(in -> Fields.of(PLAIN_VALUE.read(in)).number(1), (count, out) -> {
+                out.varint(WHOLE);
+                NUMBER.write(count, out);
+            });
+
+    /** The number of points, and then the step and the value of each. */
+    private static final Form SERIES =
+            message(new Layout(List.of(STEPS, VALUES), ProgressFormats::readPoints, ProgressFormats::writePoints));
+
+    private static final Form TRIAL_ROW = message(Layout.of(
+                    number(1),
+                    text(2),
+                    text(3),
+                    number(4),
+                    number(5),
+                    field(TRIAL_VALUE, DOUBLE_BITS),
+                    number(7),
+                    list(8, TEXT),
+                    field(9, NANOS),
+                    text(10),
+                    map(11, PLAIN_VALUE),
+                    map(12, PLAIN_VALUE))
+            .disguised(ProgressFormats::withoutNaN, ProgressFormats::withNaN));
+
+    private static final Form RANK =
+            message(map(1, PLAIN_VALUE), field(2, message(number(1), number(2), number(3), number(4))));
+
+    static final Format HEADER = positional(
+            field(1, message(number(1), number(2))),
+            number(2),
+            number(3),
+            field(4, message(number(1), number(2), map(3, PLAIN_VALUE))),
+            ifMore(text(5)));
+
+    static final Format SWEEP_UPDATE = knownOrSkipped(
+            new Variant(
+                    1,
+                    1,
+                    message(
+                            text(1),
+                            text(2),
+                            number(3),
+                            number(4),
+                            list(5, TEXT),
+                            map(6, PLAIN_VALUE),
+                            text(7))), // Setup
+            new Variant(2, 2, message(field(1, TRIAL_ROW), map(2, SERIES))), // TrialChanged
+            new Variant(3, 3, message(map(1, COUNT), number(2), number(3), list(4, TEXT))), // Totals
+            new Variant(4, 4, message(text(1), text(2), text(3)))); // FirstFailure
+
+    static final Format TRAIN_UPDATE = knownOrSkipped(
+            new Variant(1, 1, message(text(1), number(2), map(3, PLAIN_VALUE), text(4))), // Setup
+            new Variant(2, 2, message(number(1))), // Reserving
+            new Variant(3, 3, message(number(1), number(2), list(3, TEXT))), // Started
+            new Variant(4, 4, message(text(1), field(2, SERIES))), // Points
+            new Variant(5, 5, message(number(1), number(2), list(3, RANK))), // Reached
+            new Variant(6, 6, message(number(1), number(2), number(3), number(4), text(5))), // Committed
+            new Variant(7, 7, message(number(1), text(2), text(3))), // Failed
+            new Variant(8, 8, message(text(1)))); // Resizing
+
+    private ProgressFormats() {}
+
+    /** The readers of both formats skip an entry of an unknown kind, so it is translated to one that is unknown too. */
+    private static Format knownOrSkipped(Variant... variants) {
+        Format known = positional(oneOf(variants));
+        Format onlyMark = positional(number(1));
+        return new Format(
+                bytes -> {
+                    long mark = onlyMark.reader().apply(bytes).number(1);
+                    boolean isKnown = Stream.of(variants).anyMatch(variant -> variant.mark() == mark);
+                    return isKnown ? known.reader().apply(bytes) : new Fields();
+                },
+                fields -> Stream.of(variants).anyMatch(variant -> fields.has(variant.field()))
+                        ? known.writer().apply(fields)
+                        : onlyMark.writer().apply(new Fields()));
+    }
+
+    private static void readPoints(WireReader in, Fields series) {
+        var steps = new WireWriter();
+        var values = new WireWriter();
+        for (int left = in.smallVarint(); left > 0; left--) {
+            steps.varint(in.varint());
+            values.eightBytes(in.varint());
+        }
+        series.addValue(STEPS, steps.toBytes()).addValue(VALUES, values.toBytes());
+    }
+
+    private static void writePoints(Fields series, WireWriter out) {
+        byte[] packedValues = Fields.bytesOf(series.value(VALUES));
+        var steps = new WireReader(Fields.bytesOf(series.value(STEPS)));
+        out.varint(packedValues.length / Double.BYTES);
+        for (var values = new WireReader(packedValues); values.hasMore(); ) {
+            out.varint(steps.varint());
+            out.varint(values.eightBytes());
+        }
+    }
+
+    /** A trial without a value had NaN in its place. */
+    private static Fields withoutNaN(Fields row) {
+        return row.value(TRIAL_VALUE) instanceof Double value && value.isNaN() ? row.remove(TRIAL_VALUE) : row;
+    }
+
+    private static Fields withNaN(Fields row) {
+        return row.has(TRIAL_VALUE) ? row : row.addValue(TRIAL_VALUE, Double.NaN);
+    }
+}
