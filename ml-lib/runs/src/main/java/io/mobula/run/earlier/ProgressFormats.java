@@ -80,18 +80,11 @@ final class ProgressFormats {
             field(4, message(number(1), number(2), map(3, PLAIN_VALUE))),
             ifMore(text(5)));
 
+    private static final Form SWEEP_SETUP =
+            message(text(1), text(2), number(3), number(4), list(5, TEXT), map(6, PLAIN_VALUE), text(7));
+
     static final Format SWEEP_UPDATE = knownOrSkipped(
-            new Variant(
-                    1,
-                    1,
-                    message(
-                            text(1),
-                            text(2),
-                            number(3),
-                            number(4),
-                            list(5, TEXT),
-                            map(6, PLAIN_VALUE),
-                            text(7))), // Setup
+            new Variant(1, 1, SWEEP_SETUP),
             new Variant(2, 2, message(field(1, TRIAL_ROW), map(2, SERIES))), // TrialChanged
             new Variant(3, 3, message(map(1, COUNT), number(2), number(3), list(4, TEXT))), // Totals
             new Variant(4, 4, message(text(1), text(2), text(3)))); // FirstFailure
