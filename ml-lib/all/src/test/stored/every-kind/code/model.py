@@ -1,0 +1,6 @@
+def fit(*arguments, **keywords):
+    pass
+
+
+class Scorer:
+    pass
