@@ -4,7 +4,7 @@
 dist=$root/dist
 # The Maven modules whose jars are part of the product.
 modules=(api cluster-config runtime/{bytecode,core,sim,wire,store,control,session,cli,cluster,kryo}
-  ml-lib/{json,yaml,runs,workflow,triggers,tune,train,serve,python,workflow-files,all} console/control-api examples)
+  ml-lib/{json,yaml,runs,workflow,triggers,tune,train,serve,python,workflow-files,workflow-ml,all} console/control-api examples)
 # The modules that programs bring with them. `mobula --with` adds their jars, which are then in `module_jars`.
 optional_modules=(data s3 xgboost onnx djl)
 module_jars=()

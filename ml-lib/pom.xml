@@ -22,6 +22,7 @@
     <module>serve</module>
     <module>python</module>
     <module>workflow-files</module>
+    <module>workflow-ml</module>
     <module>all</module>
     <module>testkit</module>
     <module>s3</module>

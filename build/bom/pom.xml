@@ -106,6 +106,11 @@
       </dependency>
       <dependency>
         <groupId>io.mobula</groupId>
+        <artifactId>mobula-workflow-ml</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.mobula</groupId>
         <artifactId>mobula-tune</artifactId>
         <version>${project.version}</version>
       </dependency>

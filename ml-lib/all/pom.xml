@@ -21,6 +21,14 @@
     </dependency>
     <dependency>
       <groupId>io.mobula</groupId>
+      <artifactId>mobula-workflow-ml</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-python</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
       <artifactId>mobula-tune</artifactId>
     </dependency>
     <dependency>

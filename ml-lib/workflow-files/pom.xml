@@ -21,10 +21,6 @@
       <artifactId>mobula-triggers</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.mobula</groupId>
-      <artifactId>mobula-python</artifactId>
-    </dependency>
-    <dependency>
       <!-- Only the commands use it, and the tool brings it. -->
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>

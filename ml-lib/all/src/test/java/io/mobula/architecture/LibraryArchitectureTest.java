@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -17,6 +18,11 @@ import io.mobula.api.spi.RestartBackoff;
 import io.mobula.api.spi.RetryRule;
 import io.mobula.api.spi.Step;
 import io.mobula.api.spi.Transitions;
+import io.mobula.workflow.file.WorkflowFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -183,6 +189,38 @@ class LibraryArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAPackage("..cli..")
                 .because("only the released commands are in the public packages")
+                .check(all);
+    }
+
+    @Test
+    void workflowFilesKnowNeitherPythonNorTuneNorTrainNorServe() throws IOException {
+        JavaClasses files = new ClassFileImporter()
+                .importUrl(
+                        WorkflowFile.class.getProtectionDomain().getCodeSource().getLocation());
+        assertTrue(files.size() > 100, "only " + files.size() + " classes");
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.mobula.python..", "io.mobula.tune..", "io.mobula.train..", "io.mobula.serve..")
+                .because("their kinds of step belong in the module workflow-ml")
+                .check(files);
+        String pom = Files.readString(Path.of("../workflow-files/pom.xml"));
+        for (String module : List.of("python", "tune", "train", "serve"))
+            assertFalse(pom.contains("mobula-" + module), "workflow-files must not depend on " + module);
+    }
+
+    @Test
+    void onlyTheListsOfKindsNameAKindOfStep() {
+        String[] kinds = {"io.mobula.workflow.file.kind", "io.mobula.workflow.file.ml"};
+        for (String part : kinds) atLeast(7, part);
+        noClasses()
+                .that(resideInAnyPackage("io.mobula.workflow.file..").and(not(resideInAnyPackage(kinds))))
+                .and()
+                .haveNameNotMatching(".*\\.(StepKinds|MlExtension)")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(kinds)
+                .because("the readers know a kind only by its StepKind")
                 .check(all);
     }
 

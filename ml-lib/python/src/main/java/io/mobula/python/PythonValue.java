@@ -1,5 +1,6 @@
 package io.mobula.python;
 
+import io.mobula.workflow.spi.ForeignValue;
 import java.lang.foreign.MemorySegment;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param type the name of the Python class, such as {@code numpy.ndarray}
  * @param bytes a pickle with its arrays. Loading a pickle runs code, so take it only from a source that you trust
  */
-public record PythonValue(String type, MemorySegment bytes) {
+public record PythonValue(String type, MemorySegment bytes) implements ForeignValue {
     public PythonValue {
         bytes = bytes.asReadOnly();
     }

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A value in a YAML file, with its place. Each method throws {@link Mistake} if the value does not have the form that it returns. */
@@ -194,10 +195,19 @@ public final class YamlNode {
 
     /** A constant of an enum, written like {@code all-done}. */
     public <E extends Enum<E>> E constant(Class<E> type) {
-        var words = new LinkedHashMap<String, E>();
-        for (E constant : type.getEnumConstants()) words.put(word(constant), constant);
-        if (words.containsKey(text())) return words.get(text());
-        throw mistake(quote(text()) + " is unknown here. " + Spelling.advice(text(), words.keySet(), "choices"));
+        List<String> words = words(type);
+        return type.getEnumConstants()[words.indexOf(choice(words))];
+    }
+
+    /** The names of the constants as a file has them. */
+    public static List<String> words(Class<? extends Enum<?>> type) {
+        return Stream.of(type.getEnumConstants()).map(YamlNode::word).toList();
+    }
+
+    /** A text that is one of these words. */
+    public String choice(Collection<String> words) {
+        if (words.contains(text())) return text();
+        throw mistake(quote(text()) + " is unknown here. " + Spelling.advice(text(), words, "choices"));
     }
 
     /** The name of a constant as a file has it. */

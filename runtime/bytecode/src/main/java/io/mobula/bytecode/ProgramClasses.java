@@ -23,6 +23,7 @@ final class ProgramClasses {
             "io/mobula/run/Decider",
             "io/mobula/workflow/Workflow",
             "io/mobula/workflow/file/WorkflowFile",
+            "io/mobula/workflow/file/ml/PythonStep",
             "io/mobula/trigger/Trigger",
             "io/mobula/tune/Tuner",
             "io/mobula/train/Trainer",

@@ -17,6 +17,7 @@ final class Engine {
             "mobula-workflow",
             "mobula-triggers",
             "mobula-workflow-files",
+            "mobula-workflow-ml",
             "mobula-tune",
             "mobula-train",
             "mobula-serve",

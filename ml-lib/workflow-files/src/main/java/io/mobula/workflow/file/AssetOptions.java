@@ -6,6 +6,8 @@ import io.mobula.workflow.CheckLevel;
 import io.mobula.workflow.GraphTask;
 import io.mobula.workflow.Out;
 import io.mobula.workflow.PartitionMapping;
+import io.mobula.workflow.file.reading.Problems;
+import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.yaml.YamlNode;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The assets that a task produces, reads or checks. */
 record AssetOptions(List<Asset> produces, List<String> reads, Optional<Check> check, Partitioning partitioning) {
@@ -111,7 +114,9 @@ record AssetOptions(List<Asset> produces, List<String> reads, Optional<Check> ch
         return node.checked(() -> Asset.named(values.fixed(node)).name());
     }
 
-    AssetOptions reading(List<String> all) {
+    AssetOptions reading(List<String> more) {
+        List<String> all =
+                Stream.concat(reads.stream(), more.stream()).distinct().sorted().toList();
         return new AssetOptions(produces, all, check, partitioning);
     }
 

@@ -1,17 +1,22 @@
 package io.mobula.workflow.file;
 
-import io.mobula.python.PythonProject;
 import io.mobula.workflow.file.body.InputField;
+import io.mobula.workflow.file.reading.Problems;
+import io.mobula.workflow.file.spi.FileExtension;
+import io.mobula.workflow.file.spi.SourceFile;
 import io.mobula.yaml.YamlNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The file whose steps are being read.
  *
  * @param path its path within the reader's files
- * @param inputs by names such as {@code input.day}
  * @param defaults the policies of tasks that do not set them
  */
 record FileContext(
@@ -19,19 +24,69 @@ record FileContext(
         Path path,
         Map<String, InputField> inputs,
         Map<String, PolicyReader.Change> defaults,
-        FileProject project) {
+        List<FileExtension.Section> sections)
+        implements SourceFile {
+    /** Opens the section of each extension. */
+    FileContext(
+            WorkflowReader reader,
+            Path path,
+            YamlNode root,
+            Map<String, InputField> inputs,
+            Map<String, PolicyReader.Change> defaults) {
+        this(reader, path, inputs, defaults, new ArrayList<>());
+        for (FileExtension extension : StepKinds.EXTENSIONS)
+            sections.add(extension.open(this, root.find(extension.setting().key)));
+    }
+
     Problems problems() {
         return reader.problems();
     }
 
-    /** The Python project of this file. Throws a mistake at its key, or else at this node. */
-    PythonProject python(YamlNode step) {
-        return project.get(step);
+    @Override
+    public <S extends FileExtension.Section> S section(Class<S> type) {
+        return sections.stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow();
     }
 
-    /** The checked text {@code module:name}. */
-    String pythonTarget(YamlNode node) {
-        return project.target(node);
+    @Override
+    public Optional<Path> location() {
+        FileSet files = reader.files();
+        return files.isOnDisk()
+                ? Optional.of(files.onDisk(path).toAbsolutePath().normalize())
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean hasCatalog() {
+        return reader.hasCatalog();
+    }
+
+    @Override
+    public Class<?> findClass(YamlNode name) {
+        return reader.classes().find(name);
+    }
+
+    @Override
+    public void store(String name, byte[] bytes) {
+        reader.files().contents().put(storedName(name), bytes);
+    }
+
+    @Override
+    public byte[] stored(String name) {
+        return Objects.requireNonNull(reader.files().contents().get(storedName(name)));
+    }
+
+    /** No file has this name. */
+    private String storedName(String name) {
+        return "\0" + name + " " + path;
+    }
+
+    @Override
+    public byte[] read(YamlNode node, String name) {
+        return read(node, name, FileSet.MOST_MIB);
     }
 
     /** The path of a file that this one names. */

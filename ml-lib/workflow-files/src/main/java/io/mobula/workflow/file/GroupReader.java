@@ -1,6 +1,6 @@
 package io.mobula.workflow.file;
 
-import static io.mobula.workflow.file.VisibleNames.STEPS;
+import static io.mobula.workflow.file.reading.VisibleNames.STEPS;
 
 import io.mobula.run.exec.FanOut;
 import io.mobula.workflow.AfterFailure;
@@ -12,6 +12,10 @@ import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Names;
 import io.mobula.workflow.file.expression.Shape;
+import io.mobula.workflow.file.reading.Problems;
+import io.mobula.workflow.file.reading.Slips;
+import io.mobula.workflow.file.reading.ValueReader;
+import io.mobula.workflow.file.reading.VisibleNames;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
 import java.util.LinkedHashMap;

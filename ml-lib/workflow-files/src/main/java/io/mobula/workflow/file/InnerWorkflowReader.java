@@ -1,22 +1,23 @@
 package io.mobula.workflow.file;
 
-import io.mobula.python.flow.PythonFlow;
 import io.mobula.workflow.Workflow;
-import io.mobula.workflow.file.body.InputCheck;
 import io.mobula.workflow.file.expression.Checked;
-import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Shape;
+import io.mobula.workflow.file.reading.ValueReader;
+import io.mobula.workflow.file.spi.FileExtension;
+import io.mobula.workflow.file.spi.StepSource;
 import io.mobula.yaml.YamlNode;
 import io.mobula.yaml.YamlText;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a step {@code workflow}, which names another file or a Python function. */
+/** Reads a step {@code workflow}, which names another file or a function of another language. */
 record InnerWorkflowReader(FileContext file, ValueReader values) {
     Step read(YamlNode step, StepOptions options) {
         YamlNode node = step.get("workflow");
         String name = values.fixed(node);
-        if (PythonDefinition.isTarget(name)) return python(step, options);
+        Optional<FileExtension> language = StepKinds.withFunction(name);
+        if (language.isPresent()) return function(language.get(), step, options);
         byte[] bytes = file.read(node, name, YamlText.MOST_MIB);
         Optional<WorkflowReader.Inner> found = file.reader()
                 .inner(node, file.resolve(node, name), bytes, values.names().zone());
@@ -28,14 +29,11 @@ record InnerWorkflowReader(FileContext file, ValueReader values) {
                 outs -> options.task(outs).workflow(inner, GroupReader.untyped(outs.value(input.expression()))));
     }
 
-    /** The function checks its input when the step begins. */
-    private Step python(YamlNode step, StepOptions options) {
-        YamlNode node = step.get("workflow");
-        var flow = new PythonFlow(file.python(node).source(), file.pythonTarget(node));
-        Workflow<Object, Object> inner = node.checked(new PythonDefinition(flow, new InputCheck(List.of()))::workflow);
-        Expression input = step.find("input")
-                .map(given -> ValueReader.forPython(values.data(given, Shape.Kind.OBJECT), given))
-                .orElse(Checked.literal(null).expression());
-        return new Step(Shape.ANY, outs -> options.task(outs).workflow(inner, GroupReader.untyped(outs.value(input))));
+    private Step function(FileExtension language, YamlNode step, StepOptions options) {
+        FileExtension.Call call = language.call(
+                new StepSource(options.name(), step, step.field("workflow").orElseThrow(), List.of(), values, file));
+        return new Step(
+                Shape.ANY,
+                outs -> options.task(outs).workflow(call.workflow(), GroupReader.untyped(outs.value(call.input()))));
     }
 }

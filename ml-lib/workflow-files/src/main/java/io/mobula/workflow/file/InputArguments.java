@@ -5,6 +5,8 @@ import io.mobula.workflow.file.expression.Builtin;
 import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.Shape;
 import io.mobula.workflow.file.expression.Sources;
+import io.mobula.workflow.file.reading.Problems;
+import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.yaml.YamlNode;
 import java.util.Collections;
 import java.util.List;

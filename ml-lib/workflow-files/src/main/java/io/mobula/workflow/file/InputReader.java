@@ -3,6 +3,7 @@ package io.mobula.workflow.file;
 import io.mobula.workflow.file.body.InputField;
 import io.mobula.workflow.file.body.ValueType;
 import io.mobula.workflow.file.expression.Shape;
+import io.mobula.workflow.file.reading.Problems;
 import io.mobula.yaml.YamlNode;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,8 @@ import io.mobula.notification.Channel;
 import io.mobula.notification.Notification;
 import io.mobula.workflow.file.loaded.AttachedNotification;
 import io.mobula.workflow.file.loaded.Attachment;
+import io.mobula.workflow.file.reading.Problems;
+import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.yaml.YamlNode;
 import java.net.URI;
 import java.nio.file.Path;

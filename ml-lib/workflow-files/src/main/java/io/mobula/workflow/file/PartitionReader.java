@@ -2,6 +2,7 @@ package io.mobula.workflow.file;
 
 import io.mobula.workflow.PartitionMapping;
 import io.mobula.workflow.Partitions;
+import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
 import io.mobula.yaml.ZoneNames;

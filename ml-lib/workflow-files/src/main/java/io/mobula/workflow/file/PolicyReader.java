@@ -10,6 +10,8 @@ import io.mobula.workflow.GraphPolicies;
 import io.mobula.workflow.Policies;
 import io.mobula.workflow.Pool;
 import io.mobula.workflow.file.expression.Expression;
+import io.mobula.workflow.file.reading.Problems;
+import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.yaml.YamlNode;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -39,12 +39,12 @@ final class ProgramLoader {
     }
 
     /** One of the {@link #kinds}, which a step uses. */
-    StepKind kind(String key) {
-        StepKind kind = Objects.requireNonNull(kinds().byKey().get(key));
-        if (!StepKinds.BUILT_IN.contains(kind)
-                && (loader.equals(kind.getClass().getClassLoader()) || owner == ProgramLoader.class))
+    StepKinds.Entry kind(String key) {
+        StepKinds.Entry entry = Objects.requireNonNull(kinds().byKey().get(key));
+        StepKind kind = entry.kind();
+        if (!StepKinds.isOwn(kind) && (loader.equals(kind.getClass().getClassLoader()) || owner == ProgramLoader.class))
             owner = kind.getClass();
-        return kind;
+        return entry;
     }
 
     /** Runs work that looks for services, such as JDBC drivers, on this class path. */

@@ -5,6 +5,8 @@ import io.mobula.workflow.Signal;
 import io.mobula.workflow.file.body.ValueType;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Shape;
+import io.mobula.workflow.file.reading.Problems;
+import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.yaml.YamlNode;
 import java.math.BigDecimal;
 import java.net.URL;

@@ -1,12 +1,17 @@
 package io.mobula.workflow.file;
 
+import io.mobula.api.Retry;
 import io.mobula.api.Task;
+import io.mobula.api.resource.Resources;
 import io.mobula.workflow.GraphPolicies;
 import io.mobula.workflow.GraphTask;
 import io.mobula.workflow.Join;
 import io.mobula.workflow.Out;
+import io.mobula.workflow.Policies;
 import io.mobula.workflow.file.body.Condition;
 import io.mobula.workflow.file.expression.Expression;
+import io.mobula.workflow.file.reading.VisibleNames;
+import io.mobula.workflow.file.spi.TaskPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +37,19 @@ record StepOptions(String name, Start start, Map<String, PolicyReader.Change> po
         var all = new TreeMap<>(defaults);
         all.putAll(policies);
         return new StepOptions(name, start, all, assets);
+    }
+
+    /** The options of a step that only waits for its workers. It must not hold the resources that they need. */
+    StepOptions leadingWorkers(Retry usual) {
+        var all = new TreeMap<>(policies);
+        TaskPlan.RESOURCE_KEYS.forEach(all::remove);
+        all.put("cpus", PolicyReader.set(Resources.cpus(0), Policies::resources));
+        all.putIfAbsent("retry", PolicyReader.set(usual, Policies::retry));
+        return new StepOptions(name, start, all, assets);
+    }
+
+    StepOptions reading(List<String> moreAssets) {
+        return new StepOptions(name, start, policies, assets.reading(moreAssets));
     }
 
     /** The names for the work of this step, which know of its cache. */

@@ -1,7 +1,5 @@
 package io.mobula.workflow.file;
 
-import static io.mobula.yaml.Mistake.quote;
-
 import io.mobula.api.Retry;
 import io.mobula.workflow.Join;
 import io.mobula.workflow.Out;
@@ -14,9 +12,11 @@ import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Shape;
 import io.mobula.workflow.file.expression.Sources;
+import io.mobula.workflow.file.reading.Problems;
+import io.mobula.workflow.file.reading.ValueReader;
+import io.mobula.workflow.file.reading.VisibleNames;
 import io.mobula.yaml.YamlNode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -27,18 +27,8 @@ import java.util.stream.Stream;
 
 /** Reads one step. */
 record StepReader(FileContext file, VisibleNames names) {
-    /** The key that says what a step does, with the further keys that belong to it. */
+    /** The key of a step that is no {@link StepKind}, with the further keys that belong to it. */
     enum Verb {
-        COMMAND(CommandReader.KEYS, AssetOptions.KEYS),
-        SHELL(CommandReader.SHELL_KEYS, AssetOptions.KEYS),
-        SCRIPT(CommandReader.KEYS, AssetOptions.KEYS),
-        HTTP(List.of(), AssetOptions.KEYS),
-        JAVA(List.of("with"), AssetOptions.KEYS),
-        PYTHON(PythonReader.KEYS, AssetOptions.KEYS),
-        NOTEBOOK(PythonReader.NOTEBOOK_KEYS, AssetOptions.KEYS),
-        SWEEP(List.of(), AssetOptions.KEYS),
-        TRAIN(List.of(), AssetOptions.KEYS),
-        TABLE(List.of("produces", "reads")),
         SIGNAL(List.of()),
         SLEEP(List.of()),
         WORKFLOW(List.of("input")),
@@ -52,23 +42,15 @@ record StepReader(FileContext file, VisibleNames names) {
         STEPS(GroupReader.BLOCK_KEYS);
 
         @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
-        private final List<String> keys;
+        final List<String> keys;
 
         Verb(List<String> keys) {
             this.keys = keys;
         }
 
-        Verb(List<String> keys, List<String> moreKeys) {
-            this(Stream.concat(keys.stream(), moreKeys.stream()).toList());
-        }
-
         /** Whether its values are computed within a task. */
         boolean hasBody() {
-            return takesDefaults() || this == VALUE || this == ASSERT;
-        }
-
-        boolean takesDefaults() {
-            return keys.contains("produces");
+            return this == VALUE || this == ASSERT;
         }
 
         static Optional<Verb> find(String key) {
@@ -93,7 +75,7 @@ record StepReader(FileContext file, VisibleNames names) {
             .toList();
 
     /** For steps that give the same value in every attempt, or repeat their work themselves. */
-    static final Map<String, PolicyReader.Change> NO_RETRY =
+    private static final Map<String, PolicyReader.Change> NO_RETRY =
             Map.of("retry", PolicyReader.set(Retry.none(), Policies::retry));
 
     /** @param producers the steps that produce its inputs, for which it waits without naming them */
@@ -103,26 +85,18 @@ record StepReader(FileContext file, VisibleNames names) {
             throw field.key().mistake("a step needs keys with values, such as \"command: [ls, -l]\"");
         var ofOptions = new ValueReader(file.problems(), names, node.has("join"));
         StepOptions options = options(field.key().text(), node, ofOptions, producers);
-        Optional<String> key = mainKey(field);
+        Optional<String> key =
+                new MainKey(file.problems(), node.checked(file.reader().classes()::kinds)).of(field);
         if (key.isEmpty()) return Step.BROKEN;
         Optional<Verb> found = Verb.find(key.get());
         YamlNode main = node.get(key.get());
         StepOptions ofTask = options.orElse(file.defaults());
-        VisibleNames within = (found.map(Verb::takesDefaults).orElse(true) ? ofTask : options).namesWithin(names);
+        VisibleNames within = (found.isEmpty() ? ofTask : options).namesWithin(names);
         boolean hasPartition =
                 found.map(Verb::hasBody).orElse(true) && options.assets().mayHavePartition();
         var values = new ValueReader(file.problems(), hasPartition ? within.withPartition() : within, node.has("join"));
-        if (found.isEmpty()) return new KindReader(file, values).read(key.get(), main, ofTask);
-        Verb verb = found.get();
-        return switch (verb) {
-            case COMMAND, SHELL, SCRIPT -> new CommandReader(file, values).read(verb, node, ofTask);
-            case HTTP -> task(ofTask, main, new HttpReader(values, file.inputs()).read(main), Shape.ANSWER);
-            case JAVA -> new JavaReader(values, file.reader().classes()).read(node, ofTask);
-            case PYTHON -> new PythonReader(file, values).function(node, ofTask);
-            case NOTEBOOK -> new PythonReader(file, values).notebook(node, ofTask);
-            case SWEEP -> new SweepReader(file, values).read(node, ofTask);
-            case TRAIN -> new TrainReader(file, values).read(node, ofTask);
-            case TABLE -> new TableReader(file, values).read(main, ofTask);
+        if (found.isEmpty()) return new KindReader(file, values).read(key.get(), field, ofTask);
+        return switch (found.get()) {
             case SIGNAL -> new SignalReader(values).read(main, options);
             case SLEEP -> sleep(main, options, values.withoutJoin());
             case WORKFLOW -> new InnerWorkflowReader(file, values.withoutJoin()).read(node, options);
@@ -138,57 +112,6 @@ record StepReader(FileContext file, VisibleNames names) {
             case FOR_EACH -> new GroupReader(file).map(node, options, values);
             case STEPS -> new GroupReader(file).block(node, options, names);
         };
-    }
-
-    /** The key that says what the step does: that of a verb or of a {@link StepKind}. */
-    private Optional<String> mainKey(YamlNode.Field step) {
-        YamlNode node = step.value();
-        Problems problems = file.problems();
-        Set<String> kinds = node.checked(file.reader().classes()::kinds).byKey().keySet();
-        if (node.has("s3") && !kinds.contains("s3"))
-            throw step.key()
-                    .mistake(
-                            "the step needs the S3 module. Start with `mobula --with s3`, or add the dependency io.mobula:mobula-s3");
-        int before = problems.count();
-        problems.allow(node, Stream.concat(KEYS.stream(), kinds.stream()).toList());
-        List<String> all = Stream.concat(Arrays.stream(Verb.values()).map(Verb::key), kinds.stream())
-                .toList();
-        var given = new ArrayList<>(all.stream().filter(node::has).toList());
-        boolean repeats = node.has(Verb.FOR_EACH.key()) || node.has(Verb.UNTIL.key());
-        if (repeats) given.remove(Verb.STEPS.key());
-        if (given.isEmpty() && problems.count() > before) return Optional.empty(); // probably a misspelt verb
-        if (given.isEmpty())
-            throw step.key().mistake("the step does nothing. Give it one of the keys " + String.join(", ", all));
-        if (given.size() > 1)
-            throw step.key()
-                    .mistake("the step has both " + quote(given.get(0)) + " and " + quote(given.get(1))
-                            + (repeats ? ". Put the work that is repeated under \"steps\"" : ". Make two steps"));
-        for (YamlNode.Field field : node.fields()) checkBelongs(field.key(), given.getFirst());
-        return Optional.of(given.getFirst());
-    }
-
-    private void checkBelongs(YamlNode key, String main) {
-        List<String> own = Verb.find(main).map(verb -> verb.keys).orElse(AssetOptions.KEYS);
-        if (own.contains(key.text()) || main.equals(key.text())) return;
-        List<String> owners = Arrays.stream(Verb.values())
-                .filter(other -> other.keys.contains(key.text()))
-                .map(other -> other == Verb.STEPS ? "a block of \"steps\"" : quote(other.key()))
-                .toList();
-        if (!owners.isEmpty())
-            file.problems()
-                    .add(key.mistake(quote(key.text()) + " belongs to " + String.join(" or ", owners) + ", not to "
-                            + quote(main)
-                            + (belongsBelow(main, key.text()) ? ". Indent it below " + quote(main) : "")));
-    }
-
-    private boolean belongsBelow(String main, String key) {
-        StepKind kind = file.reader().classes().kinds().byKey().get(main);
-        return kind == null
-                ? (main.equals(Verb.HTTP.key()) && key.equals("secrets"))
-                        || (main.equals(Verb.START.key())
-                                && List.of("input", "every").contains(key))
-                        || (main.equals(Verb.WAIT_FOR.key()) && key.equals("every"))
-                : kind.schema().parts.stream().anyMatch(part -> part.key.equals(key));
     }
 
     private StepOptions options(String name, YamlNode node, ValueReader values, Set<String> producers) {

@@ -2,6 +2,7 @@ package io.mobula.workflow.file;
 
 import io.mobula.workflow.Content;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,8 @@ public interface StepValues {
 
     boolean flag(String key);
 
+    Duration duration(String key);
+
     /** The value as null, a {@code Boolean}, a {@code Number}, a {@code String}, an {@code OffsetDateTime}, a {@code byte[]}, a list or a map. */
     @Nullable
     Object value(String key);
@@ -47,4 +50,7 @@ public interface StepValues {
 
     /** The settings of a group, or the fields of an object. */
     StepValues group(String key);
+
+    /** The items of a list of groups or of objects. */
+    List<StepValues> groups(String key);
 }

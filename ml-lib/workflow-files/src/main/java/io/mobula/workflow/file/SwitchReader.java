@@ -9,6 +9,7 @@ import io.mobula.workflow.file.body.SwitchRecipe;
 import io.mobula.workflow.file.body.ValueRecipe;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Shape;
+import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.yaml.YamlNode;
 import java.net.URLEncoder;
 import java.util.ArrayList;

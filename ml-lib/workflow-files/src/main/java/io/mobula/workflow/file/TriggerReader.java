@@ -11,6 +11,8 @@ import io.mobula.workflow.file.expression.Sources;
 import io.mobula.workflow.file.loaded.AttachedTrigger;
 import io.mobula.workflow.file.loaded.Attachment;
 import io.mobula.workflow.file.loaded.Reference;
+import io.mobula.workflow.file.reading.Problems;
+import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
 import io.mobula.yaml.ZoneNames;

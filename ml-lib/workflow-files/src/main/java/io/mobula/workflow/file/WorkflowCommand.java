@@ -5,6 +5,8 @@ import io.mobula.run.cli.Actions;
 import io.mobula.workflow.file.cli.WorkflowActions;
 import io.mobula.workflow.file.loaded.FileJars;
 import io.mobula.workflow.file.loaded.LoadedFile;
+import io.mobula.workflow.file.spi.FileExtension;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -44,9 +46,8 @@ public final class WorkflowCommand implements CommandProvider {
     }
 
     static LoadedFile read(Path path, FileJars jars, Optional<String> environment) {
-        if (!PythonDefinition.isNamedBy(path)) return WorkflowFile.read(path, new ProgramLoader(jars), environment);
-        if (environment.isPresent())
-            throw new IllegalArgumentException("A Python function has no catalog. Leave out --env");
-        return PythonDefinition.read(path);
+        Optional<FileExtension> language = StepKinds.withFunction(String.valueOf(path.getFileName()));
+        if (language.isPresent() && !Files.exists(path)) return language.get().load(path, environment);
+        return WorkflowFile.read(path, new ProgramLoader(jars), environment);
     }
 }

@@ -11,6 +11,9 @@ import io.mobula.workflow.file.body.InputField;
 import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.expression.Shape;
+import io.mobula.workflow.file.reading.Problems;
+import io.mobula.workflow.file.reading.ValueReader;
+import io.mobula.workflow.file.reading.VisibleNames;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.Place;
 import io.mobula.yaml.YamlNode;
@@ -34,7 +37,10 @@ import java.util.stream.Stream;
 final class WorkflowReader {
     private static final List<String> KEYS = Stream.of(
                     List.of("name", "inputs", "vars", "zone", "class-path", "defaults", "triggers", "notify", "steps"),
-                    List.of("catalog", "python", "description", "labels", "owners"),
+                    List.of("catalog", "description", "labels", "owners"),
+                    StepKinds.EXTENSIONS.stream()
+                            .map(extension -> extension.setting().key)
+                            .toList(),
                     GroupReader.BLOCK_KEYS,
                     PolicyReader.KEYS)
             .flatMap(List::stream)
@@ -98,7 +104,7 @@ final class WorkflowReader {
                         : Optional.of(new CatalogFile(file.toAbsolutePath().resolveSibling(""), problems::add)
                                 .read(node, environment)))))
                 .flatMap(found -> found);
-        problems.throwAll();
+        throwMistakes();
         return read;
     }
 
@@ -113,8 +119,12 @@ final class WorkflowReader {
                         "the file cannot be read: " + unreadable.getMessage());
             }
         });
-        problems.throwAll();
+        throwMistakes();
         return model.orElseThrow();
+    }
+
+    private void throwMistakes() {
+        if (problems.count() > 0) throw new WorkflowFileException(problems.messages());
     }
 
     /** Empty if the file has mistakes. A file that several steps name is read and wired once. */
@@ -179,13 +189,13 @@ final class WorkflowReader {
                     return policies.read(node);
                 })
                 .orElse(Map.of());
-        var python = new FileProject(files, path, root.find("python"));
-        var groups = new GroupReader(new FileContext(this, path, inputs, defaults, python));
+        var context = new FileContext(this, path, root, inputs, defaults);
+        var groups = new GroupReader(context);
         var whole = new StepOptions(MAIN, StepOptions.Start.AT_ONCE, policies.read(root), AssetOptions.NONE);
         boolean isBlock = !whole.policies().isEmpty()
                 || Stream.of("on-failure", "finally", "after-failure").anyMatch(root::has);
         Step steps = isBlock ? groups.block(root, whole, names) : groups.body(root, names.inner());
-        python.checkUsed(problems);
+        context.sections().forEach(section -> section.finish(problems));
         if (names.used().contains("run.scheduled")) new TriggerReader(values, name, input).warnOfOtherZones(root);
         return new FileModel(
                 name, zone, input, inFileOrder(root, inputs), steps, names.used(), attachments, metadata(root));

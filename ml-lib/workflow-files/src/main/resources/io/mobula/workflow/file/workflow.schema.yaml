@@ -1,5 +1,5 @@
-# The JSON schema of workflow files, which `mobula workflow schema` prints as JSON. The readers in
-# io.mobula.workflow.file decide what is valid; WorkflowSchemaTest checks that this agrees with them.
+# The JSON schema of workflow files, which `mobula workflow schema` prints as JSON. FileSchema adds the kinds of
+# step. The readers in io.mobula.workflow.file decide what is valid; WorkflowSchemaTest checks that this agrees.
 $schema: http://json-schema.org/draft-07/schema#
 title: Mobula workflow
 type: object
@@ -32,14 +32,6 @@ properties:
   vars: {type: object, propertyNames: *name, description: Named values. Expressions read them as vars.NAME.}
   zone: {type: string, description: "The time zone of dates and cron expressions. Default: UTC."}
   class-path: {$ref: "#/definitions/texts", description: The jars with the records of the steps "java".}
-  python:
-    description: The code and the environment of the steps that run Python.
-    type: object
-    additionalProperties: false
-    properties:
-      project: {type: string, description: "A folder or a script. Default: the folder of this file."}
-      interpreter: {type: string, description: "A Python that each node has. Default: uv builds an environment."}
-      preload: {$ref: "#/definitions/texts", description: Modules that are imported once for all workers of a node.}
   catalog:
     description: The locations of assets, or the name of a file that has them.
     type: [string, object]
@@ -208,6 +200,8 @@ properties:
 definitions:
   name: {type: string, pattern: "^[^\\x00-@\\[-^`{-~][^\\x00-,./:-@\\[-^`{-~]{0,99}$"}
   text: {type: [string, number, boolean]}
+  scalar: {type: [string, number, boolean, "null"]}
+  size: *size
   texts: {type: [string, number, boolean, array], items: *text}
   textMap: {type: object, additionalProperties: *text}
   code:
@@ -222,16 +216,6 @@ definitions:
     type: object
     additionalProperties: false
     oneOf:
-      - &command {required: [command]}
-      - &shell {required: [shell]}
-      - &script {required: [script]}
-      - required: [http]
-      - &java {required: [java]}
-      - &python {required: [python]}
-      - &notebook {required: [notebook]}
-      - required: [sweep]
-      - required: [train]
-      - required: [table, produces]
       - required: [signal]
       - required: [sleep]
       - required: [workflow]
@@ -242,16 +226,6 @@ definitions:
       - required: [switch, cases]
       - required: [steps]
     dependencies:
-      env: &process {anyOf: [*command, *shell, *script, *python, *notebook]}
-      secrets: *process
-      files: &program {anyOf: [*command, *shell, *script]}
-      write: *program
-      outputs: {anyOf: [*command, *shell, *script, *notebook]}
-      model: *program
-      artifacts: *program
-      image: *program
-      pipefail: [shell]
-      with: {anyOf: [*java, *python, *notebook]}
       input: [workflow]
       message: [assert]
       for-each: [steps]
@@ -270,157 +244,6 @@ definitions:
       on-failure: &block {required: [steps], not: {anyOf: [{required: [for-each]}, {required: [until]}]}}
       finally: *block
     properties:
-      command: {$ref: "#/definitions/texts", description: A program and its arguments. No shell reads them.}
-      shell: {$ref: "#/definitions/text", description: Code for sh -e. It gets values through "env".}
-      pipefail: {type: boolean, description: "Whether a pipe fails if any of its programs fails, and not only its last."}
-      script: {$ref: "#/definitions/texts", description: "A script beside this file, and its arguments."}
-      image: {$ref: "#/definitions/text", description: The image of a container in which the program runs.}
-      env: &textMap {$ref: "#/definitions/textMap"}
-      secrets: &secrets {$ref: "#/definitions/textMap", description: The name of a stored secret for each key.}
-      files: {$ref: "#/definitions/texts", description: Files beside this one that the program finds in its folder.}
-      write: {type: object, description: The contents of further files in the program's folder.}
-      outputs: {$ref: "#/definitions/texts", description: Files that the program writes and later steps read.}
-      model:
-        description: Saves a folder that the program writes as a version of the model that the step produces.
-        type: object
-        required: [folder, store]
-        additionalProperties: false
-        properties: {folder: *text, store: *text}
-      artifacts:
-        description: Saves files that the program writes in a store, where they outlive the run.
-        type: object
-        required: [files, store]
-        additionalProperties: false
-        properties: {files: *texts, store: *text, keep-after-failure: {type: boolean}}
-      http:
-        description: "A request, or the URL of a GET."
-        type: [string, object]
-        if: {type: object}
-        then: {oneOf: [{required: [url]}, {required: [url-in-secret]}]}
-        dependencies: {path: [url-in-secret]}
-        additionalProperties: false
-        properties:
-          url: {type: string}
-          url-in-secret: {type: string, description: The name of the secret with the URL.}
-          path: {type: string, pattern: "^[/?]", description: Follows the URL of the secret.}
-          method: {enum: [GET, POST, PUT, PATCH, DELETE, HEAD, OPTIONS]}
-          headers: *textMap
-          secrets: *secrets
-          json: {description: "The body, which is sent as JSON."}
-          form: *textMap
-          body: *text
-      java: {type: string, description: The class of a record that is a Task or an Action.}
-      python: {type: string, pattern: "^[^:/ ]+:[^:/ ]+$", description: "A function of the Python project, as module:name."}
-      notebook: {type: string, description: A Jupyter notebook of the Python project. The run keeps the executed copy.}
-      with: {type: object, description: "The components of the record, the arguments of the function, or the parameters of the notebook."}
-      sweep:
-        description: Searches for the best configuration. The result has trial, config, metrics, checkpoint, trials and failed.
-        type: object
-        required: [python, space]
-        oneOf: [{required: [maximize]}, {required: [minimize]}]
-        not: {required: [repeats, scheduler]}
-        dependencies: {experiment: [mlflow]}
-        additionalProperties: false
-        properties:
-          python: {type: string, description: "The function train(config, trial), as module:name."}
-          with: {type: object, description: Its further arguments.}
-          secrets: *secrets
-          space:
-            description: A domain or a fixed value for each parameter.
-            type: object
-            minProperties: 1
-            additionalProperties:
-              type: [object, string, number, boolean, "null"]
-              additionalProperties: false
-              properties:
-                uniform: &ends {type: array, items: {type: number}, minItems: 2, maxItems: 2}
-                log-uniform: *ends
-                range: *ends
-                log-range: *ends
-                choice: {description: A list of values.}
-                step: *positive
-                points: {type: integer, minimum: 2, description: The number of values in a grid.}
-          maximize: *text
-          minimize: *text
-          search: {enum: [random, grid, quasi-random, tpe, cma-es, gaussian-process, bohb]}
-          scheduler:
-            type: object
-            oneOf: [{required: [asha]}, {required: [hyper-band]}, {required: [median-stopping]},
-                    {required: [population-based, interval, change]}]
-            additionalProperties: false
-            properties: {asha: *positive, hyper-band: *positive, median-stopping: *positive, population-based: *positive,
-                         grace: *positive, reduction: *positive, pace: {enum: [lockstep, eager, asynchronous]},
-                         min-trials: *positive, interval: *positive, change: *texts}
-          trials: &computed {type: [integer, string], minimum: 1}
-          concurrency: *computed
-          repeats: *computed
-          patience: *computed
-          seed: {type: [integer, string]}
-          goal: {type: [number, string]}
-          retry: {type: [integer, string], minimum: 0, description: How often a trial runs again after an exception.}
-          budget: *time
-          trial-timeout: *time
-          cpus: *amount
-          gpus: *amount
-          memory: *size
-          resources: *resources
-          mlflow: {type: string, description: "The URL of an MLflow server, on which each trial gets a run."}
-          experiment: *text
-      train:
-        description: Trains with a group of Python ranks. The result has metrics, checkpoint, value, steps and restarts.
-        type: object
-        required: [workers]
-        oneOf: [{required: [python]}, {required: [script]}]
-        dependencies: {with: [python]}
-        additionalProperties: false
-        properties:
-          python: {type: string, description: "The function of each rank, as module:name."}
-          with: {type: object, description: Its keyword arguments.}
-          script: {$ref: "#/definitions/texts", description: "A script for torchrun in the Python project, and its arguments."}
-          workers:
-            oneOf:
-              - &ranks {type: [integer, string], minimum: 1}
-              - {type: object, required: [min, max], additionalProperties: false, properties: {min: *ranks, max: *ranks}}
-          cpus: *amount
-          gpus: *count
-          memory: *size
-          resources: *resources
-          strategy: {enum: [pack, spread, strict-pack, strict-spread]}
-          restarts: *count
-          timeout: {$ref: "#/definitions/time", description: How long ranks wait for each other at a report.}
-          start-timeout: *time
-      table:
-        description: Computes the asset that the step produces from other assets. The keys apply in this order.
-        type: object
-        required: [read]
-        additionalProperties: false
-        dependencies: {actors: [map], batch: [map], with: [columns], cpus: [columns], gpus: [columns], memory: [columns],
-                       resources: [columns], columns: [map], group-by: [compute]}
-        properties:
-          read: *text
-          join:
-            type: [object, array]
-            items:
-              type: object
-              required: [asset, "on"]
-              additionalProperties: false
-              properties: {asset: *text, "on": {type: [string, array, object]}, kind: {enum: [inner, left]}, drop: *texts}
-          add: *textMap
-          where: *text
-          map: {type: string, description: "A Java class, or module:Class in Python, that maps batches on a pool of actors."}
-          with: {type: object, description: The keyword arguments of the Python class.}
-          columns: {$ref: "#/definitions/textMap", description: The SQL type of each column that the Python class returns.}
-          cpus: *amount
-          gpus: *amount
-          memory: *size
-          resources: *resources
-          actors: *positive
-          batch: *positive
-          group-by: *texts
-          compute: *textMap
-          select: *texts
-          distinct: {type: boolean}
-          sort: *texts
       signal:
         description: Waits for a signal.
         type: [string, object]

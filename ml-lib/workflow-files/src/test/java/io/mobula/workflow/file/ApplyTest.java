@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ConnectionException;
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.Project;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
@@ -17,7 +15,6 @@ import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.Streams;
-import io.mobula.serve.Serve;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.TriggerStatus;
 import io.mobula.trigger.Triggers;
@@ -31,72 +28,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ApplyTest extends FileTests {
+class ApplyTest extends FolderTests {
     private static final String YEARLY = "triggers: {yearly: {cron: '0 3 1 1 *', start-paused: true}}\n";
-
-    /** Has one session for all projects. Its audit log may throw, which stands for a command that is killed after a change */
-    private record Terminal(PrintWriter out, PrintWriter err, Mobula mobula, Consumer<String> audit)
-            implements CommandProvider.Terminal {
-        @Override
-        public void table(List<String> titles, List<List<String>> rows) {}
-
-        @Override
-        public Terminal another(Optional<ProjectName> project) {
-            return this;
-        }
-
-        @Override
-        public void recordChange(String operation, String subject) {
-            audit.accept(operation + " " + subject);
-        }
-    }
-
-    public static final class Greeter {
-        public String greet(String name) {
-            return "hello " + name;
-        }
-    }
-
-    private final List<String> audit = new ArrayList<>();
-    private Mobula mobula;
-
-    @BeforeEach
-    void connect(@TempDir Path data) {
-        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(data));
-    }
-
-    @AfterEach
-    void close() {
-        mobula.close();
-    }
-
-    private Path put(String path, String text) throws IOException {
-        Files.createDirectories(folder.resolve(path).getParent());
-        return write(path, text);
-    }
 
     private static String flow(String name) {
         return "name: " + name + "\nsteps: {a: {value: 1}}\n";
-    }
-
-    /** Runs {@code apply} or {@code plan}, checks the exit code, and returns all output. */
-    private String run(int exitCode, String line) {
-        var words = new ArrayList<>(List.of(line.split(" ", -1)));
-        CommandProvider command =
-                words.removeFirst().equals("apply") ? new FolderCommand.Apply() : new FolderCommand.Plan();
-        words.set(0, folder.resolve(words.getFirst()).toString());
-        var text = new StringWriter();
-        var out = new PrintWriter(text);
-        assertEquals(exitCode, command.run(words, new Terminal(out, out, mobula, audit::add)), text::toString);
-        return text.toString().replace(folder + "/", "");
     }
 
     private Printed applyFile(Path file) {
@@ -150,7 +90,7 @@ class ApplyTest extends FileTests {
             2 | mobula.yaml | sorce: x                                                     | Did you mean
             2 | mobula.yaml | project: Zwei Wörter                                         | cannot be the name of a project
             2 | mobula.yml  | project: sales                                               | Name it mobula.yaml
-            2 | z.yaml      | deployments: {m: {class: no.Such}}                           | no class
+            2 | z.yaml      | deployments: {m: {class: no.Such}}                           | need the library for serving
             1 | z.yaml      | name: good;steps: {a: {value: 1}}                            | both define the workflow good
             1 | z.yaml      | name: z;triggers: {t: {webhook: absent}};steps: {a: {value: 1}} | absent
             1 | z.yaml      | name: z;triggers: {t: {stale: other}};steps: {a: {value: 1}} | cannot refresh
@@ -442,28 +382,6 @@ class ApplyTest extends FileTests {
             assertTrue(triggers().contains(last + ".yearly"));
             assertEquals(1, Workflows.on(mobula).versions(last).list().size());
         }
-    }
-
-    @Test
-    void deploysOnlyChangedEntriesAndPrunesRemovedOnes() throws IOException {
-        String entry = "  %s: {class: " + Greeter.class.getName() + ", files: [%<s.txt]}\n";
-        put("a/one.txt", "1");
-        put("a/two.txt", "2");
-        put("a/serve.yaml", "deployments:\n" + entry.formatted("one") + entry.formatted("two"));
-        assertContains("2 added", run(0, "apply a"));
-        run(0, "plan a --check");
-        put("b/one.txt", "1");
-        put("b/serve.yaml", "deployments:\n" + entry.formatted("one"));
-        assertContains("deployment one belongs to", run(1, "apply b"));
-        put("a/one.txt", "changed");
-        assertContains("1 changed, 0 removed, 1 up to date", run(0, "apply a"));
-        put("a/serve.yaml", "deployments:\n" + entry.formatted("one"));
-        assertContains("1 removed, 1 up to date", run(0, "apply a --prune"));
-        assertEquals(
-                List.of("one 2"),
-                Serve.status(mobula).orElseThrow().deployments().stream()
-                        .map(one -> one.name() + " " + one.version())
-                        .toList());
     }
 
     @Test

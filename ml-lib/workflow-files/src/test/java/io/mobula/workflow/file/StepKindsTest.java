@@ -89,6 +89,7 @@ class StepKindsTest extends RunningFileTests {
                 {mail: {server: "smtp://localhost", from: a@b, to: c@d, subject: "a\\nBcc: e@f", text: a}} → must be one line
                 {http: {url-in-secret: a, path: "${{ run.id }}"}} → must begin with / or ?
                 {s3: {get: "s3://a/b"}} → needs the S3 module
+                {python: "a:b"} → needs the dependency io.mobula:mobula-ml
                 """)
     void lintFinds(String step, String message) {
         assertContains(message, mistakes(write("w.yaml", "name: job\nsteps:\n  a: " + step)));

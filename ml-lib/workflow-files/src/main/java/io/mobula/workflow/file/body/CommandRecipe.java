@@ -54,7 +54,8 @@ public record CommandRecipe(
         return command;
     }
 
-    static String argument(Expression value, Sources sources) {
+    /** The value as an argument or a variable of a process. */
+    public static String argument(Expression value, Sources sources) {
         String text = value.text(sources);
         if (text.indexOf(0) < 0) return text;
         throw new IllegalArgumentException(

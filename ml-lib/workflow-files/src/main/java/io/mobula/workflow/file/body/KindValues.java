@@ -8,6 +8,7 @@ import io.mobula.workflow.file.expression.Data;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Sources;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -64,6 +65,12 @@ public record KindValues(Expression.ObjectOf settings, Sources sources) implemen
     }
 
     @Override
+    public Duration duration(String key) {
+        if (expression(key).evaluate(sources) instanceof Duration time) return time;
+        throw new IllegalArgumentException(quote(key) + " is no setting of the type DURATION");
+    }
+
+    @Override
     public @Nullable Object value(String key) {
         Expression value = expression(key);
         // The file of a command counts as text, as everywhere in a workflow file.
@@ -97,7 +104,21 @@ public record KindValues(Expression.ObjectOf settings, Sources sources) implemen
     @Override
     public StepValues group(String key) {
         if (expression(key) instanceof Expression.ObjectOf written) return new KindValues(written, sources);
-        Object value = value(key);
+        return fields(key, value(key));
+    }
+
+    @Override
+    public List<StepValues> groups(String key) {
+        List<Expression> items = expression(key) instanceof Expression.ListOf written
+                ? written.parts()
+                : ((List<?>) converted(key, ValueType.LIST))
+                        .stream().<Expression>map(Expression.Literal::new).toList();
+        return items.stream()
+                .map(item -> new KindValues(new Expression.ObjectOf(List.of(key), List.of(item)), sources).group(key))
+                .toList();
+    }
+
+    private StepValues fields(String key, @Nullable Object value) {
         if (!(value instanceof Map<?, ?> fields))
             throw new IllegalArgumentException(quote(key) + " must be an object, but it is " + Data.describe(value));
         List<String> keys =

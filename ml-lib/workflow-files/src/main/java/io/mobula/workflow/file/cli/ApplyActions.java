@@ -93,7 +93,7 @@ public record ApplyActions(Console console, WorkflowActions.Reader reader) {
     private int withUpdates(FolderRequest request, ToIntFunction<List<ProjectUpdate>> action) throws IOException {
         DeploymentFiles serving = ServiceLoader.load(DeploymentFiles.class, ApplyActions.class.getClassLoader())
                 .findFirst()
-                .orElseThrow();
+                .orElseGet(WithoutServing::new);
         try (var files = new FolderReader(reader, serving, request.environment())) {
             List<SourceFolder> folders = files.read(request.folder(), request.source());
             files.skipped().forEach(console::warn);

@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.MaskedStream;
 import io.mobula.api.spi.SecretMask;
-import io.mobula.python.PythonValue;
 import io.mobula.workflow.Content;
 import io.mobula.workflow.HttpCall;
 import io.mobula.workflow.file.expression.Data;
+import io.mobula.workflow.spi.ForeignValue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -85,7 +85,7 @@ final class ResultPrinter {
                 fields.forEach((key, field) -> all.put(key, withBase64(field)));
                 yield all;
             }
-            case PythonValue object -> "<" + object + ">";
+            case ForeignValue object -> "<" + object + ">";
             case null, default ->
                 isBinary(value)
                         ? Map.of(

@@ -2,12 +2,12 @@ package io.mobula.workflow.file.expression;
 
 import io.mobula.api.spi.SecretMask;
 import io.mobula.json.JsonBinder;
-import io.mobula.python.PythonValue;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Content;
 import io.mobula.workflow.HttpCall;
 import io.mobula.workflow.io.Spool;
+import io.mobula.workflow.spi.ForeignValue;
 import io.mobula.yaml.Mistake;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,7 +63,7 @@ public final class Data {
                         saved.sha256(),
                         "size",
                         saved.sizeBytes()));
-            case PythonValue object ->
+            case ForeignValue object ->
                 throw new IllegalArgumentException("A Python object of the type " + object.type()
                         + " can only be passed to a step \"python\", as a value in \"with\". For other uses, return"
                         + " numbers, texts, lists or dicts");

@@ -19,25 +19,29 @@ public final class MailStep implements StepKind {
     @Override
     public StepSetting schema() {
         return StepSetting.group(
-                "mail",
-                "Sends a mail.",
-                StepSetting.of("server", TEXT, "smtp://host or smtps://host").fixed(),
-                StepSetting.of("from", TEXT, "The address of the sender.").fixed(),
-                StepSetting.of("to", TEXTS, "Up to 50 addresses."),
-                StepSetting.of("subject", TEXT, "One line."),
-                StepSetting.of("text", TEXT, "Plain text."),
-                StepSetting.group(
-                                "login",
-                                "Default: no login.",
-                                StepSetting.of("user", SECRET, "The secret with the user's name."),
-                                StepSetting.of("password", SECRET, "The secret with the password."))
-                        .optional(),
-                StepSetting.of("tls", BOOLEAN, "false for a relay without TLS.")
-                        .fixed()
-                        .optional(),
-                StepSetting.of("trust", TEXT, "The absolute path of a PEM file on the nodes.")
-                        .fixed()
-                        .optional());
+                        "mail",
+                        "Sends a mail.",
+                        StepSetting.of("server", TEXT, "smtp://host or smtps://host")
+                                .fixed(),
+                        StepSetting.of("from", TEXT, "The address of the sender.")
+                                .fixed(),
+                        StepSetting.of("to", TEXTS, "Up to 50 addresses."),
+                        StepSetting.of("subject", TEXT, "One line."),
+                        StepSetting.of("text", TEXT, "Plain text."),
+                        StepSetting.group(
+                                        "login",
+                                        "Default: no login.",
+                                        StepSetting.of("user", SECRET, "The secret with the user's name."),
+                                        StepSetting.of("password", SECRET, "The secret with the password."))
+                                .optional(),
+                        StepSetting.of("tls", BOOLEAN, "false for a relay without TLS.")
+                                .fixed()
+                                .optional(),
+                        StepSetting.of("trust", TEXT, "The absolute path of a PEM file on the nodes.")
+                                .fixed()
+                                .optional())
+                .example(
+                        "{server: 'smtps://mail.example.com', from: runs@example.com, to: team@example.com, subject: Done, text: Loaded}");
     }
 
     @Override

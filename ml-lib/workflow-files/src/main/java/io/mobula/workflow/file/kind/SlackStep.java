@@ -16,13 +16,14 @@ public final class SlackStep implements StepKind {
     @Override
     public StepSetting schema() {
         return StepSetting.group(
-                "slack",
-                "Posts a text to Slack, or to a chat with compatible webhooks.",
-                StepSetting.of("url-in-secret", SECRET, "The secret with the URL of an incoming webhook."),
-                StepSetting.of("text", TEXT, "Plain text. It cannot mention anybody."),
-                StepSetting.of("trust", TEXT, "The absolute path of a PEM file on the nodes.")
-                        .fixed()
-                        .optional());
+                        "slack",
+                        "Posts a text to Slack, or to a chat with compatible webhooks.",
+                        StepSetting.of("url-in-secret", SECRET, "The secret with the URL of an incoming webhook."),
+                        StepSetting.of("text", TEXT, "Plain text. It cannot mention anybody."),
+                        StepSetting.of("trust", TEXT, "The absolute path of a PEM file on the nodes.")
+                                .fixed()
+                                .optional())
+                .example("{url-in-secret: chat, text: Loaded}");
     }
 
     @Override

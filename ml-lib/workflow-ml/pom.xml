@@ -1,0 +1,46 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.mobula</groupId>
+    <artifactId>mobula-ml-modules</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>mobula-workflow-ml</artifactId>
+  <name>Mobula workflow steps for ML</name>
+  <description>The steps python, notebook, sweep, train and table of workflow files.</description>
+
+  <properties>
+    <surefire.forks>2</surefire.forks>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-workflow-files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-python</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-runtime</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-runs</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-workflow-files</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
