@@ -7,28 +7,25 @@ import io.mobula.workflow.file.reading.Problems;
 import io.mobula.yaml.YamlNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the key that says what a step does, and checks that the step's other keys belong to it. */
 record MainKey(Problems problems, StepKinds kinds) {
-    private static final String S3 =
-            "the S3 module. Start with `mobula --with s3`, or add the dependency io.mobula:mobula-s3";
-    private static final String ML = "the dependency io.mobula:mobula-ml";
-
-    /** The remedy for each kind that another module of Mobula has. */
-    private static final List<Map.Entry<String, String>> MODULES = Stream.of(
-                    "s3", "python", "notebook", "sweep", "train", "table")
-            .map(key -> Map.entry(key, key.equals("s3") ? S3 : ML))
-            .toList();
+    /** The kinds that {@code mobula-ml} brings, for a program that depends on fewer modules. */
+    private static final List<String> OF_ML = List.of("python", "notebook", "sweep", "train", "table");
 
     /** That of a {@link StepKind} or of a verb. Empty if a mistake is noted. */
     Optional<String> of(YamlNode.Field step) {
         YamlNode node = step.value();
-        for (Map.Entry<String, String> module : MODULES)
-            if (node.has(module.getKey()) && !kinds.byKey().containsKey(module.getKey()))
-                throw step.key().mistake("the step needs " + module.getValue());
+        Predicate<String> isMissing = key -> node.has(key) && !kinds.byKey().containsKey(key);
+        if (isMissing.test("s3"))
+            throw step.key()
+                    .mistake(
+                            "the step needs the S3 module. Start with `mobula --with s3`, or add the dependency io.mobula:mobula-s3");
+        if (OF_ML.stream().anyMatch(isMissing))
+            throw step.key().mistake("the step needs the dependency io.mobula:mobula-ml");
         int before = problems.count();
         problems.allow(node, kinds.stepKeys());
         List<String> all = Stream.concat(

@@ -36,33 +36,28 @@ public final class HttpStep implements RecipeKind {
     private static final String CONTENT_TYPE = "Content-Type";
     private static final Expression EMPTY = new Literal("");
 
+    private static final StepSetting[] SETTINGS = {
+        StepSetting.of("url", TEXT, "Values can stand only behind its host."),
+        StepSetting.of("url-in-secret", SECRET, "The name of the secret with the URL.")
+                .insteadOf("url"),
+        StepSetting.of("path", TEXT, "It follows the URL of the secret.").needs("url-in-secret"),
+        StepSetting.choice("method", METHODS, "Default: POST with a body, or else GET.")
+                .optional(),
+        StepSetting.of("headers", TEXT, "The value of each header.").map().optional(),
+        StepSetting.of("secrets", TEXT, "The name of a stored secret for each header.")
+                .map()
+                .example("{Authorization: shop-token}")
+                .optional(),
+        StepSetting.of("json", ANY, "The body, which is sent as JSON.").optional(),
+        StepSetting.of("form", TEXT, "The body, which is sent as a form.").map().insteadOf("json"),
+        StepSetting.of("body", TEXT, "The body, which is sent as it is.")
+                .insteadOf("json")
+                .insteadOf("form")
+    };
+
     @Override
     public StepSetting schema() {
-        return StepSetting.group(
-                        "http",
-                        "A request, or the URL of a GET.",
-                        StepSetting.of("url", TEXT, "Values can stand only behind its host."),
-                        StepSetting.of("url-in-secret", SECRET, "The name of the secret with the URL.")
-                                .insteadOf("url"),
-                        StepSetting.of("path", TEXT, "It follows the URL of the secret.")
-                                .needs("url-in-secret"),
-                        StepSetting.choice("method", METHODS, "Default: POST with a body, or else GET.")
-                                .optional(),
-                        StepSetting.of("headers", TEXT, "The value of each header.")
-                                .map()
-                                .optional(),
-                        StepSetting.of("secrets", TEXT, "The name of a stored secret for each header.")
-                                .map()
-                                .example("{Authorization: shop-token}")
-                                .optional(),
-                        StepSetting.of("json", ANY, "The body, which is sent as JSON.")
-                                .optional(),
-                        StepSetting.of("form", TEXT, "The body, which is sent as a form.")
-                                .map()
-                                .insteadOf("json"),
-                        StepSetting.of("body", TEXT, "The body, which is sent as it is.")
-                                .insteadOf("json")
-                                .insteadOf("form"))
+        return StepSetting.group("http", "A request, or the URL of a GET.", SETTINGS)
                 .or(TEXT)
                 .example("{url: 'https://example.com/orders', json: {id: 1}}");
     }

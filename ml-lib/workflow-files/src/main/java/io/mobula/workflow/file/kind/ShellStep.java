@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 
 /** The step {@code shell}. It refuses values in its code. */
 public final class ShellStep implements RecipeKind {
+    private static final String UNCHECKED_PIPE =
+            ShellPipes.HIDDEN_FAILURE + "Add \"pipefail: true\" to the step, or \"pipefail: false\" if that is meant";
     private static final StepSetting PIPEFAIL = StepSetting.of(
                     "pipefail", BOOLEAN, "Whether a pipe fails if any of its programs fails, and not only its last.")
             .literal()
@@ -47,14 +49,7 @@ public final class ShellStep implements RecipeKind {
             throw node.mistake(
                     node.text().indexOf("${{"), "a value cannot be part of shell code. " + ProcessParts.PASS_AS_DATA);
         if (pipefail.isEmpty())
-            ShellPipes.first(node.text())
-                    .ifPresent(
-                            index -> step.problems()
-                                    .warn(
-                                            node.mistake(
-                                                    index,
-                                                    ShellPipes.HIDDEN_FAILURE
-                                                            + "Add \"pipefail: true\" to the step, or \"pipefail: false\" if that is meant")));
+            ShellPipes.first(node.text()).ifPresent(index -> step.problems().warn(node.mistake(index, UNCHECKED_PIPE)));
         for (String word : pipefail.orElse(false) ? ShellPipes.WITH_PIPEFAIL : List.of("sh", "-ec"))
             parts.words.add(new Literal(word));
         parts.words.add(code);

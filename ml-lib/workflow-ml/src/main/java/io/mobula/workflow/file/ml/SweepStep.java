@@ -36,52 +36,42 @@ public final class SweepStep implements RecipeKind {
     /** Trials have their own retries. The step repeats only a sweep that has lost its place, which then continues. */
     private static final Retry RETRY = Retry.times(3).on(IllegalStateException.class);
 
+    private static final StepSetting[] SETTINGS = WorkerResources.after(
+            StepSetting.of("python", TEXT, "The function train(config, trial), as module:name.")
+                    .literal(),
+            Keywords.setting("Its further arguments."),
+            Variables.SECRETS,
+            SweepRules.SPACE,
+            StepSetting.of("maximize", TEXT, "The metric that should be high."),
+            StepSetting.of("minimize", TEXT, "The metric that should be low."),
+            SweepRules.SEARCH,
+            SweepRules.SCHEDULER.insteadOf("repeats"),
+            StepSetting.of("trials", INTEGER, "The number of trials.").optional(),
+            StepSetting.of("concurrency", INTEGER, "How many trials run at a time.")
+                    .optional(),
+            StepSetting.of("seed", INTEGER, "The seed of the search.").optional(),
+            StepSetting.of("repeats", INTEGER, "How often each configuration runs.")
+                    .optional(),
+            StepSetting.of("goal", NUMBER, "The sweep ends when the metric reaches this value.")
+                    .optional(),
+            StepSetting.of("patience", INTEGER, "The sweep ends after this many trials without a better one.")
+                    .optional(),
+            StepSetting.of("retry", INTEGER, "How often a trial runs again after an exception.")
+                    .optional(),
+            StepSetting.of("budget", DURATION, "The limit for the whole sweep.").optional(),
+            StepSetting.of("trial-timeout", DURATION, "The limit for each trial.")
+                    .optional(),
+            StepSetting.of("mlflow", TEXT, "The URL of an MLflow server, on which each trial gets a run.")
+                    .optional(),
+            StepSetting.of("experiment", TEXT, "It names an experiment on the server whose URL is in mlflow.")
+                    .needs("mlflow"));
+
     @Override
     public StepSetting schema() {
         return StepSetting.group(
                         "sweep",
                         "Searches for the best configuration. The result has trial, config, metrics, checkpoint, trials and failed.",
-                        WorkerResources.after(
-                                StepSetting.of("python", TEXT, "The function train(config, trial), as module:name.")
-                                        .literal(),
-                                Keywords.setting("Its further arguments."),
-                                Variables.SECRETS,
-                                SweepRules.SPACE,
-                                StepSetting.of("maximize", TEXT, "The metric that should be high."),
-                                StepSetting.of("minimize", TEXT, "The metric that should be low."),
-                                SweepRules.SEARCH,
-                                SweepRules.SCHEDULER.insteadOf("repeats"),
-                                StepSetting.of("trials", INTEGER, "The number of trials.")
-                                        .optional(),
-                                StepSetting.of("concurrency", INTEGER, "How many trials run at a time.")
-                                        .optional(),
-                                StepSetting.of("seed", INTEGER, "The seed of the search.")
-                                        .optional(),
-                                StepSetting.of("repeats", INTEGER, "How often each configuration runs.")
-                                        .optional(),
-                                StepSetting.of("goal", NUMBER, "The sweep ends when the metric reaches this value.")
-                                        .optional(),
-                                StepSetting.of(
-                                                "patience",
-                                                INTEGER,
-                                                "The sweep ends after this many trials without a better one.")
-                                        .optional(),
-                                StepSetting.of("retry", INTEGER, "How often a trial runs again after an exception.")
-                                        .optional(),
-                                StepSetting.of("budget", DURATION, "The limit for the whole sweep.")
-                                        .optional(),
-                                StepSetting.of("trial-timeout", DURATION, "The limit for each trial.")
-                                        .optional(),
-                                StepSetting.of(
-                                                "mlflow",
-                                                TEXT,
-                                                "The URL of an MLflow server, on which each trial gets a run.")
-                                        .optional(),
-                                StepSetting.of(
-                                                "experiment",
-                                                TEXT,
-                                                "It names an experiment on the server whose URL is in mlflow.")
-                                        .needs("mlflow")))
+                        SETTINGS)
                 .oneOf("maximize", "minimize")
                 .example("{python: model:fit, space: {rate: {uniform: [0, 1]}}, maximize: score}");
     }

@@ -35,71 +35,56 @@ public final class TableKind implements RecipeKind {
         LEFT
     }
 
+    private static final StepSetting[] SETTINGS = WorkerResources.after(
+            StepSetting.of("read", TEXT, "The asset with the rows."),
+            StepSetting.group(
+                            "join",
+                            "Adds the columns of other assets.",
+                            StepSetting.of("asset", TEXT, "The other asset."),
+                            StepSetting.of("on", TEXT, "The common columns, or pairs of their two names.")
+                                    .map()
+                                    .or(TEXTS),
+                            StepSetting.choice("kind", YamlNode.words(JoinKind.class), "Default: inner.")
+                                    .optional(),
+                            StepSetting.of("drop", TEXTS, "Columns of the other asset to leave out.")
+                                    .optional())
+                    .list()
+                    .optional(),
+            StepSetting.of("add", TEXT, "New columns, each with its SQL.").map().optional(),
+            StepSetting.of("where", TEXT, "A condition in SQL.").optional(),
+            StepSetting.of(
+                            "map",
+                            TEXT,
+                            "A Java class, or module:Class in Python, that maps batches on a pool of actors.")
+                    .literal()
+                    .optional(),
+            StepSetting.of("actors", INTEGER, "It is the size of the pool that runs the class.")
+                    .literal()
+                    .needs("map"),
+            StepSetting.of("batch", INTEGER, "It is the number of rows in each call of the class.")
+                    .literal()
+                    .needs("map"),
+            StepSetting.of("group-by", TEXTS, "Its columns form the groups of the computed values.")
+                    .needs("compute"),
+            StepSetting.of("compute", TEXT, "Aggregates, each with its SQL.")
+                    .map()
+                    .optional(),
+            StepSetting.of("select", TEXTS, "The columns to keep.").optional(),
+            StepSetting.of("distinct", BOOLEAN, "Drops repeated rows.")
+                    .literal()
+                    .optional(),
+            StepSetting.of("sort", TEXTS, "The order of the rows.").optional(),
+            Keywords.setting("The keyword arguments of the Python class."),
+            StepSetting.of("columns", TEXT, "The SQL type of each column that the Python class returns.")
+                    .map()
+                    .optional());
+
     @Override
     public StepSetting schema() {
         return StepSetting.group(
                         "table",
                         "Computes the asset that the step produces from other assets. The keys apply in this order.",
-                        WorkerResources.after(
-                                StepSetting.of("read", TEXT, "The asset with the rows."),
-                                StepSetting.group(
-                                                "join",
-                                                "Adds the columns of other assets.",
-                                                StepSetting.of("asset", TEXT, "The other asset."),
-                                                StepSetting.of(
-                                                                "on",
-                                                                TEXT,
-                                                                "The common columns, or pairs of their two names.")
-                                                        .map()
-                                                        .or(TEXTS),
-                                                StepSetting.choice(
-                                                                "kind",
-                                                                YamlNode.words(JoinKind.class),
-                                                                "Default: inner.")
-                                                        .optional(),
-                                                StepSetting.of(
-                                                                "drop",
-                                                                TEXTS,
-                                                                "Columns of the other asset to leave out.")
-                                                        .optional())
-                                        .list()
-                                        .optional(),
-                                StepSetting.of("add", TEXT, "New columns, each with its SQL.")
-                                        .map()
-                                        .optional(),
-                                StepSetting.of("where", TEXT, "A condition in SQL.")
-                                        .optional(),
-                                StepSetting.of(
-                                                "map",
-                                                TEXT,
-                                                "A Java class, or module:Class in Python, that maps batches on a pool of actors.")
-                                        .literal()
-                                        .optional(),
-                                StepSetting.of("actors", INTEGER, "It is the size of the pool that runs the class.")
-                                        .literal()
-                                        .needs("map"),
-                                StepSetting.of("batch", INTEGER, "It is the number of rows in each call of the class.")
-                                        .literal()
-                                        .needs("map"),
-                                StepSetting.of("group-by", TEXTS, "Its columns form the groups of the computed values.")
-                                        .needs("compute"),
-                                StepSetting.of("compute", TEXT, "Aggregates, each with its SQL.")
-                                        .map()
-                                        .optional(),
-                                StepSetting.of("select", TEXTS, "The columns to keep.")
-                                        .optional(),
-                                StepSetting.of("distinct", BOOLEAN, "Drops repeated rows.")
-                                        .literal()
-                                        .optional(),
-                                StepSetting.of("sort", TEXTS, "The order of the rows.")
-                                        .optional(),
-                                Keywords.setting("The keyword arguments of the Python class."),
-                                StepSetting.of(
-                                                "columns",
-                                                TEXT,
-                                                "The SQL type of each column that the Python class returns.")
-                                        .map()
-                                        .optional()))
+                        SETTINGS)
                 .example("{read: sales, where: price > 0}");
     }
 

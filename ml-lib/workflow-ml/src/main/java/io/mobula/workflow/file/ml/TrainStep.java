@@ -37,45 +37,38 @@ public final class TrainStep implements RecipeKind {
             "steps", Shape.NUMBER,
             "restarts", Shape.NUMBER));
 
+    private static final StepSetting[] SETTINGS = WorkerResources.after(
+            StepSetting.of("python", TEXT, "The function of each rank.")
+                    .literal()
+                    .example("module:function"),
+            Keywords.setting(
+                            "A function gets these arguments, but a script takes its arguments in a list after its name.")
+                    .needs("python"),
+            StepSetting.of("script", TEXTS, "A script for torchrun in the Python project, and its arguments.")
+                    .example("train.py")
+                    .insteadOf("python"),
+            StepSetting.group(
+                            "workers",
+                            "The number of ranks, or the limits of an elastic group.",
+                            StepSetting.of("min", INTEGER, "The group waits for this many."),
+                            StepSetting.of("max", INTEGER, "The group grows up to this many."))
+                    .or(INTEGER),
+            StepSetting.choice("strategy", YamlNode.words(Strategy.class), "How the ranks are placed. Default: pack.")
+                    .optional(),
+            StepSetting.of("restarts", INTEGER, "How often the group starts again after a failure. Default: 3.")
+                    .literal()
+                    .optional(),
+            StepSetting.of("timeout", DURATION, "How long ranks wait for each other at a report.")
+                    .optional(),
+            StepSetting.of("start-timeout", DURATION, "How long the group waits for its resources.")
+                    .optional());
+
     @Override
     public StepSetting schema() {
         return StepSetting.group(
                         "train",
                         "Trains with a group of Python ranks. The result has metrics, checkpoint, value, steps and restarts.",
-                        WorkerResources.after(
-                                StepSetting.of("python", TEXT, "The function of each rank.")
-                                        .literal()
-                                        .example("module:function"),
-                                Keywords.setting(
-                                                "A function gets these arguments, but a script takes its arguments in a list after its name.")
-                                        .needs("python"),
-                                StepSetting.of(
-                                                "script",
-                                                TEXTS,
-                                                "A script for torchrun in the Python project, and its arguments.")
-                                        .example("train.py")
-                                        .insteadOf("python"),
-                                StepSetting.group(
-                                                "workers",
-                                                "The number of ranks, or the limits of an elastic group.",
-                                                StepSetting.of("min", INTEGER, "The group waits for this many."),
-                                                StepSetting.of("max", INTEGER, "The group grows up to this many."))
-                                        .or(INTEGER),
-                                StepSetting.choice(
-                                                "strategy",
-                                                YamlNode.words(Strategy.class),
-                                                "How the ranks are placed. Default: pack.")
-                                        .optional(),
-                                StepSetting.of(
-                                                "restarts",
-                                                INTEGER,
-                                                "How often the group starts again after a failure. Default: 3.")
-                                        .literal()
-                                        .optional(),
-                                StepSetting.of("timeout", DURATION, "How long ranks wait for each other at a report.")
-                                        .optional(),
-                                StepSetting.of("start-timeout", DURATION, "How long the group waits for its resources.")
-                                        .optional()))
+                        SETTINGS)
                 .example("{python: model:fit, workers: 2}");
     }
 
