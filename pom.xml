@@ -65,6 +65,7 @@
     <version.ratis>3.3.0</version.ratis>
     <version.scala>2.13</version.scala>
     <version.slf4j>2.0.20</version.slf4j>
+    <version.sqlite>3.50.3.0</version.sqlite>
     <version.xgboost>3.4.0</version.xgboost>
 
     <!-- The classifier of PyTorch's native library. Two profiles change it on Arm processors. -->

@@ -52,5 +52,11 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <version>${version.sqlite}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -87,10 +87,34 @@ class PostgresStepTest extends SqlStepTest {
     }
 
     @Test
-    void aValueThatCouldBeChangedIsRefusedIfItsColumnDoesNotExistYet() throws IOException {
+    void aValueGetsTheTypeOfAColumnThatItsScriptCreates() throws IOException {
+        assertEquals(
+                "[{\"n\":4}]",
+                rows("run: CREATE TABLE late (b BYTEA); INSERT INTO late VALUES (:text); SELECT length(b) n FROM late"
+                        + "\nwith: {text: 'a\\\\b'}"));
+    }
+
+    @Test
+    void theBodiesOfRoutinesAndRulesStayWhole() throws IOException {
+        assertEquals("[{\"total\":23}]", rows("""
+                run: |
+                  CREATE TABLE t (n INT); CREATE TABLE log (n INT);
+                  CREATE RULE twice AS ON INSERT TO t DO ALSO (INSERT INTO log VALUES (1); INSERT INTO log VALUES (2));
+                  CREATE PROCEDURE fill() BEGIN ATOMIC
+                    INSERT INTO log VALUES (4); INSERT INTO log SELECT CASE WHEN true THEN 16 END;
+                  END;
+                  DO $$ BEGIN INSERT INTO t VALUES (0); CALL fill(); END $$;
+                  SELECT sum(n) total FROM log
+                """));
+    }
+
+    @Test
+    void aLimitForReadingDoesNotCutTheWorkOfAQuery() throws IOException {
+        var _ = result("run: CREATE SEQUENCE calls");
         assertFails(
-                "run: CREATE TABLE late (b BYTEA); INSERT INTO late VALUES (:text)\nwith: {text: 'a\\\\b'}",
-                "a list of statements");
+                "run: SELECT nextval('calls') FROM generate_series(1, 900)\nmax-rows: 5\ntransaction: false",
+                "more than 5 rows");
+        assertEquals("[{\"last_value\":900}]", rows("run: SELECT last_value FROM calls"));
     }
 
     @Test

@@ -3,83 +3,20 @@ package io.mobula.data;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.ConnectOptions;
-import io.mobula.api.Mobula;
-import io.mobula.workflow.Run;
-import io.mobula.workflow.Workflows;
-import io.mobula.workflow.file.WorkflowFile;
 import io.mobula.workflow.file.expression.Data;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The step {@code sql} of workflow files, on DuckDB. It is tested here because this module has JDBC drivers. */
-class SqlStepTest {
-    static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final String NASTY = "x'); DROP TABLE t; -- :id ? \\ é😀 ${{ run.id }}";
-
-    @TempDir
-    Path folder;
-
-    private Mobula mobula;
-
+/** The step {@code sql} of workflow files, on DuckDB. */
+class SqlStepTest extends SqlStepFixture {
+    @Override
     String url() {
         return "jdbc:duckdb:" + folder.resolve("shop.db");
-    }
-
-    @BeforeEach
-    void connect() {
-        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder.resolve("mobula")));
-        mobula.secrets().set("db", url());
-    }
-
-    @AfterEach
-    void close() {
-        mobula.close();
-    }
-
-    /** @param settings the lines below {@code sql} */
-    Run<Object> start(String settings) throws IOException {
-        return start(Files.writeString(folder.resolve("w.yaml"), """
-                name: job
-                inputs: {text: text}
-                steps:
-                  s:
-                    sql:
-                      database: {url-in-secret: db}
-                """ + settings.indent(6)));
-    }
-
-    Run<Object> start(Path file) {
-        return Workflows.on(mobula)
-                .scheduledFor(Instant.parse("2026-03-29T01:30:00.123Z"))
-                .start(WorkflowFile.load(file), Map.of("text", NASTY));
-    }
-
-    Map<?, ?> result(String settings) throws IOException {
-        return (Map<?, ?>) start(settings).result(LIMIT);
-    }
-
-    String rows(String settings) throws IOException {
-        return Data.json(result(settings).get("rows"));
-    }
-
-    void assertFails(String settings, String part) {
-        String message = String.valueOf(
-                assertThrows(RuntimeException.class, () -> result(settings)).getMessage());
-        assertTrue(message.contains(part), message);
     }
 
     @Test
@@ -134,6 +71,19 @@ class SqlStepTest {
         assertEquals(
                 "[{\"a\":\"; -- :x\"}]",
                 rows("run: SELECT /* a /* b */ :y */ '; -- :x' AS a WHERE 1 = :x; /* c /* d */ */ ;\nwith: {x: 1}"));
+    }
+
+    @Test
+    void everyStatementOfAScriptRunsWithItsOwnParameters() throws IOException {
+        assertEquals("[{\"s\":\"a;\"},{\"s\":\"b';\"},{\"s\":\"c\"},{\"s\":\"d\"}]", rows("""
+                run: |
+                  CREATE TABLE t (s TEXT); /* a /* b /* c */ */ ; DROP TABLE t; */
+                  INSERT INTO t VALUES ($x$a;$x$), (E'b\\';');
+                  INSERT INTO t VALUES (:c); -- ; DROP TABLE t;
+                  INSERT INTO t VALUES (:d);;
+                  SELECT s FROM t ORDER BY s;
+                with: {c: c, d: d}
+                """));
     }
 
     @Test

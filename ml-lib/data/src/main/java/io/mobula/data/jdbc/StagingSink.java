@@ -7,6 +7,7 @@ import io.mobula.data.plan.Sink;
 import io.mobula.data.sql.Relation;
 import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
+import io.mobula.workflow.spi.SqliteNumbers;
 import java.io.IOException;
 import java.io.Serializable;
 import java.math.BigDecimal;
@@ -86,8 +87,9 @@ record StagingSink(Database database, String staging, List<Target> targets) impl
         String insert = "INSERT INTO " + Identifiers.table(connection, staging) + " ("
                 + JdbcOutput.names(connection, targets) + ", " + JdbcOutput.ATTEMPT + ") VALUES ("
                 + "?, ".repeat(targets.size()) + "'" + attempt + "')";
+        String product = connection.getMetaData().getDatabaseProductName();
         // PostgreSQL converts text into types such as JSON only if the parameter has no type.
-        boolean untyped = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
+        boolean untyped = product.equals("PostgreSQL");
         long count = 0;
         try (PreparedStatement statement = connection.prepareStatement(insert)) {
             while (rows.next()) {
@@ -97,7 +99,8 @@ record StagingSink(Database database, String staging, List<Target> targets) impl
                     String type = targets.get(i - 1).column().type();
                     if (type.equals("BLOB")) statement.setBytes(i, rows.getBytes(i));
                     else if (untyped) statement.setObject(i, rows.getString(i), Types.OTHER);
-                    else statement.setObject(i, rows.getString(i) == null ? null : value(rows.getString(i), type));
+                    else if (rows.getString(i) == null) statement.setObject(i, null);
+                    else statement.setObject(i, fitted(value(rows.getString(i), type), product));
                 }
                 statement.addBatch();
                 if (++count % BATCH_ROWS == 0) statement.executeBatch();
@@ -106,6 +109,17 @@ record StagingSink(Database database, String staging, List<Target> targets) impl
         }
         connection.commit();
         return count;
+    }
+
+    private static Object fitted(Object value, String product) throws SQLException {
+        if (!product.equals(SqliteNumbers.PRODUCT)) return value;
+        return switch (value) {
+            // The zeros at the end come from the type of the column, and would turn an integer into a double.
+            case BigDecimal padded ->
+                SqliteNumbers.exact(new BigDecimal(padded.stripTrailingZeros().toPlainString()));
+            case Number number -> SqliteNumbers.exact(number);
+            default -> value;
+        };
     }
 
     /** @param text as DuckDB writes it in the zone UTC */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.workflow.Content;
 import io.mobula.workflow.file.expression.Data;
+import io.mobula.workflow.spi.SqliteNumbers;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.Connection;
@@ -44,7 +45,7 @@ final class SqlBinder {
 
     private final PreparedStatement statement;
     private final String sql;
-    private final boolean isPostgres;
+    private final SqlDialect dialect;
 
     /** The name of the type by the index of a value; null where the server cannot tell it. */
     private final Map<Integer, @Nullable String> placeTypes = new HashMap<>();
@@ -52,15 +53,15 @@ final class SqlBinder {
     /** The reason if the server cannot describe the statement at all. */
     private Optional<SQLException> undescribable = Optional.empty();
 
-    SqlBinder(SqlDatabase database, PreparedStatement statement, String sql) {
+    SqlBinder(SqlDialect dialect, PreparedStatement statement, String sql) {
         this.statement = statement;
         this.sql = sql;
-        this.isPostgres = database.isPostgres();
+        this.dialect = dialect;
     }
 
     void bind(List<@Nullable Object> values) throws SQLException {
         var fitted = new ArrayList<@Nullable Object>(values);
-        if (isPostgres)
+        if (dialect == SqlDialect.POSTGRES)
             for (Predicate<@Nullable Object> kind : DOUBTFUL_KINDS) {
                 List<Integer> places = IntStream.range(0, values.size())
                         .filter(index -> kind.test(values.get(index)))
@@ -68,7 +69,7 @@ final class SqlBinder {
                         .toList();
                 if (!placeTypes.keySet().containsAll(places)) findTypes(values, places);
                 if (undescribable.isPresent() && places.stream().anyMatch(index -> mayBeChanged(values.get(index))))
-                    throw explain(undescribable.get());
+                    throw undescribable.get();
                 for (int index : places) fitted.set(index, fitted(values.get(index), placeTypes.get(index)));
             }
         setAll(statement, fitted);
@@ -77,15 +78,6 @@ final class SqlBinder {
     /** A time in UTC has the same day with and without a conversion. */
     private static boolean mayBeChanged(@Nullable Object doubtful) {
         return !(doubtful instanceof OffsetDateTime time && time.getOffset().equals(ZoneOffset.UTC));
-    }
-
-    private SQLException explain(SQLException refusal) {
-        if (!sql.contains(";")) return refusal;
-        return new SQLException(
-                "The types of the parameters cannot be found before the text runs. If a statement needs an earlier one, give \"run\" a list of statements. "
-                        + refusal.getMessage(),
-                refusal.getSQLState(),
-                refusal);
     }
 
     private static @Nullable Object fitted(@Nullable Object value, @Nullable String type) throws SqlFailure {
@@ -138,6 +130,8 @@ final class SqlBinder {
             Object value = values.get(index - 1);
             switch (value) {
                 case null -> target.setNull(index, Types.NULL);
+                case Number number
+                when dialect == SqlDialect.SQLITE -> target.setObject(index, SqliteNumbers.exact(number));
                 case BigInteger large -> target.setBigDecimal(index, new BigDecimal(large));
                 case Long small
                 when small == small.intValue() -> target.setInt(index, small.intValue()); // fits more functions
@@ -150,7 +144,7 @@ final class SqlBinder {
     /** PostgreSQL does not convert a varchar to a date or to JSON, but it does convert a text without a type. */
     private void setText(PreparedStatement target, int index, String text) throws SQLException {
         var _ = Content.of(text); // refuses half of a surrogate pair, which a driver would replace
-        if (isPostgres) target.setObject(index, text, Types.OTHER);
+        if (dialect == SqlDialect.POSTGRES) target.setObject(index, text, Types.OTHER);
         else target.setString(index, text);
     }
 }

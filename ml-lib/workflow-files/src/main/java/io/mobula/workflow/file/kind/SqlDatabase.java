@@ -38,6 +38,9 @@ final class SqlDatabase {
                     "password", Secret.read(values.text("password")).reveal());
         // Else the text of a value, such as an array, changes its form once a statement has run five times.
         if (database.isPostgres()) database.login.setProperty("binaryTransfer", "false");
+        // The server then finds the ends of a script's statements. Values are still bound.
+        if (database.url.matches("(?s)jdbc:(mysql|mariadb)[:+].*"))
+            database.login.setProperty("allowMultiQueries", "true");
         return database;
     }
 
@@ -63,7 +66,7 @@ final class SqlDatabase {
         }
     }
 
-    boolean isPostgres() {
+    private boolean isPostgres() {
         return url.startsWith("jdbc:postgresql:");
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.workflow.file.kind;
 
+import io.mobula.workflow.file.kind.SqlScript.Part;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -7,10 +8,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
@@ -29,16 +27,10 @@ final class SqlSession {
             boolean isTransaction,
             int maxRows) {}
 
-    /** @param count null if the driver does not tell it */
-    private record Result(List<?> rows, @Nullable Long count, boolean isQuery) {
-        static final Result NOTHING = new Result(List.of(), 0L, false);
+    private record Link(Connection connection, SqlDialect dialect) {}
 
-        Object toValue() {
-            var fields = new TreeMap<String, @Nullable Object>();
-            fields.put("rows", rows);
-            fields.put("count", count);
-            return fields;
-        }
+    private interface Action {
+        SqlResult run() throws SQLException;
     }
 
     private final SqlDatabase database;
@@ -91,81 +83,75 @@ final class SqlSession {
             throw SqlFailure.of("connect to the database", failure);
         }
         try {
-            prepare(connection);
-            Object result = runAll(connection).toValue();
+            var link = new Link(connection, prepare(connection));
+            SqlResult result = SqlResult.NOTHING;
+            for (SqlPlan.Group group : SqlPlan.of(work, link.dialect)) result = runGroup(link, group);
             if (work.isTransaction) commit(connection);
-            return result;
+            return result.toValue();
         } finally {
             close(connection);
         }
     }
 
-    private void prepare(Connection connection) throws SqlFailure {
+    private SqlDialect prepare(Connection connection) throws SqlFailure {
         try {
             connection.setAutoCommit(!work.isTransaction);
             database.setZone(connection);
+            return SqlDialect.of(connection);
         } catch (SQLException failure) {
             throw SqlFailure.of("prepare the connection", failure);
         }
     }
 
-    private Result runAll(Connection connection) throws SqlFailure {
-        Result result = Result.NOTHING;
-        for (int index = 0; index < work.statements.size(); index++) {
-            SqlText text = work.statements.get(index);
-            // PostgreSQL's driver would take them for the last statement, which has no rows.
-            if (database.isPostgres()) text = text.withoutEndComments();
-            try {
-                result = work.parameters.keySet().containsAll(text.names())
-                        ? runOnce(connection, text)
-                        : runBatch(connection, text);
-            } catch (SQLException thrown) {
-                SqlFailure failure = SqlFailure.of("run statement " + (index + 1), thrown);
-                throw work.isTransaction ? failure : failure.withEffects("Without a transaction, earlier changes stay");
+    private SqlResult runGroup(Link link, SqlPlan.Group group) throws SqlFailure {
+        List<Part> parts = group.parts();
+        if (parts.isEmpty()) return SqlResult.NOTHING;
+        if (group.repeats() && parts.size() == 1)
+            return attempt(
+                    parts.getFirst(), () -> runBatch(link, parts.getFirst().text()));
+        var results = new ArrayList<SqlResult>();
+        var lastReader = new SqlRows(work.maxRows);
+        for (Map<?, ?> item : group.repeats() ? work.batch : List.of(Map.of())) {
+            for (Part part : parts.subList(0, parts.size() - 1)) {
+                var _ = attempt(part, () -> runOnce(link, part.text(), item, new SqlRows(work.maxRows)));
             }
+            results.add(
+                    attempt(parts.getLast(), () -> runOnce(link, parts.getLast().text(), item, lastReader)));
         }
-        return result;
+        return SqlResult.sum(results);
     }
 
-    private Result runOnce(Connection connection, SqlText text) throws SQLException {
-        var reader = new SqlRows(work.maxRows);
+    private SqlResult attempt(Part part, Action action) throws SqlFailure {
+        try {
+            return action.run();
+        } catch (SQLException thrown) {
+            SqlFailure failure = SqlFailure.of("run " + part.place(), thrown);
+            throw work.isTransaction ? failure : failure.withEffects("Without a transaction, earlier changes stay");
+        }
+    }
+
+    private SqlResult runOnce(Link link, SqlText text, Map<?, ?> item, SqlRows reader) throws SQLException {
         if (text.parameters().isEmpty()) // so that a question mark can be an operator
-        try (Statement statement = connection.createStatement()) {
+        try (Statement statement = link.connection.createStatement()) {
                 begin(statement);
-                return lastResult(statement, statement.execute(text.text()), reader);
+                return SqlResult.last(statement, statement.execute(text.text()), reader);
             }
-        SqlText.Bound bound = text.bind(work.parameters, Map.of());
-        try (PreparedStatement statement = connection.prepareStatement(bound.sql())) {
-            new SqlBinder(database, statement, bound.sql()).bind(bound.values());
+        SqlText.Bound bound = text.bind(work.parameters, item);
+        try (PreparedStatement statement = link.connection.prepareStatement(bound.sql())) {
+            new SqlBinder(link.dialect, statement, bound.sql()).bind(bound.values());
             begin(statement);
-            return lastResult(statement, statement.execute(), reader);
-        }
-    }
-
-    /** One text may have several statements. */
-    private static Result lastResult(Statement statement, boolean beginsWithRows, SqlRows reader) throws SQLException {
-        Result result = Result.NOTHING;
-        for (boolean hasRows = beginsWithRows; ; hasRows = statement.getMoreResults()) {
-            if (hasRows) {
-                List<?> rows = reader.read(statement.getResultSet());
-                result = new Result(rows, (long) rows.size(), true);
-            } else {
-                long count = statement.getUpdateCount();
-                if (count == -1) return result;
-                result = new Result(List.of(), count < 0 ? null : count, false);
-            }
+            return SqlResult.last(statement, statement.execute(), reader);
         }
     }
 
     /** A batch of JDBC drops rows, and takes only one statement. So the first item runs alone, and shows whether one fits. */
-    private Result runBatch(Connection connection, SqlText text) throws SQLException {
-        if (work.batch.isEmpty()) return Result.NOTHING;
+    private SqlResult runBatch(Link link, SqlText text) throws SQLException {
+        if (work.batch.isEmpty()) return SqlResult.NOTHING;
         String sql = text.bind(work.parameters, work.batch.getFirst()).sql();
         var reader = new SqlRows(work.maxRows);
-        var rows = new ArrayList<Object>();
-        var counts = new LongSummaryStatistics();
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            var binder = new SqlBinder(database, statement, sql);
+        var results = new ArrayList<SqlResult>();
+        try (PreparedStatement statement = link.connection.prepareStatement(sql)) {
+            var binder = new SqlBinder(link.dialect, statement, sql);
             boolean runsAlone = true;
             for (int index = 0; index < work.batch.size(); index++) {
                 SqlText.Bound bound = text.bind(work.parameters, work.batch.get(index));
@@ -174,24 +160,27 @@ final class SqlSession {
                 binder.bind(bound.values());
                 if (runsAlone) {
                     begin(statement);
-                    Result result = lastResult(statement, statement.execute(), reader);
-                    rows.addAll(result.rows);
-                    counts.accept(Objects.requireNonNullElse(result.count, -1L));
-                    runsAlone = result.isQuery || text.hasSeveralStatements();
+                    results.add(SqlResult.last(statement, statement.execute(), reader));
+                    runsAlone = results.getLast().isQuery() || text.hasSeveralStatements();
                 } else {
                     statement.addBatch();
                     if (index % ROWS_PER_TRIP != 0 && index < work.batch.size() - 1) continue;
                     begin(statement);
-                    for (int count : statement.executeBatch()) counts.accept(count);
+                    for (int count : statement.executeBatch()) results.add(SqlResult.ofChange(count));
                 }
             }
         }
-        return new Result(rows, counts.getMin() < 0 ? null : counts.getSum(), !rows.isEmpty());
+        return SqlResult.sum(results);
     }
 
+    /**
+     * Asks for rows in portions, so that {@link SqlRows} can stop a large result. {@code setMaxRows} must not do that:
+     * on SQL Server it also ends DELETE, UPDATE and INSERT after so many rows.
+     */
     private void begin(Statement statement) throws SQLException {
-        statement.setFetchSize(ROWS_PER_TRIP);
-        statement.setMaxRows(work.maxRows + 1); // for drivers that load all rows at once; the extra row fails the step
+        // MySQL's own driver loads all rows at once with any other size.
+        boolean isMySql = statement.getClass().getName().startsWith("com.mysql.");
+        statement.setFetchSize(isMySql ? Integer.MIN_VALUE : ROWS_PER_TRIP);
         running = statement;
         checkNotCancelled();
     }

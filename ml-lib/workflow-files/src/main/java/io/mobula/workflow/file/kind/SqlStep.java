@@ -65,7 +65,8 @@ public final class SqlStep implements StepKind {
         if (texts.isEmpty() || texts.stream().anyMatch(String::isBlank))
             throw new IllegalArgumentException("\"run\" needs statements that are not empty");
         List<SqlText> statements = texts.stream().map(SqlText::parse).toList();
-        SqlTransactions.check(statements, isTransaction(values));
+        SqlTransactions.check(
+                statements.stream().flatMap(text -> text.statements().stream()).toList(), isTransaction(values));
         var open = new TreeSet<String>();
         statements.forEach(text -> open.addAll(text.names()));
         for (String name : parameterNames(values))

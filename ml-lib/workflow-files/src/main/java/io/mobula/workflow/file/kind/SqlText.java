@@ -19,18 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 record SqlText(String text, String code, List<Parameter> parameters) {
     private static final String NAME = "[\\p{L}_][\\p{L}\\p{N}_]*+";
-    private static final Pattern NO_CODE = Pattern.compile(
-            String.join(
-                    "|",
-                    "\\b[eE]'(?:[^'\\\\]++|\\\\.|'')*+'",
-                    "'[^']*+'",
-                    "\"[^\"]*+\"",
-                    "`[^`]*+`",
-                    "(?<![\\p{L}\\p{N}_$])(?<tag>\\$[\\p{L}\\p{N}_]*+\\$).*?\\k<tag>",
-                    "--[^\\n]*+",
-                    "/\\*(?:[^/*]++|/\\*.*?\\*/|\\*(?!/)|/(?!\\*))*+\\*/", // with comments inside
-                    "/\\*.*?\\*/"),
-            Pattern.DOTALL);
     private static final Pattern TOKEN =
             Pattern.compile("(?<in>\\b(?i:in\\s*+\\((?!\\s*+(?:select|with|values)\\b)))|[()]"
                     + "|(?<![:\\p{L}\\p{N}_\\]')]):(?<name>" + NAME + ")");
@@ -51,9 +39,11 @@ record SqlText(String text, String code, List<Parameter> parameters) {
     record Bound(String sql, List<@Nullable Object> values) {}
 
     static SqlText parse(String text) {
-        String code = NO_CODE.matcher(text)
-                .replaceAll(part ->
-                        ("-/".indexOf(text.charAt(part.start())) < 0 ? "'" : " ").repeat(part.end() - part.start()));
+        return parse(text, SqlSyntax.COMMON);
+    }
+
+    static SqlText parse(String text, SqlSyntax syntax) {
+        String code = syntax.code(text);
         var parameters = new ArrayList<Parameter>();
         var isOfIn = new ArrayDeque<Boolean>(); // for each open parenthesis
         for (Matcher token = TOKEN.matcher(code); token.find(); ) {
@@ -79,13 +69,14 @@ record SqlText(String text, String code, List<Parameter> parameters) {
     }
 
     /** The same statements, without the comments after the semicolon of the last one. */
-    SqlText withoutEndComments() {
-        int semicolon = code.indexOf(';', codeEnd());
+    SqlText withoutEndComments(SqlSyntax syntax) {
+        String ownCode = syntax.code(text);
+        int semicolon = ownCode.indexOf(';', codeEnd(ownCode));
         return semicolon < 0 ? this : parse(text.substring(0, semicolon + 1));
     }
 
     boolean hasSeveralStatements() {
-        return code.substring(0, codeEnd()).contains(";");
+        return code.substring(0, codeEnd(code)).contains(";");
     }
 
     /** The {@link #code} between the semicolons. */
@@ -94,7 +85,7 @@ record SqlText(String text, String code, List<Parameter> parameters) {
     }
 
     /** The end of the last statement, before its semicolon. */
-    private int codeEnd() {
+    private static int codeEnd(String code) {
         int end = code.length();
         while (end > 0 && (code.charAt(end - 1) == ';' || Character.isWhitespace(code.charAt(end - 1)))) end--;
         return end;

@@ -15,17 +15,19 @@ final class SqlTransactions {
 
     private SqlTransactions() {}
 
-    /** @throws IllegalArgumentException if the step would commit only a part of its changes, or lose them */
-    static void check(List<SqlText> texts, boolean isTransaction) {
+    /**
+     * @param statements the code of each statement, without comments and without its semicolon
+     * @throws IllegalArgumentException if the step would commit only a part of its changes, or lose them
+     */
+    static void check(List<String> statements, boolean isTransaction) {
         boolean isOpen = false;
-        for (SqlText text : texts)
-            for (String statement : text.statements()) {
-                boolean ends = ENDS.matcher(statement).matches() || (isOpen && statement.equalsIgnoreCase("end"));
-                if (ends && isTransaction)
-                    throw new IllegalArgumentException(
-                            "a statement ends the transaction, which the step does itself after the last one. Remove BEGIN, COMMIT and ROLLBACK, or set \"transaction: false\"");
-                isOpen = !ends && (isOpen || OPENS.matcher(statement).matches());
-            }
+        for (String statement : statements) {
+            boolean ends = ENDS.matcher(statement).matches() || (isOpen && statement.equalsIgnoreCase("end"));
+            if (ends && isTransaction)
+                throw new IllegalArgumentException(
+                        "a statement ends the transaction, which the step does itself after the last one. Remove BEGIN, COMMIT and ROLLBACK, or set \"transaction: false\"");
+            isOpen = !ends && (isOpen || OPENS.matcher(statement).matches());
+        }
         if (isOpen && !isTransaction)
             throw new IllegalArgumentException(
                     "a statement begins a transaction that none ends, so its changes would be lost. Add COMMIT, or remove \"transaction: false\"");

@@ -1,0 +1,105 @@
+package io.mobula.data;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.DriverPropertyInfo;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Properties;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * SQLite under the name of another database, for URLs such as {@code jdbc:imitate:NAME:jdbc:sqlite:FILE}. As on SQL
+ * Server, {@code setMaxRows} also ends a DELETE after so many rows.
+ */
+public final class ImitatingDriver implements Driver {
+    private static final String PREFIX = "jdbc:imitate:";
+
+    private interface Call {
+        @Nullable
+        Object run() throws Throwable;
+    }
+
+    private interface Change {
+        @Nullable
+        Object answer(String method, Object[] arguments, Call original) throws Throwable;
+    }
+
+    static String url(String product, String sqliteUrl) {
+        return PREFIX + product + ":" + sqliteUrl;
+    }
+
+    @Override
+    public @Nullable Connection connect(String url, Properties login) throws SQLException {
+        if (!acceptsURL(url)) return null;
+        String[] parts = url.substring(PREFIX.length()).split(":", 2);
+        Connection real = DriverManager.getConnection(parts[1]);
+        return changed(Connection.class, real, (method, _, original) -> switch (method) {
+            case "getMetaData" -> named(real.getMetaData(), parts[0]);
+            case "createStatement" -> withRowCount(real.createStatement());
+            default -> original.run();
+        });
+    }
+
+    private static DatabaseMetaData named(DatabaseMetaData real, String product) {
+        return changed(
+                DatabaseMetaData.class,
+                real,
+                (method, _, original) -> method.equals("getDatabaseProductName") ? product : original.run());
+    }
+
+    private static Statement withRowCount(Statement real) {
+        return changed(Statement.class, real, (method, arguments, original) -> {
+            if (method.equals("execute") && real.getMaxRows() > 0 && arguments[0].equals("DELETE FROM t"))
+                return real.execute(
+                        "DELETE FROM t WHERE rowid IN (SELECT rowid FROM t LIMIT " + real.getMaxRows() + ")");
+            return original.run();
+        });
+    }
+
+    private static <T> T changed(Class<T> type, T real, Change change) {
+        return type.cast(Proxy.newProxyInstance(
+                ImitatingDriver.class.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
+                    try {
+                        return change.answer(method.getName(), arguments, () -> method.invoke(real, arguments));
+                    } catch (InvocationTargetException thrown) {
+                        throw thrown.getTargetException();
+                    }
+                }));
+    }
+
+    @Override
+    public boolean acceptsURL(String url) {
+        return url.startsWith(PREFIX);
+    }
+
+    @Override
+    public DriverPropertyInfo[] getPropertyInfo(String url, Properties login) {
+        return new DriverPropertyInfo[0];
+    }
+
+    @Override
+    public int getMajorVersion() {
+        return 1;
+    }
+
+    @Override
+    public int getMinorVersion() {
+        return 0;
+    }
+
+    @Override
+    public boolean jdbcCompliant() {
+        return false;
+    }
+
+    @Override
+    public Logger getParentLogger() {
+        return Logger.getGlobal();
+    }
+}

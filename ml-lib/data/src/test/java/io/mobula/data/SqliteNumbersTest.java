@@ -1,0 +1,88 @@
+package io.mobula.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Numbers that the step {@code sql} and tables send to SQLite. */
+class SqliteNumbersTest extends SqliteFixture {
+    @Test
+    void aDecimalLimitDeletesOnlyTheRowsBelowIt() throws Exception {
+        prepare("CREATE TABLE t (price REAL)", "INSERT INTO t VALUES (5), (10), (20), (30)");
+
+        var _ = result("run: DELETE FROM t WHERE price * 1.2 < :limit\nwith: {limit: 9.5}");
+        assertEquals("10.0 20.0 30.0", content("SELECT price FROM t"));
+
+        var _ = result("run: DELETE FROM t WHERE price / 4 IN (:parts)\nwith: {parts: [2.5, 0.1]}");
+        var _ = result("run: DELETE FROM t WHERE price / 4 < :limit\nbatch: [{limit: 0.5}, {limit: 5.5}]");
+        assertEquals("30.0", content("SELECT price FROM t"));
+    }
+
+    @Test
+    void aParameterEqualsTheSameNumberInSql() throws Exception {
+        List<String> numbers = List.of(
+                "0.1",
+                "-19.99",
+                "0.30000000000000004",
+                "2.5e-7",
+                "1.0e30",
+                "9223372036854775807",
+                "-9223372036854775808",
+                "9007199254740993",
+                "true",
+                "false");
+        prepare("CREATE TABLE t (bound, written)");
+        for (String number : numbers) {
+            var _ = result("run: INSERT INTO t VALUES (:n, %s)\nwith: {n: %1$s}".formatted(number));
+        }
+        assertEquals(
+                String.valueOf(numbers.size()),
+                content("SELECT count(*) FROM t WHERE bound = written AND typeof(bound) = typeof(written)"));
+    }
+
+    @Test
+    void aWholeNumberWithAPointKeepsItsValue() throws Exception {
+        prepare("CREATE TABLE t (n)");
+        var _ = result("run: INSERT INTO t VALUES (:a / 2), (:b), (:c)\n"
+                + "with: {a: 5.0, b: 9007199254740993.0, c: 1234567890123456800.0}");
+        assertEquals("2.5 9007199254740993 1234567890123456800", content("SELECT n FROM t"));
+    }
+
+    @Test
+    void aNumberThatSqliteWouldRoundChangesNothing() throws Exception {
+        prepare("CREATE TABLE t (n)", "INSERT INTO t VALUES (1), (2)");
+        for (String number : List.of("9223372036854775808", "100000000000000000000", "1.00000000000000000001"))
+            assertFails(
+                    "run: [DELETE FROM t WHERE n = 2, 'DELETE FROM t WHERE n + 0 < :n']\nwith: {n: " + number + "}",
+                    "SQLite cannot hold the number " + number);
+        assertEquals("1 2", content("SELECT n FROM t"));
+    }
+
+    @Test
+    void aTableWritesNumbersAsNumbersOrNothing() throws Exception {
+        prepare("CREATE TABLE t (untyped, price DECIMAL(30,10), share DOUBLE)");
+
+        assertEquals(1, write("untyped", "9.5"));
+        assertEquals(1, write("untyped", "7"));
+        for (List<String> inexact :
+                List.of(List.of("price", "12345678901234567890.0123456789"), List.of("share", "'nan'::DOUBLE"))) {
+            var refusal = assertThrows(TableException.class, () -> write(inexact.get(0), inexact.get(1)));
+            assertTrue(refusal.detail().contains("SQLite cannot hold"), refusal.detail());
+        }
+
+        assertEquals("9.5 7", content("SELECT quote(untyped) FROM t"));
+    }
+
+    private long write(String column, String value) throws IOException {
+        return DataTable.csv(
+                        Files.writeString(folder.resolve("one.csv"), "id\n1\n").toString())
+                .withColumn(column, value)
+                .select(column)
+                .writeJdbc(mobula, Jdbc.url(url()), "t", Jdbc.Mode.APPEND);
+    }
+}
