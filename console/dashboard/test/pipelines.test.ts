@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { controlName, formJson, type Field } from '../src/pages/runs/formValue';
 import { formatExecution, formatRunDate, outcomeOf } from '../src/pages/runs/run';
-import { describeSource, nextTrigger } from '../src/pages/triggers/schedule';
+import { describeItems, describeSource, nextTrigger } from '../src/pages/triggers/schedule';
 import { endedByTime, slowestFirst, stepNames } from '../src/pages/workflows/grid';
 import { formatDateTime } from '../src/text/format';
 import { indentJson } from '../src/text/json';
@@ -128,6 +128,12 @@ test('a step that only some runs have keeps its place in the grid', () => {
   ]);
 });
 
+test('the dates of a backfill are described from its fields', () => {
+  const times = { cron: '0 0 * * *', zone: 'UTC', range: 'from 2026-03-01 to 2026-03-03', newestFirst: true };
+  assert.equal(describeItems({ items: '', times }), 'daily at 00:00 (UTC) from 2026-03-01 to 2026-03-03, newest first');
+  assert.equal(describeItems({ items: 'partitions a to c' }), 'partitions a to c');
+});
+
 test('common cron expressions are shown in words, and all others as they are', () => {
   const common = {
     '30 2 * * *': 'daily at 02:30',
@@ -137,8 +143,10 @@ test('common cron expressions are shown in words, and all others as they are', (
     '0 8 * * TUE': 'every Tuesday at 08:00',
     '0 0 1 * *': 'day 1 of the month at 00:00',
   };
-  for (const [cron, words] of Object.entries(common))
-    assert.equal(describeSource(`cron ${cron} (UTC)`), `${words} (UTC)`);
+  const trigger = (cron: string) => ({ source: 'the words of the server', zone: 'UTC', cron });
+  for (const [cron, words] of Object.entries(common)) assert.equal(describeSource(trigger(cron)), `${words} (UTC)`);
   for (const cron of ['0 0 1 * 1', '0 * * * 1', '*/7 * * * *', '0 8,9 * * *', '0 0 1 1 *', '0 0 2 * * *', '@daily'])
-    assert.equal(describeSource(`cron ${cron} (UTC)`), `cron ${cron} (UTC)`);
+    assert.equal(describeSource(trigger(cron)), 'the words of the server');
+  assert.equal(describeSource({ ...trigger('0 6 * * *'), unless: 'a fired' }), 'daily at 06:00 (UTC), unless a fired');
+  assert.equal(describeSource({ source: 'cron 0 6 * * * (UTC)', zone: 'UTC' }), 'cron 0 6 * * * (UTC)');
 });

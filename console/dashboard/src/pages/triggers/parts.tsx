@@ -13,8 +13,8 @@ export function TriggerState({ trigger }: { trigger: Trigger }) {
 }
 
 /** The schedule or event of a trigger. The tooltip has the cron expression. */
-export function TriggerSource({ trigger: { source } }: { trigger: Trigger }) {
-  return <span title={source}>{describeSource(source)}</span>;
+export function TriggerSource({ trigger }: { trigger: Trigger }) {
+  return <span title={trigger.source}>{describeSource(trigger)}</span>;
 }
 
 interface PauseButtonProps {

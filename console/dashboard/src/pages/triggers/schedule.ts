@@ -2,15 +2,36 @@ const DAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 
 
 const isNumber = (field: string) => /^\d+$/.test(field);
 
+interface Source {
+  source: string;
+  zone: string;
+  cron?: string;
+  unless?: string;
+}
+
 /** The source of a trigger, with a common cron expression in words. Any other source stays as it is. */
-export function describeSource(source: string): string {
-  const match = /^cron (\S+) (\S+) (\S+) \* (\S+) (\(.*)$/.exec(source);
-  if (!match) return source;
-  const [, minute = '', hour = '', day = '', weekday = '', zone = ''] = match;
+export function describeSource({ source, zone, cron, unless }: Source): string {
+  const times = cron && describeCron(cron);
+  return times ? `${times} (${zone})${unless ? `, unless ${unless}` : ''}` : source;
+}
+
+interface Items {
+  items: string;
+  times?: { cron: string; zone: string; range: string; newestFirst: boolean };
+}
+
+/** The dates of a backfill, with a common cron expression in words. */
+export function describeItems({ items, times }: Items): string {
+  const words = times && describeCron(times.cron);
+  return words ? `${words} (${times.zone}) ${times.range}${times.newestFirst ? ', newest first' : ''}` : items;
+}
+
+function describeCron(cron: string): string | undefined {
+  const [minute = '', hour = '', day = '', month, weekday = '', ...more] = cron.trim().split(/\s+/);
   const days = describeDays(day, weekday.toUpperCase());
-  if (!days || !isNumber(minute)) return source;
-  if (isNumber(hour)) return `${days} at ${hour.padStart(2, '0')}:${minute.padStart(2, '0')} ${zone}`;
-  return hour === '*' && days === 'daily' ? `hourly at minute ${minute} ${zone}` : source;
+  if (!days || !isNumber(minute) || month !== '*' || more.length > 0) return undefined;
+  if (isNumber(hour)) return `${days} at ${hour.padStart(2, '0')}:${minute.padStart(2, '0')}`;
+  return hour === '*' && days === 'daily' ? `hourly at minute ${minute}` : undefined;
 }
 
 function describeDays(day: string, weekday: string): string | undefined {

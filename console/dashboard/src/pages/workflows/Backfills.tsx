@@ -9,12 +9,13 @@ import { formJson, withRawField, type Field } from '../runs/formValue';
 import { ON_REGISTRATION, textField, workflowLink } from '../runs/run';
 import { ValueForm } from '../runs/ValueForm';
 import type { Trigger } from '../triggers/parts';
-import { describeSource } from '../triggers/schedule';
+import { describeItems, describeSource } from '../triggers/schedule';
 
 /** The note of a failed backfill ends with advice for the command line. This page has its own way. */
-function describeNote({ state, note = '' }: Schemas['Backfill']): string {
-  if (state !== 'FAILED') return note;
-  return `${note.replace(/`mobula .*/s, '')}To repeat the failed dates, start a backfill for “Missing and failed ones”.`;
+function describeNote({ state, note, total, succeeded, failed, leftOut }: Schemas['Backfill']): string {
+  if (state !== 'FAILED' || failed === 0) return note;
+  const stop = succeeded + failed + leftOut < total ? 'It has stopped early, because runs have failed. ' : '';
+  return `Later retries of failed runs change neither the state nor the counts. ${stop}To repeat the failed dates, start a backfill for “Missing and failed ones”.`;
 }
 
 export function Backfills({ workflow }: { workflow: string }) {
@@ -31,7 +32,7 @@ export function Backfills({ workflow }: { workflow: string }) {
           header: 'Dates',
           cell: (backfill) => (
             <>
-              {describeSource(backfill.items)}
+              {describeItems(backfill)}
               <div className="muted">{describeNote(backfill)}</div>
             </>
           ),
@@ -108,8 +109,7 @@ export function BackfillButton({ workflow, triggers }: { workflow: string; trigg
     await api.POST('/api/v1/backfills', request(form, input));
     setQuery({ tab: 'backfills' });
   };
-  // A paused trigger has no next times, so its description must tell.
-  const schedules = triggers.filter(({ source }) => /^(cron|every) /.test(source));
+  const schedules = triggers.filter(({ cron, periodMillis }) => cron !== undefined || periodMillis !== undefined);
   return (
     <ActionButton
       label="Backfill"
@@ -146,9 +146,9 @@ function Fields({ workflow, schedules, input }: { workflow: string; schedules: T
       <label className="field">
         Schedule
         <select name="name">
-          {schedules.map(({ name, source }) => (
-            <option key={name} value={name}>
-              {name}: {describeSource(source)}
+          {schedules.map((trigger) => (
+            <option key={trigger.name} value={trigger.name}>
+              {trigger.name}: {describeSource(trigger)}
             </option>
           ))}
           {schedules.length === 0 && <option value={workflow}>Each midnight</option>}

@@ -276,6 +276,25 @@ public final class Trigger {
         return source instanceof Source.Times times ? times.schedule().zone() : ZoneOffset.UTC;
     }
 
+    /** The expression of a trigger that {@link #cron} has made. */
+    public Optional<String> cronExpression() {
+        return source instanceof Source.Times times && times.schedule() instanceof Cron cron
+                ? Optional.of(cron.expression())
+                : Optional.empty();
+    }
+
+    /** The period of a trigger that {@link #every} has made. */
+    public Optional<Duration> period() {
+        return source instanceof Source.Times times && times.schedule() instanceof Interval(long millis)
+                ? Optional.of(Duration.ofMillis(millis))
+                : Optional.empty();
+    }
+
+    /** The condition of {@link #unlessFired} or {@link #unlessSucceeded} in words. */
+    public Optional<String> skipCondition() {
+        return source instanceof Source.Times times ? times.unless().map(Source.Arrival::toString) : Optional.empty();
+    }
+
     /** The next times of the schedule, or the time of {@link #once}; empty for other triggers. */
     public List<Instant> timesAfter(Instant after, int count) {
         if (source instanceof Source.Once(Instant time))

@@ -18,6 +18,7 @@ import io.mobula.trigger.TriggerStatus;
 import io.mobula.trigger.Triggers;
 import io.mobula.trigger.cli.TriggerJson;
 import io.mobula.trigger.exec.Webhooks;
+import io.mobula.trigger.log.BackfillStore;
 import io.mobula.workflow.Workflows;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -70,7 +71,8 @@ public final class TriggerOperations implements Operations {
                 "receiveWebhook",
                 this::receive,
                 "listBackfills",
-                request -> Reply.json(page(backfills().list(), BackfillStatus::workflow, request)),
+                request -> Reply.json(page(backfills().list(), BackfillStatus::workflow, request)
+                        .map(this::view)),
                 "cancelBackfill",
                 this::cancel);
         var all = new HashMap<>(plain);
@@ -155,12 +157,18 @@ public final class TriggerOperations implements Operations {
     private Reply startBackfill(ApiRequest request) {
         String id = backfills().start(new BackfillRequest(request.body(JsonNode.class)).backfill());
         request.setAuditSubject(id);
-        return Reply.json(backfills().status(id));
+        return Reply.json(view(backfills().status(id)));
     }
 
     private Reply cancel(ApiRequest request) {
         backfills().cancel(request.path("id"));
-        return Reply.json(backfills().status(request.path("id")));
+        return Reply.json(view(backfills().status(request.path("id"))));
+    }
+
+    private BackfillView view(BackfillStatus status) {
+        return BackfillView.of(
+                status,
+                new BackfillStore(RunClient.of(backend.session()).storage().journal()));
     }
 
     private Triggers triggers() {

@@ -165,6 +165,9 @@ components:
         name: { type: string }
         workflow: { type: string }
         source: { type: string, description: The events on which it fires in words. }
+        cron: { type: string, description: The expression if it fires by one. }
+        periodMillis: { type: integer, format: int64, description: The period if it fires at fixed intervals. }
+        unless: { type: string, description: The condition in words under which its schedule leaves out a time. }
         options: { type: string, description: Its options in words. }
         zone: { type: string, description: The time zone of its schedule. }
         input: { type: string, description: The input of its runs as JSON text. }
@@ -201,6 +204,15 @@ components:
         id: { type: string }
         workflow: { type: string }
         items: { type: string, description: Its times or partitions in words. }
+        times:
+          type: object
+          description: The parts of `items`, if its times come from a cron expression.
+          required: [cron, zone, range, newestFirst]
+          properties:
+            cron: { type: string }
+            zone: { type: string }
+            range: { type: string, description: Its first and its last date in words. }
+            newestFirst: { type: boolean }
         state: { type: string, enum: [RUNNING, SUCCEEDED, FAILED, CANCELLED] }
         started: { type: string, format: date-time }
         total: { type: integer }

@@ -17,7 +17,9 @@ import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import java.net.URLEncoder;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @Timeout(120)
 class TriggerOperationsTest {
@@ -92,6 +95,32 @@ class TriggerOperationsTest {
         assertEquals("STARTED bill-3", outcome(standard("b", now)));
         byte[] signedText = ("b." + now + ".{\"cents\": 7}").getBytes(UTF_8);
         assertEquals("403 WEBHOOK_SIGNATURE_INVALID", signed(signedText).problem(), "a secret has one scheme");
+    }
+
+    @Test
+    void schedulesAreGivenInFields() {
+        Triggers triggers = Triggers.on(api.session());
+        triggers.set(Trigger.every("often", Duration.ofMinutes(5)).startPaused(), ECHO);
+        triggers.set(
+                Trigger.cron("nights", "30 2 * * *", ZoneId.of("Asia/Tokyo"))
+                        .unlessFired("often", Duration.ofHours(1))
+                        .startPaused(),
+                ECHO);
+
+        JsonNode nights = api.get("/api/v1/triggers/nights").ok();
+        assertEquals("30 2 * * *", nights.get("cron").asString());
+        assertEquals("often has fired within 60 min", nights.get("unless").asString());
+        assertEquals(
+                300_000,
+                api.get("/api/v1/triggers/often").ok().get("periodMillis").asInt());
+        JsonNode webhook = api.get(TRIGGER).ok();
+        assertTrue(!webhook.has("cron") && !webhook.has("periodMillis"), webhook::toString);
+
+        api.post("/api/v1/backfills", """
+                {"name": "nights", "from": "2026-03-01", "to": "2026-03-02", "newestFirst": true}""").ok();
+        assertEquals(
+                "{\"cron\":\"30 2 * * *\",\"zone\":\"Asia/Tokyo\",\"range\":\"from 2026-03-01 to 2026-03-02\",\"newestFirst\":true}",
+                api.get("/api/v1/backfills").ok().at("/items/0/times").toString());
     }
 
     @Test

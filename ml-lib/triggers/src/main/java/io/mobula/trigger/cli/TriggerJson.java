@@ -3,6 +3,7 @@ package io.mobula.trigger.cli;
 import io.mobula.trigger.Firing;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.TriggerStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -13,6 +14,9 @@ public record TriggerJson(
         String name,
         String workflow,
         String source,
+        Optional<String> cron,
+        Optional<Long> periodMillis,
+        Optional<String> unless,
         String options,
         String zone,
         Optional<String> input,
@@ -28,6 +32,9 @@ public record TriggerJson(
                 status.name(),
                 status.workflow(),
                 trigger.description(),
+                trigger.cronExpression(),
+                trigger.period().map(Duration::toMillis),
+                trigger.skipCondition(),
                 trigger.options(),
                 trigger.zone().equals(ZoneOffset.UTC) ? "UTC" : trigger.zone().getId(),
                 status.inputJson(),

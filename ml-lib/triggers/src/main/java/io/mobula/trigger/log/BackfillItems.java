@@ -75,11 +75,16 @@ public sealed interface BackfillItems {
 
         @Override
         public String toString() {
+            return schedule + " " + range();
+        }
+
+        /** The ends in words, such as "from 2026-03-01 to 2026-03-07". */
+        public String range() {
             // An end is named by its date, unless it leaves out a time of that day.
             long dayMillis = date(start + 1).atStartOfDay(zone).toInstant().toEpochMilli();
             boolean cutsFirstDay = schedule.next(dayMillis - 1) <= start;
             boolean cutsLastDay = date(schedule.next(untilMillis)).equals(date(untilMillis));
-            return schedule + " from " + (cutsFirstDay ? time(start + 1) : date(start + 1)) + " to "
+            return "from " + (cutsFirstDay ? time(start + 1) : date(start + 1)) + " to "
                     + (cutsLastDay ? time(untilMillis) : date(untilMillis));
         }
 

@@ -87,7 +87,12 @@ public record BackfillStore(Journal journal) {
     }
 
     public BackfillPlan plan(String id) {
-        return BackfillPlan.read(journal.read(Streams.BACKFILL.of(id), 0).getFirst());
+        return findPlan(id).orElseThrow();
+    }
+
+    /** Empty if a refresh does the work, or the backfill has been deleted. */
+    public Optional<BackfillPlan> findPlan(String id) {
+        return journal.read(Streams.BACKFILL.of(id), 0).stream().findFirst().map(BackfillPlan::read);
     }
 
     /** Replaces the progress. Returns false if the backfill has changed since it was read. */
