@@ -155,6 +155,8 @@ exec_cli() {
     if [[ $1 == submit ]]; then set -- submit --class-path "${module_jars[*]}" "${@:2}"; else jars+=("${module_jars[@]}"); fi
     flags=(-XX:+UseSerialGC) # Without a cluster, the command runs the steps of a workflow itself.
   fi
+  [[ -z ${MOBULA_OUTCOME:-} ]] || flags+=("-Dmobula.outcome=$MOBULA_OUTCOME")
+  unset MOBULA_OUTCOME # Commands that this one starts must not write the file.
   local cli=("$java" "${jvm_flags[@]}" "${short_flags[@]}" ${aot[@]+"${aot[@]}"} "${flags[@]}" -cp "${jars[*]}" io.mobula.cli.Main "$@")
   [[ ${1:-} != node ]] || exec_node "${cli[@]}"
   exec "${cli[@]}"

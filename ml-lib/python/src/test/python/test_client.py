@@ -171,18 +171,38 @@ def test_the_archive_has_the_files_that_git_keeps(tmp_path):
         assert zipfile.ZipFile(archive).namelist() == sorted(kept)
 
 
-@pytest.mark.parametrize("refusal", ["No cluster runs from here", "nobody listens there. [CONNECTION_REFUSED]"])
+@pytest.mark.parametrize("refusal", ["NO_CLUSTER", "CONNECTION_REFUSED"])
 def test_connect_starts_a_cluster_that_has_stopped_or_crashed(server, tmp_path, monkeypatch, capsys, refusal):
     url, up = f"http://127.0.0.1:{server.server_port}", tmp_path / "up"
     script = f'if [ "$1" = cluster ]; then echo "$@" >{up}; '
-    script += f'elif [ -e {up} ]; then echo {url}; else echo "$0" >&2; exit 1; fi'
-    monkeypatch.setattr(cluster, "launcher", lambda: ["sh", "-c", script, refusal])
+    script += f'elif [ -e {up} ]; then echo {url}; else echo "$0" >"$MOBULA_OUTCOME"; exit 1; fi'
+    monkeypatch.setattr(cluster, "launcher", lambda: ["sh", "-c", script, json.dumps({"code": refusal})])
     monkeypatch.delenv("MOBULA_ADDRESS")
     (tmp_path / "supervisor.json").touch()
 
     assert mobula.connect().url == mobula.connect().url == url
     assert up.read_text() == "cluster up --nodes 1\n"
     assert capsys.readouterr().err.count("until you call `mobula cluster down`") == 1
+
+
+@pytest.mark.parametrize(
+    ("outcome", "code", "message"),
+    [
+        ('{"code": "VERSION_MISMATCH", "message": "Upgrade it."}', "VERSION_MISMATCH", "^Upgrade it"),
+        ("", "NO_CLUSTER", "^No cluster runs from .* neither the command nor a JDK"),
+    ],
+)
+def test_the_words_of_a_command_decide_nothing(server, tmp_path, monkeypatch, outcome, code, message):
+    script = f'echo "$1" >>{tmp_path}/calls; echo "No cluster runs from [CONNECTION_REFUSED]" >&2; '
+    script += '[ -z "$0" ] || echo "$0" >"$MOBULA_OUTCOME"; exit 1'
+    monkeypatch.setattr(cluster, "launcher", lambda: ["sh", "-c", script, outcome])
+    monkeypatch.delenv("MOBULA_ADDRESS")
+
+    with pytest.raises(mobula.MobulaError, match=message) as caught:
+        mobula.connect()
+
+    assert caught.value.code == code
+    assert (tmp_path / "calls").read_text() == "ui\n"
 
 
 def test_the_package_of_a_clone_uses_the_launcher_of_the_clone(pytestconfig):

@@ -5,6 +5,8 @@ import java.util.stream.Collectors;
 
 /** The configuration is invalid. Contains all problems, not only the first. The message ends with the code {@code CONFIG_INVALID}. */
 public final class ConfigInvalidException extends RuntimeException {
+    public static final String CODE = "CONFIG_INVALID";
+
     private static final long serialVersionUID = 1L;
 
     private final transient List<ConfigProblem> problems;
@@ -25,6 +27,6 @@ public final class ConfigInvalidException extends RuntimeException {
                 .collect(Collectors.joining(
                         "\n  ",
                         "The configuration has " + count + ":\n  ",
-                        "\nFix them; docs/configuration.md lists every setting. [CONFIG_INVALID]"));
+                        "\nFix them; docs/configuration.md lists every setting. [" + CODE + "]"));
     }
 }

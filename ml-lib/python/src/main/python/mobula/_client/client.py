@@ -161,7 +161,7 @@ class Client:
             outcome = self._api.get(path_of("definitions", outcome["id"]), waitMillis=5000)
         if outcome["state"] == "failed":
             raise _refusal(outcome, extra.get(_OWN_FILE, b""))
-        for line in outcome["output"][: -1 if action == "start" else None]:
+        for line in outcome.get("notes", outcome["output"]):
             print(f"mobula: {line}", file=sys.stderr)
         return outcome
 
@@ -201,16 +201,16 @@ def _entry(code: Code, options: Mapping[str, object]) -> dict[str, object]:
 
 
 def _refusal(outcome: Mapping[str, Any], own_file: bytes) -> DefinitionError:
-    """Begins with the first mistake. The user never sees the client's own file, so its lines are quoted."""
+    """Begins with the mistakes. The user never sees the client's own file, so its lines are quoted."""
     mistakes = [Mistake(*(one[field] for field in Mistake._fields)) for one in outcome["mistakes"]]
-    lines = [line.removeprefix("mobula: ") for line in outcome["output"] if not line.startswith("For help, run")]
-    places = tuple(f"{mistake.file}:{mistake.line}:" for mistake in mistakes)
-    first = next((index for index, line in enumerate(lines) if line.startswith(places)), 0)
-    message = "\n".join(lines[first:])
-    if own_file:
-        quotes = [line.decode().strip(" ,:{[") or "the top" for line in own_file.splitlines()]
-        message = re.sub(rf"(?m)^{_OWN_FILE}:(\d+):\d+:", lambda at: f"At {quotes[int(at[1]) - 1]}:", message)
-    return DefinitionError(outcome["code"], message, mistakes)
+    quotes = [line.decode().strip(" ,:{[") or "the top" for line in own_file.splitlines()]
+    lines = [
+        f"At {quotes[line - 1]}: {text}" if own_file and file == _OWN_FILE else f"{file}:{line}:{column}: {text}"
+        for file, line, column, text in mistakes
+    ]
+    if "message" in outcome:
+        lines.append(outcome["message"])
+    return DefinitionError(outcome["code"], "\n".join(lines or outcome["output"]), mistakes)
 
 
 def _json(value: object, place: str) -> bytes:

@@ -1,15 +1,25 @@
 """Finds the control API of a cluster, and starts a cluster if there is none."""
 
+import json
 import os
 import shutil
 import subprocess
 import sys
+import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from typing import NamedTuple
 
 from mobula._client.api import Api, path_of
 from mobula._errors import MobulaError
+
+
+class _Answer(NamedTuple):
+    """The end of a `mobula` command. `outcome` is None if it has not begun, as without a JDK."""
+
+    process: subprocess.CompletedProcess[str]
+    outcome: dict[str, str] | None
 
 
 def find(address: str | None, token: str | None, project: str | None) -> Api:
@@ -53,15 +63,14 @@ def _url(address: str | None, token: str | None, folder: Path) -> str:
             if _has_stopped(_command(arguments, token), folder):
                 _start(folder)
         answer = _command(arguments, token)
-    if answer.returncode:
-        raise _error(answer)
-    return answer.stdout.strip()
+    _check(answer)
+    return answer.process.stdout.strip()
 
 
-def _has_stopped(answer: subprocess.CompletedProcess[str], folder: Path) -> bool:
+def _has_stopped(answer: _Answer, folder: Path) -> bool:
     """A cluster that has ended with its machine leaves its address behind."""
-    has_crashed = "[CONNECTION_REFUSED" in answer.stderr and (folder / "supervisor.json").exists()
-    return has_crashed or "No cluster runs from" in answer.stderr
+    code = (answer.outcome or {}).get("code")
+    return code == "NO_CLUSTER" or (code == "CONNECTION_REFUSED" and (folder / "supervisor.json").exists())
 
 
 @contextmanager
@@ -82,29 +91,31 @@ def _start(folder: Path) -> None:
         file=sys.stderr,
         flush=True,
     )
-    answer = _command(["cluster", "up", *([] if (folder / "nodes").exists() else ["--nodes", "1"])], None)
-    if answer.returncode:
-        raise _error(answer)
+    _check(_command(["cluster", "up", *([] if (folder / "nodes").exists() else ["--nodes", "1"])], None))
 
 
-def _command(arguments: list[str], token: str | None) -> subprocess.CompletedProcess[str]:
-    variables = environment() | ({"MOBULA_TOKEN": token} if token else {})
-    return subprocess.run(
-        [*launcher(), *arguments],
-        env=variables,
-        stdin=subprocess.DEVNULL,
-        capture_output=True,
-        encoding="utf-8",
-        errors="replace",
-    )
+def _command(arguments: list[str], token: str | None) -> _Answer:
+    with tempfile.TemporaryDirectory(prefix="mobula-") as scratch:
+        file = Path(scratch, "outcome.json")
+        process = subprocess.run(
+            [*launcher(), *arguments],
+            env=environment() | {"MOBULA_OUTCOME": str(file)} | ({"MOBULA_TOKEN": token} if token else {}),
+            stdin=subprocess.DEVNULL,
+            capture_output=True,
+            encoding="utf-8",
+            errors="replace",
+        )
+        return _Answer(process, json.loads(file.read_bytes()) if file.exists() else None)
 
 
-def _error(command: subprocess.CompletedProcess[str]) -> MobulaError:
-    message = command.stderr.strip().removeprefix("mobula: ")
-    if "Found no JDK" in message:
-        message += " A client needs none if connect() gets the URL of a cluster's control API."
-    code = message.rpartition("[")[2].rstrip("]").partition(" ")[0]
-    return MobulaError(code if code.isupper() and code.isidentifier() else "NO_CLUSTER", message)
+def _check(answer: _Answer) -> None:
+    if not answer.process.returncode:
+        return
+    printed = answer.process.stderr.strip()
+    if answer.outcome is None:
+        remedy = "A client needs neither the command nor a JDK if connect() gets the URL of a cluster's control API."
+        raise MobulaError("NO_CLUSTER", f"{printed} {remedy}")
+    raise MobulaError(answer.outcome.get("code", "NO_CLUSTER"), answer.outcome.get("message", printed))
 
 
 def _read_token(file: Path) -> str:

@@ -79,8 +79,8 @@ def _input(parameter: inspect.Parameter) -> dict[str, object]:
     return {"name": parameter.name, "type": kind, "required": is_required, "fallback": fallback}
 
 
-def _mistake(error: BaseException | None) -> str | None:
-    """`file:line:column: message` for the innermost place in the project."""
+def _mistake(error: BaseException | None) -> dict[str, object] | None:
+    """The file, line, column and message of the innermost place in the project."""
     if error is None:
         return None
     places = [(frame.filename, frame.lineno, 1) for frame in traceback.extract_tb(error.__traceback__)]
@@ -89,5 +89,6 @@ def _mistake(error: BaseException | None) -> str | None:
     for file, line, column in reversed(places):
         if Path(file).is_file() and Path(file).resolve().is_relative_to(Path.cwd()) and "/mobula/_" not in file:
             message = error.msg if isinstance(error, SyntaxError) else error
-            return f"{os.path.relpath(file)}:{line}:{column}: {type(error).__name__}: {message}"
+            text = f"{type(error).__name__}: {message}"
+            return {"file": os.path.relpath(file), "line": line or 1, "column": column, "message": text}
     return _mistake(error.__cause__ or error.__context__)

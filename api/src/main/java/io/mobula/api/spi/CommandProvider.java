@@ -77,6 +77,11 @@ public interface CommandProvider {
          */
         default void recordChange(String operation, String subject) {}
 
+        /** Takes the facts for a program that has started the command. By default, nobody reads them. */
+        default CommandOutcome outcome() {
+            return new CommandOutcome();
+        }
+
         /** The project that the user has chosen with an option or a variable. */
         default Optional<ProjectName> chosenProject() {
             return Optional.empty();

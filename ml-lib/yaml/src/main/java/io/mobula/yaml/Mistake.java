@@ -1,6 +1,8 @@
 package io.mobula.yaml;
 
+import io.mobula.api.spi.CommandOutcome;
 import io.mobula.api.spi.PrintableText;
+import org.jspecify.annotations.Nullable;
 
 /** An error in a file. The message begins with the file, the line and the column. */
 public final class Mistake extends RuntimeException {
@@ -11,9 +13,27 @@ public final class Mistake extends RuntimeException {
     private final String problem;
 
     public Mistake(Place place, String problem) {
-        super(PrintableText.of(place + ": " + problem), null, false, false);
+        this(place, problem, null);
+    }
+
+    private Mistake(Place place, String problem, @Nullable Throwable cause) {
+        super(PrintableText.of(place + ": " + problem), cause, false, false);
         this.place = place;
         this.problem = problem;
+    }
+
+    /** The same mistake with a cause, which may have an error code. */
+    public Mistake because(Throwable cause) {
+        return new Mistake(place, problem, cause);
+    }
+
+    public String problem() {
+        return problem;
+    }
+
+    public void addTo(CommandOutcome outcome) {
+        outcome.addMistake(new CommandOutcome.Mistake(place.file(), place.line(), place.column(), problem));
+        outcome.addCodeOf(this);
     }
 
     public Place place() {

@@ -1,10 +1,14 @@
 package io.mobula.cli;
 
+import io.mobula.api.spi.CommandOutcome;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.text.Console;
 import io.mobula.config.ConfigInvalidException;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -19,11 +23,22 @@ public final class Main {
     /** System property that tells the logging setup which format to use. */
     private static final String LOG_SETTING = "io.mobula.log";
 
+    /** System property with the file that gets the outcome. The launcher sets it from {@code MOBULA_OUTCOME}. */
+    private static final String OUTCOME_FILE = "mobula.outcome";
+
     private Main() {}
 
     public static void main(String[] arguments) {
         logAsDaemon();
-        int code = run(Services.installed(), Console.system(System.getenv()), arguments);
+        Console console = Console.system(System.getenv());
+        var outcome = new CommandOutcome();
+        int code = run(Services.installed(), console, outcome, List.of(arguments));
+        String file = System.getProperty(OUTCOME_FILE);
+        try {
+            if (file != null) Files.writeString(Path.of(file), OutcomeJson.text(outcome.fields()));
+        } catch (IOException unwritable) {
+            code = failed(CommandFailed.of("Cannot write the outcome to " + file, unwritable), Detail.MESSAGE, console);
+        }
         System.exit(code);
     }
 
@@ -34,10 +49,14 @@ public final class Main {
 
     /** Runs one command line; returns its exit code. */
     public static int run(Services services, Console console, String... arguments) {
+        return run(services, console, new CommandOutcome(), List.of(arguments));
+    }
+
+    static int run(Services services, Console console, CommandOutcome outcome, List<String> arguments) {
         System.setProperty("picocli.disable.closures", "true"); // saves a search for Groovy in all jars
         RootCommand root = new RootCommand();
         CommandLine line = new CommandLine(root, new CommandFactory(services, console));
-        addCommands(line, arguments.length == 0 ? "" : arguments[0], services, console);
+        addCommands(line, arguments.isEmpty() ? "" : arguments.getFirst(), services, console, outcome);
         line.setOut(console.out())
                 .setErr(console.err())
                 .setColorScheme(CommandLine.Help.defaultColorScheme(
@@ -47,15 +66,18 @@ public final class Main {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionStrategy(Main::execute)
                 .setExitCodeExceptionMapper(_ -> FAILED)
-                .setParameterExceptionHandler((misuse, _) -> misused(misuse, console))
-                .setExecutionExceptionHandler((failure, _, _) ->
-                        failed(failure, root.isVerbose() ? Detail.STACK_TRACE : Detail.MESSAGE, console));
+                .setParameterExceptionHandler((misuse, _) -> misused(misuse, console, outcome))
+                .setExecutionExceptionHandler((failure, _, _) -> {
+                    report(failure, outcome);
+                    return failed(failure, root.isVerbose() ? Detail.STACK_TRACE : Detail.MESSAGE, console);
+                });
         withHeadings(line);
-        return line.execute(arguments);
+        return line.execute(arguments.toArray(String[]::new));
     }
 
     /** Adds the command with this name, or all commands if none has it. To create all takes longer than most commands run. */
-    private static void addCommands(CommandLine tool, String name, Services services, Console console) {
+    private static void addCommands(
+            CommandLine tool, String name, Services services, Console console, CommandOutcome outcome) {
         Optional<Class<?>> own = RootCommand.find(name);
         if (own.isPresent()) {
             tool.addSubcommand(own.get());
@@ -66,7 +88,7 @@ public final class Main {
                 all.stream().filter(provider -> provider.name().equals(name)).toList();
         if (named.isEmpty()) RootCommand.COMMANDS.forEach(tool::addSubcommand);
         for (CommandProvider provider : named.isEmpty() ? all : named)
-            ProvidedCommand.add(provider, tool, services, console);
+            ProvidedCommand.add(provider, tool, services, console, outcome);
     }
 
     private static int execute(CommandLine.ParseResult root) {
@@ -89,10 +111,13 @@ public final class Main {
         line.getSubcommands().values().forEach(Main::withHeadings);
     }
 
-    private static int misused(CommandLine.ParameterException misuse, Console console) {
+    private static int misused(CommandLine.ParameterException misuse, Console console, CommandOutcome outcome) {
         CommandLine command = misuse.getCommandLine();
-        console.failure(misuse.getMessage()
-                .replaceFirst("^Unmatched argument(s?) (at|from) index \\d+:", "Unknown argument$1:"));
+        String message = misuse.getMessage()
+                .replaceFirst("^Unmatched argument(s?) (at|from) index \\d+:", "Unknown argument$1:");
+        console.failure(message);
+        outcome.addMessage(message);
+        outcome.addCodeOf(misuse);
         List<String> near = misuse instanceof CommandLine.UnmatchedArgumentException unmatched
                 ? unmatched.getSuggestions()
                 : List.of();
@@ -101,6 +126,13 @@ public final class Main {
             console.err().println(SubmitCommand.OTHER_OPTIONS);
         console.err().println("For help, run: " + command.getCommandSpec().qualifiedName() + " --help");
         return MISUSED;
+    }
+
+    private static void report(Exception failure, CommandOutcome outcome) {
+        outcome.addMessage(message(failure));
+        if (failure instanceof CommandFailed known) known.code().ifPresent(outcome::addCode);
+        if (failure instanceof ConfigInvalidException) outcome.addCode(ConfigInvalidException.CODE);
+        outcome.addCodeOf(failure);
     }
 
     /** How much the command prints about a failure. */

@@ -2,6 +2,7 @@ package io.mobula.cli;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.CommandOutcome;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.cli.job.Target;
@@ -29,6 +30,7 @@ final class ProvidedCommand implements Callable<Integer> {
     private final CommandProvider provider;
     private final ChangeRecorder changes;
     private final Console console;
+    private final CommandOutcome outcome;
 
     @Mixin
     private ProjectTargetOption cluster;
@@ -39,16 +41,19 @@ final class ProvidedCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    private ProvidedCommand(CommandProvider provider, ChangeRecorder changes, Console console) {
+    private ProvidedCommand(CommandProvider provider, ChangeRecorder changes, Console console, CommandOutcome outcome) {
+        this.outcome = outcome;
         this.changes = changes;
         this.provider = provider;
         this.console = console;
     }
 
     /** Adds the provider's command to {@code mobula}, unless a built-in command has the same name. */
-    static void add(CommandProvider provider, CommandLine tool, Services services, Console console) {
+    static void add(
+            CommandProvider provider, CommandLine tool, Services services, Console console, CommandOutcome outcome) {
         if (tool.getSubcommands().containsKey(provider.name())) return;
-        var line = new CommandLine(new ProvidedCommand(provider, new ChangeRecorder(services, console), console));
+        var line =
+                new CommandLine(new ProvidedCommand(provider, new ChangeRecorder(services, console), console, outcome));
         line.setPosixClusteredShortOptionsAllowed(false); // a value such as -hotfix does not ask for help
         line.getCommandSpec().usageMessage().description(provider.summary());
         tool.addSubcommand(provider.name(), line);
@@ -108,6 +113,11 @@ final class ProvidedCommand implements Callable<Integer> {
         @Override
         public PrintWriter err() {
             return console.err();
+        }
+
+        @Override
+        public CommandOutcome outcome() {
+            return outcome;
         }
 
         @Override

@@ -85,16 +85,18 @@ public sealed class TargetOption permits ProjectTargetOption {
     }
 
     private String addressIn(ClusterFolder chosen) {
-        return findAddress(chosen).orElseThrow(() -> new CommandFailed(noAddress(chosen)));
+        return findAddress(chosen).orElseThrow(() -> noAddress(chosen));
     }
 
-    private static String noAddress(ClusterFolder chosen) {
+    private static CommandFailed noAddress(ClusterFolder chosen) {
         boolean ofOtherMachines = chosen.ca().isPresent() && chosen.size().isEmpty();
         return ofOtherMachines
-                ? "No address was given, and %s has no node.conf. Pass the address of a node with --address or MOBULA_ADDRESS, or the settings of this machine's node with MOBULA_CONFIG."
-                        .formatted(chosen.dir())
-                : "No cluster runs from %s, and no address was given. Start a cluster with `mobula cluster up`, or pass the address of a node with --address."
-                        .formatted(chosen.dir());
+                ? new CommandFailed(
+                        "No address was given, and %s has no node.conf. Pass the address of a node with --address or MOBULA_ADDRESS, or the settings of this machine's node with MOBULA_CONFIG."
+                                .formatted(chosen.dir()))
+                : CommandFailed.noCluster(
+                        "No cluster runs from %s, and no address was given. Start a cluster with `mobula cluster up`, or pass the address of a node with --address."
+                                .formatted(chosen.dir()));
     }
 
     private static Optional<String> variable(String name) {

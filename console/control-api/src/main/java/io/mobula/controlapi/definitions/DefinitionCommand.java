@@ -1,6 +1,6 @@
 package io.mobula.controlapi.definitions;
 
-import io.mobula.api.spi.ShellWords;
+import io.mobula.cli.JobCommand;
 import io.mobula.cli.cluster.JvmCommand;
 import io.mobula.cli.job.JobNames;
 import io.mobula.cli.job.ShellRequest;
@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The shell command that applies an uploaded definition.
+ * The command that applies an uploaded definition.
  *
  * @param action {@code start}, {@code register}, {@code plan}, {@code apply} or {@code deploy}
  * @param options the words after the file
@@ -28,11 +28,15 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
     /** The key in the metadata that marks the job. */
     static final String MARK = "mobula.definition";
 
-    /** Begins the last line of a job that has started a run. */
-    static final String STARTED = "Started run ";
+    /** The key in the metadata that tells the job from those of {@link EarlierDefinitions}. */
+    static final String REPORTS_OUTCOME = "mobula.outcome";
 
-    /** The uploaded folder is left out of the class path, which would otherwise travel as the program's code. */
-    private static final String MOBULA = "java $MOBULA_FLAGS -cp \"${CLASSPATH#.:}\" io.mobula.cli.Main ";
+    /**
+     * The same for every job. The uploaded folder is left out of the class path, which would otherwise travel as the
+     * program's code.
+     */
+    private static final String SHELL_LINE =
+            "exec java $MOBULA_FLAGS -cp \"${CLASSPATH#.:}\" " + JobCommand.class.getName();
 
     private static final String FLAGS = String.join(" ", JvmCommand.ALWAYS)
             + " -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
@@ -72,35 +76,30 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
             throw ApiException.badRequest(
                     "The zip file has an input in %s. That needs the action start, and no parameter input."
                             .formatted(INPUT_FILE));
-        String command = switch (action) {
-            case "register" -> command("workflow apply");
-            case "plan", "apply" -> command(action);
-            case "deploy" -> command("serve deploy");
-            default -> start(hasInputFile);
-        };
         return new ShellRequest(
                 JobNames.from(action + "-" + file),
-                command,
+                SHELL_LINE,
                 Optional.of(zip),
-                variables(),
+                variables(command(hasInputFile)),
                 Optional.empty(),
-                Map.of(MARK, action));
+                Map.of(MARK, action, REPORTS_OUTCOME, "json"));
     }
 
-    private String command(String name) {
-        var words = new StringBuilder(MOBULA + name + " " + ShellWords.quote(file));
-        options.forEach(option -> words.append(' ').append(ShellWords.quote(option)));
-        return words.toString();
+    private JobCommand command(boolean hasInputFile) {
+        var words = new ArrayList<String>(
+                switch (action) {
+                    case "register" -> List.of("workflow", "apply");
+                    case "plan", "apply" -> List.of(action);
+                    case "deploy" -> List.of("serve", "deploy");
+                    default -> List.of("workflow", "run", "--detach");
+                });
+        words.add(file);
+        words.addAll(options);
+        if (hasInputFile || input.isPresent()) words.add("-");
+        return new JobCommand(words, input, Optional.of(INPUT_FILE).filter(_ -> hasInputFile), !action.equals("start"));
     }
 
-    private String start(boolean hasInputFile) {
-        String command = command("workflow run --detach");
-        if (hasInputFile) command = "{ rm %s; %s -; } <%1$s".formatted(INPUT_FILE, command);
-        else if (input.isPresent()) command = "printf %s \"$MOBULA_INPUT\" | " + command + " -";
-        return "run=$(" + command + ") && echo \"" + STARTED + "$run\"";
-    }
-
-    private Map<String, String> variables() {
+    private static Map<String, String> variables(JobCommand command) {
         var all = new TreeMap<>(System.getenv());
         all.keySet().removeIf(INHERITED.asMatchPredicate().negate());
         String cache = JvmCommand.Cache.COMMAND
@@ -110,9 +109,7 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
                 .orElse("");
         all.put("MOBULA_FLAGS", FLAGS + cache);
         all.put("MOBULA_UPLOAD", "true"); // the path of the job's folder must not name the source
-
-        // The node replaces $NAME in a job's variables, so the input has JSON's escape for that character.
-        input.ifPresent(json -> all.put("MOBULA_INPUT", json.replace("$", "\\u0024")));
+        all.put(JobCommand.VARIABLE, command.toVariable());
         return all;
     }
 }

@@ -28,7 +28,9 @@ public final class DefinitionOperations implements Operations {
     /** Limits the disk space that uploads take. */
     private static final int MAX_UPLOADS = 4;
 
-    private static final int MAX_LINES = 1_000;
+    /** The lines of the view, and those of the outcome. */
+    private static final int MAX_LINES = 2_000;
+
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final ClusterReads reads;

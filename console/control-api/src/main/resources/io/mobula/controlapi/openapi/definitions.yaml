@@ -91,7 +91,7 @@ components:
       pattern: "^[^\\x00-\\x1f]+$"
     Definition:
       type: object
-      required: [id, state, mistakes, output]
+      required: [id, state, mistakes, notes, output]
       properties:
         id: { type: string, description: The id of the job that reads the file. }
         state:
@@ -99,10 +99,11 @@ components:
           enum: [running, succeeded, failed]
           description: "`succeeded`: the run is on disk, the workflow is registered, or the deployments serve."
         run: { type: string, description: The id of the run that was started or found. }
-        code: { type: string, description: "After a failure, its stable name. `output` has the cause and the remedy." }
+        code: { type: string, description: "After a failure, its stable name." }
+        message: { type: string, description: "The cause and the remedy of a failure, apart from `mistakes`. Without both, see `output`." }
         mistakes:
           type: array
-          description: The lines of `output` that name a mistake in a file.
+          description: The mistakes in the uploaded files.
           items:
             type: object
             required: [file, line, column, message]
@@ -111,4 +112,5 @@ components:
               line: { type: integer }
               column: { type: integer }
               message: { type: string }
+        notes: { type: array, items: { type: string }, description: "`output` without the line that names the run." }
         output: { type: array, items: { type: string }, description: "The last 1,000 lines of the job, with its warnings." }

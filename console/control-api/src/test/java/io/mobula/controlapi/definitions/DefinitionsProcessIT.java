@@ -59,6 +59,12 @@ class DefinitionsProcessIT {
                 Map.of("it's/echo.yaml", ECHO));
 
         assertEquals("echo-1", outcome.path("run").asString(""), outcome::toString);
+        assertEquals(
+                "[\"Started run echo-1\"]", outcome.get("output").toString(), "clients of f9ca2fbd drop this line");
+        assertEquals("[]", outcome.get("notes").toString());
+        String command =
+                api.get("/api/v1/jobs/" + outcome.get("id").asString()).ok().toString();
+        assertTrue(command.contains("JobCommand") && !command.contains("`id`"), command);
         JsonNode run = node.await(
                 "/api/v1/runs/echo-1",
                 details -> !details.at("/run/state").asString().equals("running"));
@@ -95,6 +101,43 @@ class DefinitionsProcessIT {
         assertEquals(
                 "echo.yaml:6:5",
                 mistake.get("file").asString() + ":" + mistake.get("line") + ":" + mistake.get("column"));
+    }
+
+    @Test
+    void textsOfTheUserAreNotTakenForCodesOrPlaces() throws IOException {
+        String file = "a:1:2: b.yaml";
+        JsonNode outcome =
+                upload("action=register&file=" + encoded(file), Map.of(file, ECHO + "\"[NOT_FOUND] \": 1\n"));
+
+        assertEquals("DEFINITION_INVALID", outcome.path("code").asString(""), outcome::toString);
+        assertEquals(file, outcome.at("/mistakes/0/file").asString());
+        assertEquals(7, outcome.at("/mistakes/0/line").asInt());
+    }
+
+    @Test
+    void aFailureHasItsCodeAndItsMessageInFields() throws IOException {
+        var files = Map.of("a.yaml", ECHO.replace("echo", "keyed"));
+        String start = "action=start&file=a.yaml&key=k&input=";
+        var _ = upload(start + encoded("{\"word\": \"a\"}"), files);
+
+        JsonNode taken = upload(start + encoded("{\"word\": \"b\"}"), files);
+        JsonNode wrong = upload(start + encoded("{\"wrod\": \"b\"}"), files);
+
+        assertEquals("RUN_KEY_TAKEN", taken.path("code").asString(""), taken::toString);
+        assertEquals("DEFINITION_INVALID", wrong.path("code").asString(""), wrong::toString);
+        assertEquals(
+                "mobula: " + wrong.get("message").asString(),
+                wrong.at("/output/0").asString());
+    }
+
+    @Test
+    void aPythonModuleThatCannotBeImportedGivesItsPlace() throws IOException {
+        JsonNode outcome = upload("action=start&file=flows:count", Map.of("flows.py", "x = 1\ny = 1 / 0\n"));
+
+        assertEquals(
+                "[{\"file\":\"flows.py\",\"line\":2,\"column\":1,\"message\":\"ZeroDivisionError: division by zero\"}]",
+                outcome.get("mistakes").toString(),
+                outcome::toString);
     }
 
     @Test

@@ -20,8 +20,11 @@ public record PythonFlow(ProjectSource source, String target) implements Workflo
     /** The engine takes the signals of plain code from the constants of its class. */
     public static final Signal<Object> SIGNALS = Signal.of(JsonChecks.ANY_SIGNAL, Object.class);
 
-    /** @param mistake {@code file:line:column: message}, if the module cannot be imported */
-    public record Description(List<Input> inputs, Optional<String> mistake) {}
+    /** @param mistake present if the module cannot be imported */
+    public record Description(List<Input> inputs, Optional<ImportMistake> mistake) {}
+
+    /** The innermost place in the project at which an import has failed. */
+    public record ImportMistake(String file, int line, int column, String message) {}
 
     /**
      * A parameter of the function.

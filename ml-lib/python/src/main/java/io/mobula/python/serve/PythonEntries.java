@@ -120,7 +120,7 @@ public final class PythonEntries implements EntryReader<PythonModel> {
             source = key.checked(() -> ProjectKey.read(file.find("python")).load(folder, models(file, folder)));
             return source;
         } catch (PythonException refused) {
-            throw key.mistake(String.valueOf(refused.getMessage()));
+            throw key.mistake(String.valueOf(refused.getMessage())).because(refused);
         }
     }
 

@@ -139,6 +139,7 @@ public record ServeActions(Console console, ServeAccess access) {
             return 0;
         } catch (Mistake mistake) {
             console.terminal().err().println(mistake.getMessage());
+            mistake.addTo(console.terminal().outcome());
         } catch (IOException unreadable) {
             console.warn(path + " cannot be read: " + unreadable.getMessage());
         }

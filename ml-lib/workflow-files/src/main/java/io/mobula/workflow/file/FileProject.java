@@ -36,7 +36,9 @@ final class FileProject {
             if (project == null) project = new PythonProject(key.orElse(step).checked(this::load));
             return project;
         } catch (PythonException refused) {
-            failure = key.orElse(step).mistake(String.valueOf(refused.getMessage()));
+            failure = key.orElse(step)
+                    .mistake(String.valueOf(refused.getMessage()))
+                    .because(refused);
         } catch (Mistake mistake) {
             failure = mistake;
         }

@@ -3,13 +3,16 @@ package io.mobula.workflow.file;
 import io.mobula.workflow.Pool;
 import io.mobula.workflow.file.loaded.Reference;
 import io.mobula.yaml.Mistake;
+import io.mobula.yaml.Place;
 import io.mobula.yaml.YamlNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -139,10 +142,25 @@ final class Problems {
     /** Throws {@link WorkflowFileException} if there are mistakes. */
     void throwAll() {
         if (mistakes.isEmpty()) return;
-        List<String> all = inOrder(mistakes).map(Mistake::getMessage).distinct().toList();
-        var shown = new ArrayList<>(all.subList(0, Math.min(all.size(), MOST_SHOWN)));
-        if (mistakes.size() > MOST_SHOWN) shown.add("The file may have more mistakes. Fix these first.");
-        throw new WorkflowFileException(shown);
+        List<Mistake> all = inOrder(mistakes).toList();
+        var shown = new LinkedHashMap<String, WorkflowFileException.Problem>();
+        for (Mistake mistake : all) {
+            Place place = mistake.place();
+            if (shown.size() < MOST_SHOWN)
+                shown.putIfAbsent(
+                        String.valueOf(mistake.getMessage()),
+                        new WorkflowFileException.Problem(
+                                place.file(), place.line(), place.column(), mistake.problem()));
+        }
+        String more = all.size() > MOST_SHOWN ? "\nThe file may have more mistakes. Fix these first." : "";
+        throw new WorkflowFileException(
+                String.join("\n", shown.keySet()) + more,
+                List.copyOf(shown.values()),
+                all.stream()
+                        .map(Mistake::getCause)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null));
     }
 
     private static Stream<Mistake> inOrder(List<Mistake> all) {

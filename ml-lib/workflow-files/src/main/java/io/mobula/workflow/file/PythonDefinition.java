@@ -14,6 +14,7 @@ import io.mobula.workflow.file.body.PythonArguments;
 import io.mobula.workflow.file.body.ValueType;
 import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.loaded.LoadedFile;
+import io.mobula.yaml.Place;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -50,7 +51,7 @@ record PythonDefinition(PythonFlow flow, InputCheck input)
         var flow = new PythonFlow(Python.project(path.resolveSibling("")).source(), target);
         PythonFlow.Description description = describe(flow);
         if (description.mistake().isPresent())
-            throw new WorkflowFileException(List.of(description.mistake().get()));
+            throw refusal(description.mistake().get());
         var input = new InputCheck(description.inputs().stream()
                 .map(one -> new InputField(
                         one.name(),
@@ -79,11 +80,18 @@ record PythonDefinition(PythonFlow flow, InputCheck input)
         return (Workflow<Object, Object>) workflow;
     }
 
+    private static WorkflowFileException refusal(PythonFlow.ImportMistake at) {
+        return new WorkflowFileException(
+                new Place(at.file(), at.line(), at.column()) + ": " + at.message(),
+                List.of(new WorkflowFileException.Problem(at.file(), at.line(), at.column(), at.message())),
+                null);
+    }
+
     private static PythonFlow.Description describe(PythonFlow flow) {
         try {
             return flow.describe();
         } catch (PythonException wrong) {
-            throw new WorkflowFileException(List.of(String.valueOf(wrong.getMessage())));
+            throw new WorkflowFileException(String.valueOf(wrong.getMessage()), List.of(), wrong);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("The import of " + flow.target() + " was interrupted", stopped);

@@ -80,7 +80,7 @@ public record ApplyActions(Console console, WorkflowActions.Reader reader) {
                 | IllegalArgumentException
                 | UncheckedIOException
                 | Mistake failure) {
-            String.valueOf(failure.getMessage()).lines().forEach(console::warn);
+            Refusals.tell(console, failure);
             console.warn("Project " + update.project()
                     + " is applied only in part. Fix the cause, and run the command again.");
             return false;
@@ -98,7 +98,7 @@ public record ApplyActions(Console console, WorkflowActions.Reader reader) {
             List<SourceFolder> folders = files.read(request.folder(), request.source());
             files.skipped().forEach(console::warn);
             if (!files.mistakes().isEmpty()) {
-                files.mistakes().forEach(console::warn);
+                Refusals.tellAll(console, files.mistakes());
                 console.warn("Nothing has changed. If a file is not for Mobula, name it under \"exclude\" in "
                         + Manifest.FILE + ".");
                 return WRONG_FILE;
@@ -113,10 +113,12 @@ public record ApplyActions(Console console, WorkflowActions.Reader reader) {
                     .toList();
             if (refusals.isEmpty()) return action.applyAsInt(updates);
             refusals.forEach(console::warn);
+            updates.forEach(
+                    update -> update.plan().causes().forEach(console.terminal().outcome()::addCodeOf));
             console.warn("Nothing has changed.");
             return REFUSED;
         } catch (Mistake mistake) {
-            console.warn(String.valueOf(mistake.getMessage()));
+            Refusals.tell(console, mistake);
             return WRONG_FILE;
         }
     }

@@ -75,6 +75,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
             console.warn(
                     "Run %s has this key and another input or slice. Use another key for a new run. %s takes up that run with its own input. [RUN_KEY_TAKEN]"
                             .formatted(known.get(), hints(known.get()).continueWith(path())));
+            console.terminal().outcome().addCodeOf(refusal);
             return 1;
         }
     }
@@ -213,6 +214,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
 
     private int printId(Run<?> run) {
         console.print(run.id());
+        console.terminal().outcome().setRun(run.id());
         return 0;
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -39,7 +40,7 @@ final class FolderReader implements Closeable {
     private final Map<String, FileJars> jarsByClassPath = new HashMap<>();
     private final Map<Path, SourceFolder.WorkflowEntry> workflows = new HashMap<>();
     private final Map<Path, DeploymentFiles.Opened> deployments = new HashMap<>();
-    private final Map<Path, String> mistakes = new TreeMap<>();
+    private final Map<Path, RuntimeException> mistakes = new TreeMap<>();
     private final Map<Path, String> skipped = new TreeMap<>();
 
     /** For each valid inner workflow, a file that includes it. */
@@ -80,8 +81,8 @@ final class FolderReader implements Closeable {
                 .toList();
     }
 
-    List<String> mistakes() {
-        return mistakes.values().stream().flatMap(String::lines).distinct().toList();
+    Collection<RuntimeException> mistakes() {
+        return mistakes.values();
     }
 
     /** One line for each YAML file that is not applied, except catalogs and valid inner workflows. */
@@ -115,7 +116,9 @@ final class FolderReader implements Closeable {
                         Manifest.in(child).map(inner -> inner.within(manifest)).orElse(manifest),
                         route);
             else if (FileKind.isYaml(child))
-                mistakes.put(child, Places.shown(child) + " is no regular file, and no link to one");
+                mistakes.put(
+                        child,
+                        new IllegalArgumentException(Places.shown(child) + " is no regular file, and no link to one"));
         }
     }
 
@@ -131,12 +134,15 @@ final class FolderReader implements Closeable {
                 case WORKFLOW -> loadWorkflow(file, keys);
                 case DEPLOYMENTS -> deployments.put(file, serving.open(Places.shown(file)));
                 case MANIFEST ->
-                    mistakes.put(file, Places.shown(file) + " has the keys of a manifest. Name it " + Manifest.FILE);
+                    mistakes.put(
+                            file,
+                            new IllegalArgumentException(
+                                    Places.shown(file) + " has the keys of a manifest. Name it " + Manifest.FILE));
                 case CATALOG -> {}
                 case OTHER -> skipped.put(file, "it has neither \"name\" with \"steps\", nor \"deployments\"");
             }
         } catch (WorkflowFileException | Mistake wrong) {
-            mistakes.put(file, String.valueOf(wrong.getMessage()));
+            mistakes.put(file, wrong);
         }
     }
 

@@ -40,6 +40,7 @@ final class Plan {
     private final Map<String, List<Item>> bySource = new LinkedHashMap<>();
     private final Map<String, Path> definedIn = new HashMap<>();
     private final List<String> refusals = new ArrayList<>();
+    private final List<RuntimeException> causes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final boolean takesOver;
 
@@ -69,8 +70,10 @@ final class Plan {
             return Optional.of(check.get());
         } catch (Mistake mistake) {
             refuse(String.valueOf(mistake.getMessage()));
+            causes.add(mistake);
         } catch (IllegalArgumentException | ValueException | WorkflowException refused) {
             refuse(file + ": " + refused.getMessage());
+            causes.add(refused);
         }
         return Optional.empty();
     }
@@ -89,6 +92,11 @@ final class Plan {
 
     List<String> refusals() {
         return refusals;
+    }
+
+    /** The exceptions behind the refusals that have one. */
+    List<RuntimeException> causes() {
+        return causes;
     }
 
     List<String> warnings() {

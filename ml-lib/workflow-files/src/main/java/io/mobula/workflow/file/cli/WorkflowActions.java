@@ -209,7 +209,7 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
                     files.add(reader.read(path, jars, environment));
                     files.getLast().warnings().forEach(console::warn);
                 } catch (WorkflowFileException mistakes) {
-                    String.valueOf(mistakes.getMessage()).lines().forEach(console::warn);
+                    Refusals.tell(console, mistakes);
                 }
             }
             if (files.size() < paths.size()) return WRONG_FILE;
@@ -217,7 +217,7 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
             if (jars.getURLs().length > 0) thread.setContextClassLoader(jars);
             return action.applyAsInt(files);
         } catch (Mistake inManifest) {
-            console.warn(String.valueOf(inManifest.getMessage()));
+            Refusals.tell(console, inManifest);
             return WRONG_FILE;
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
