@@ -124,7 +124,7 @@ final class WorkflowReader {
     }
 
     private void throwMistakes() {
-        if (problems.count() > 0) throw new WorkflowFileException(problems.messages());
+        if (problems.count() > 0) throw WorkflowFileException.of(problems);
     }
 
     /** Empty if the file has mistakes. A file that several steps name is read and wired once. */

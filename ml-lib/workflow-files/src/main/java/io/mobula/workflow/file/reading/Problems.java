@@ -8,9 +8,11 @@ import io.mobula.yaml.YamlNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -150,12 +152,15 @@ public final class Problems {
         return mistakes.size();
     }
 
-    /** One line for each mistake. */
-    public List<String> messages() {
-        List<String> all = inOrder(mistakes).map(Mistake::getMessage).distinct().toList();
-        var shown = new ArrayList<>(all.subList(0, Math.min(all.size(), MOST_SHOWN)));
-        if (mistakes.size() > MOST_SHOWN) shown.add("The file may have more mistakes. Fix these first.");
-        return shown;
+    /** The first mistakes in the order of their places, each message once. */
+    public List<Mistake> shown() {
+        var byMessage = new LinkedHashMap<String, Mistake>();
+        inOrder(mistakes).forEach(mistake -> byMessage.putIfAbsent(String.valueOf(mistake.getMessage()), mistake));
+        return byMessage.values().stream().limit(MOST_SHOWN).toList();
+    }
+
+    public boolean hasMoreThanShown() {
+        return mistakes.size() > MOST_SHOWN;
     }
 
     private static Stream<Mistake> inOrder(List<Mistake> all) {

@@ -57,7 +57,9 @@ public final class FileProject implements FileExtension.Section {
             if (project == null) project = new PythonProject(key.orElse(step).checked(this::load));
             return project;
         } catch (PythonException refused) {
-            failure = key.orElse(step).mistake(String.valueOf(refused.getMessage()));
+            failure = key.orElse(step)
+                    .mistake(String.valueOf(refused.getMessage()))
+                    .because(refused);
         } catch (Mistake mistake) {
             failure = mistake;
         }
