@@ -63,7 +63,8 @@ class LibraryArchitectureTest {
                     "io.mobula.run",
                     "io.mobula.workflow",
                     "io.mobula.trigger",
-                    "io.mobula.notification");
+                    "io.mobula.notification",
+                    "io.mobula.files");
 
     @Test
     void theLibrariesStandOnTheApiAndAreWithoutTheRuntime() {
@@ -82,6 +83,7 @@ class LibraryArchitectureTest {
                         "io.mobula.run..",
                         "io.mobula.workflow..",
                         "io.mobula.trigger..",
+                        "io.mobula.files..",
                         "io.mobula.json..",
                         "io.mobula.yaml..",
                         "io.mobula.notification..",
@@ -97,10 +99,6 @@ class LibraryArchitectureTest {
                         "jakarta.mail..",
                         "jakarta.activation..",
                         "org.eclipse.angus.mail..",
-                        "software.amazon.awssdk.http..",
-                        "software.amazon.awssdk.identity.spi..",
-                        "software.amazon.awssdk.utils.builder..",
-                        "javax.xml.stream..",
                         "com.google.protobuf..",
                         "io.netty..")
                 .because("whoever writes a library of his own has no more than they have")
@@ -183,6 +181,27 @@ class LibraryArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAPackage("..cli..")
                 .because("only the released commands are in the public packages")
+                .check(all);
+    }
+
+    @Test
+    void filesKnowNoLibraryAndOfTheAwsSdkOnlyItsSigner() {
+        atLeast(12, "io.mobula.files..");
+        classes()
+                .that()
+                .resideInAPackage("io.mobula.files..")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        "io.mobula.files..",
+                        "io.mobula.api..",
+                        "java..",
+                        "javax.xml.stream..",
+                        "org.jspecify..",
+                        "software.amazon.awssdk.http..",
+                        "software.amazon.awssdk.identity.spi..",
+                        "software.amazon.awssdk.utils.builder..")
+                .because("the rest of the SDK finds the credentials of a node, which a trigger must not get")
                 .check(all);
     }
 

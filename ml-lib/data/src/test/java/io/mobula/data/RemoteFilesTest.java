@@ -15,12 +15,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 public class RemoteFilesTest extends FormatFixture {
     private static final String START = "folder://";
 
-    /** Serves local files as an object store does. */
+    /** Serves local files as an object store does, through the interface of the released {@code mobula-s3}. */
     public record Storage() implements RemoteStorage {
         private static Path file(String url) {
             return Path.of(url.substring(START.length()));
@@ -37,8 +38,8 @@ public class RemoteFilesTest extends FormatFixture {
         }
 
         @Override
-        public Map<String, Instant> writeTimes(String prefix) {
-            throw new UnsupportedOperationException();
+        public Map<String, Instant> writeTimes(String prefix) throws IOException {
+            return list(prefix).stream().collect(Collectors.toMap(Entry::url, _ -> Instant.EPOCH));
         }
 
         @Override

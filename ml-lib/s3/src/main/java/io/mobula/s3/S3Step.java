@@ -5,15 +5,16 @@ import static io.mobula.workflow.file.StepSetting.Type.SECRET;
 import static io.mobula.workflow.file.StepSetting.Type.TEXT;
 
 import io.mobula.api.Secret;
+import io.mobula.files.Location;
+import io.mobula.files.s3.S3FileSystem;
+import io.mobula.files.s3.S3Server;
 import io.mobula.workflow.file.StepKind;
 import io.mobula.workflow.file.StepSetting;
 import io.mobula.workflow.file.StepValues;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.core.exception.SdkException;
 
 /** The step {@code s3} of workflow files, which find it as a service. Internal. */
 public final class S3Step implements StepKind {
@@ -60,7 +61,7 @@ public final class S3Step implements StepKind {
         else if (values.has("file") && !action.equals("get"))
             throw new IllegalArgumentException("\"file\" belongs to \"get\" or \"put\"");
         if (values.has("endpoint")) S3Store.checkEndpoint(values.text("endpoint"));
-        String key = S3Storage.Address.of(values.text(action)).key();
+        String key = S3FileSystem.key(Location.of(values.text(action)));
         if (!action.equals("list") && (key.isEmpty() || key.endsWith("/")))
             throw new IllegalArgumentException(
                     "\"" + action + "\" needs the URL of one file. For a folder, use \"list\" and \"for-each\"");
@@ -86,32 +87,38 @@ public final class S3Step implements StepKind {
                 .server(
                         values.has("region") ? values.text("region") : null,
                         values.has("endpoint") ? values.text("endpoint") : null);
-        boolean hasKeys = values.has("credentials");
-        Server server = hasKeys ? new Server(usual.region(), usual.endpoint(), StaticCredentialsProvider.class) : usual;
+        S3Server server = values.has("credentials") ? withKeys(usual, values.group("credentials")) : usual;
         String action = action(values);
-        String url = values.text(action);
-        try {
-            var files = new S3Files(
-                    hasKeys ? server.newClient(keys(values.group("credentials"))) : server.client(),
-                    S3Storage.Address.of(url));
-            return switch (action) {
-                case "get" -> values.has("file") ? files.get(Path.of(values.text("file"))) : files.get();
-                case "put" ->
-                    values.has("file") ? files.put(Path.of(values.text("file"))) : files.put(values.content("content"));
-                case "list" -> files.list();
-                default -> {
-                    files.delete();
-                    yield null;
-                }
-            };
-        } catch (SdkException | Server.NoCredentials failure) {
-            throw S3Errors.of(action + " " + url, server, failure);
-        }
+        var files = new S3Files(new S3FileSystem(server), Location.of(values.text(action)));
+        return switch (action) {
+            case "get" -> values.has("file") ? files.get(Path.of(values.text("file"))) : files.get();
+            case "put" ->
+                values.has("file") ? files.put(Path.of(values.text("file"))) : files.put(values.content("content"));
+            case "list" -> files.list();
+            default -> {
+                files.delete();
+                yield null;
+            }
+        };
     }
 
-    private static StaticCredentialsProvider keys(StepValues secrets) {
-        return StaticCredentialsProvider.create(AwsBasicCredentials.create(
+    private static S3Server withKeys(Server usual, StepValues secrets) {
+        var keys = new S3Server.Keys(
                 Secret.read(secrets.text("key-id")).reveal().strip(),
-                Secret.read(secrets.text("key")).reveal().strip()));
+                Secret.read(secrets.text("key")).reveal().strip(),
+                Optional.empty());
+        return new WithKeys(usual, Optional.of(keys));
+    }
+
+    private record WithKeys(Server usual, Optional<Keys> keys) implements S3Server {
+        @Override
+        public Bucket bucket(String name) throws IOException {
+            return usual.bucket(name);
+        }
+
+        @Override
+        public String keysName() {
+            return "the credentials of the step";
+        }
     }
 }

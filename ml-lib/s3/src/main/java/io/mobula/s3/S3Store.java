@@ -1,6 +1,10 @@
 package io.mobula.s3;
 
 import io.mobula.api.CheckReturnValue;
+import io.mobula.files.FileEntry;
+import io.mobula.files.FileSystem;
+import io.mobula.files.Location;
+import io.mobula.files.s3.S3FileSystem;
 import io.mobula.workflow.ArtifactStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +17,6 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
-import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 
 /**
  * An {@link ArtifactStore} in a bucket of Amazon S3 or of a compatible server.
@@ -94,68 +97,41 @@ public final class S3Store extends ArtifactStore {
 
     @Override
     protected void put(String key, Path file) throws IOException {
-        try {
-            new Upload(server.client(), bucket, prefix + key).send(file);
-        } catch (RuntimeException failure) {
-            throw S3Errors.of("write " + location(key), server, failure);
-        }
+        files().put(file(key), file);
     }
 
     @Override
     protected Optional<InputStream> get(String key) throws IOException {
-        try {
-            return Optional.of(
-                    server.client().getObject(get -> get.bucket(bucket).key(prefix + key)));
-        } catch (NoSuchKeyException missing) {
-            return Optional.empty();
-        } catch (RuntimeException failure) {
-            throw S3Errors.of("read " + location(key), server, failure);
-        }
+        return files().open(file(key));
     }
 
     @Override
     protected OptionalLong size(String key) throws IOException {
-        try {
-            return OptionalLong.of(server.client()
-                    .headObject(head -> head.bucket(bucket).key(prefix + key))
-                    .contentLength());
-        } catch (NoSuchKeyException missing) {
-            return OptionalLong.empty();
-        } catch (RuntimeException failure) {
-            throw S3Errors.of("find " + location(key), server, failure);
-        }
+        return files().find(file(key)).stream().mapToLong(FileEntry::sizeBytes).findFirst();
     }
 
     @Override
     protected List<StoredKey> listKeys(String folder) throws IOException {
-        try {
-            return server
-                    .client()
-                    .listObjectsV2Paginator(list -> list.bucket(bucket).prefix(prefix + folder))
-                    .contents()
-                    .stream()
-                    .map(object -> new StoredKey(
-                            object.key().substring(prefix.length()), object.size(), object.lastModified()))
-                    .toList();
-        } catch (RuntimeException failure) {
-            throw S3Errors.of("list " + location(folder), server, failure);
-        }
+        return files().list(file(folder)).stream()
+                .map(entry -> new StoredKey(entry.location().relativeTo(file("")), entry.sizeBytes(), entry.written()))
+                .toList();
     }
 
     @Override
     protected boolean deleteIfOlder(String key, Instant limit) throws IOException {
-        try {
-            Instant written = server.client()
-                    .headObject(head -> head.bucket(bucket).key(prefix + key))
-                    .lastModified();
-            if (!written.isBefore(limit)) return false;
-            server.client().deleteObject(delete -> delete.bucket(bucket).key(prefix + key));
-            return true;
-        } catch (NoSuchKeyException missing) {
-            return false;
-        } catch (RuntimeException failure) {
-            throw S3Errors.of("delete " + location(key), server, failure);
-        }
+        boolean isOlder = files().find(file(key))
+                .filter(entry -> entry.written().isBefore(limit))
+                .isPresent();
+        if (isOlder) files().delete(file(key));
+        return isOlder;
+    }
+
+    private FileSystem files() {
+        return new S3FileSystem(server);
+    }
+
+    private Location file(String key) {
+        return Location.of(location(key));
     }
 
     @Override

@@ -1,45 +1,42 @@
 package io.mobula.s3;
 
-import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.HttpRoute;
+import io.mobula.files.s3.S3FileSystem;
+import io.mobula.files.s3.S3Server;
+import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.net.URI;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
-import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
-import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
-import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
 import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /**
- * The settings of an S3 client. Runs store them.
+ * A server whose addresses and credentials the AWS SDK finds. Runs store its fields.
  *
  * @param endpoint empty for Amazon
  */
-record Server(String region, Optional<String> endpoint, Class<? extends AwsCredentialsProvider> credentials) {
-    /** These clients have no threads or connections of their own, so they need not be closed. */
-    private static final Map<Server, S3Client> CLIENTS = new ConcurrentHashMap<>();
+record Server(String region, Optional<String> endpoint, Class<? extends AwsCredentialsProvider> credentials)
+        implements S3Server {
+    private static final String SDK = "software.amazon.awssdk.";
 
-    private static final Map<Server, AwsCredentials> LATEST_KEYS = new ConcurrentHashMap<>();
+    /** A provider keeps the keys of a role until they expire. */
+    private static final Map<Server, AwsCredentialsProvider> PROVIDERS = new ConcurrentHashMap<>();
 
-    /** Thrown when the provider has no credentials. It has no cause, because the provider's exception might contain a secret. */
-    static final class NoCredentials extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        NoCredentials(Throwable failure) {
-            super(S3Errors.describe(failure));
-        }
-    }
+    private static final Map<List<String>, Bucket> AMAZON_BUCKETS = new ConcurrentHashMap<>();
 
     /** The method or constructor that makes a provider. */
     static Executable factory(Class<?> provider) {
@@ -52,42 +49,75 @@ record Server(String region, Optional<String> endpoint, Class<? extends AwsCrede
                         + " must be public, with a public static create() or a public constructor without parameters"));
     }
 
-    /** Hides the credentials of the latest request. */
-    SecretMask mask() {
-        AwsCredentials keys = LATEST_KEYS.get(this);
-        if (keys == null) return SecretMask.NONE;
-        String token = keys instanceof AwsSessionCredentials session ? session.sessionToken() : null;
-        SecretMask mask = SecretMask.NONE;
-        for (String secret : Arrays.asList(keys.accessKeyId(), keys.secretAccessKey(), token))
-            if (secret != null) mask = mask.and(secret);
-        return mask;
+    @Override
+    public Bucket bucket(String name) throws IOException {
+        if (endpoint.isPresent()) return Bucket.at(endpoint.get(), name, region);
+        try {
+            return AMAZON_BUCKETS.computeIfAbsent(List.of(region, name), _ -> askSdk(name));
+        } catch (SdkException wrong) {
+            throw new IOException(describe(wrong) + ". Check the region and the AWS settings of this process");
+        }
     }
 
-    S3Client client() {
-        return CLIENTS.computeIfAbsent(this, server -> server.newClient(server.newProvider()));
-    }
-
-    /** A client that is not shared. */
-    S3Client newClient(AwsCredentialsProvider provider) {
-        S3ClientBuilder builder = S3Client.builder()
-                .httpClientBuilder(UrlConnectionHttpClient.builder())
+    /**
+     * The SDK knows the host of each region and kind of bucket, and settings such as {@code AWS_USE_FIPS_ENDPOINT}. Its
+     * public API tells the host and the scope of signatures only in a presigned URL. No request is sent.
+     */
+    private Bucket askSdk(String name) {
+        try (S3Presigner presigner = S3Presigner.builder()
                 .region(Region.of(region))
-                .defaultsMode(DefaultsMode.STANDARD) // the mode "auto" would ask the machine's metadata service
-                // Not all compatible servers know the optional checksums. Readers verify the hash themselves.
-                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
-                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .credentialsProvider(() -> {
-                    try {
-                        AwsCredentials found = provider.resolveCredentials();
-                        LATEST_KEYS.put(this, found);
-                        return found;
-                    } catch (RuntimeException failure) {
-                        throw new NoCredentials(failure);
-                    }
-                });
-        // Not all compatible servers have a host name for each bucket.
-        endpoint.ifPresent(url -> builder.endpointOverride(URI.create(url)).forcePathStyle(true));
-        return builder.build();
+                .credentialsProvider(() -> AwsBasicCredentials.create("none", "none"))
+                .disableS3ExpressSessionAuth(true)
+                .build()) {
+            SdkHttpRequest example = presigner
+                    .presignGetObject(presign -> presign.signatureDuration(Duration.ofMinutes(1))
+                            .getObjectRequest(get -> get.bucket(name).key("file")))
+                    .httpRequest();
+            // Its form is KEY-ID/DATE/REGION/SERVICE/aws4_request.
+            String[] scope = example.firstMatchingRawQueryParameter("X-Amz-Credential")
+                    .orElseThrow()
+                    .split("/", -1);
+            return new Bucket(HttpRoute.of(example.getUri().resolve(".")), scope[2], scope[3]);
+        }
+    }
+
+    @Override
+    public Optional<Keys> keys() throws IOException {
+        AwsCredentials found;
+        try {
+            found = PROVIDERS.computeIfAbsent(this, Server::newProvider).resolveCredentials();
+        } catch (RuntimeException failure) {
+            Throwable reason =
+                    failure instanceof UndeclaredThrowableException made ? made.getUndeclaredThrowable() : failure;
+            throw new IOException(
+                    "%s has no credentials in this process (%s). Set them up for the program and for every node"
+                            .formatted(credentials.getSimpleName(), describe(reason)));
+        }
+        if (found.accessKeyId() == null) return Optional.empty(); // from AnonymousCredentialsProvider
+        return Optional.of(new Keys(
+                found.accessKeyId(),
+                found.secretAccessKey(),
+                found instanceof AwsSessionCredentialsIdentity session
+                        ? Optional.of(session.sessionToken())
+                        : Optional.empty()));
+    }
+
+    @Override
+    public String keysName() {
+        return "the credentials of " + credentials.getSimpleName();
+    }
+
+    /** Names the exception. Adds its message if the SDK has written it: that of a user's provider may have any secret. */
+    private static String describe(Throwable failure) {
+        boolean isOfSdk = Stream.of(failure.getStackTrace())
+                .map(StackTraceElement::getClassName)
+                .filter(name -> !name.startsWith(SDK + "core.exception.") && !name.startsWith(SDK + "utils."))
+                .limit(1)
+                .anyMatch(name -> name.startsWith(SDK));
+        String name = failure.getClass().getName();
+        return isOfSdk && failure.getMessage() != null
+                ? name + ": " + S3FileSystem.withoutKeys(failure.getMessage())
+                : name;
     }
 
     private AwsCredentialsProvider newProvider() {
@@ -96,7 +126,7 @@ record Server(String region, Optional<String> endpoint, Class<? extends AwsCrede
                     ? (AwsCredentialsProvider) create.invoke(null)
                     : credentials.getConstructor().newInstance();
         } catch (ReflectiveOperationException failure) {
-            throw new NoCredentials(failure.getCause() == null ? failure : failure.getCause());
+            throw new UndeclaredThrowableException(failure.getCause() == null ? failure : failure.getCause());
         }
     }
 }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.utils.Md5Utils;
 
@@ -90,10 +93,11 @@ class AmazonRulesTest {
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] body = exchange.getRequestBody().readAllBytes();
-            String answer = "<Result><UploadId>1</UploadId></Result>";
+            String answer = "<CompleteMultipartUploadResult><UploadId>1</UploadId></CompleteMultipartUploadResult>";
             if (exchange.getRequestMethod().equals("PUT")) {
                 uploads.add(exchange.getRequestHeaders().getFirst("Content-MD5") + " "
-                        + exchange.getRequestHeaders().getFirst("Authorization"));
+                        + exchange.getRequestHeaders().getFirst("Authorization") + " "
+                        + exchange.getRequestHeaders().getFirst("X-Amz-Security-Token"));
                 exchange.getResponseHeaders().set("ETag", "1");
                 answer = "";
             } else if (exchange.getRequestURI().getPath().equals("/")) {
@@ -117,6 +121,38 @@ class AmazonRulesTest {
     void aProfileWithARoleGetsItsKeysFromSts(String profile) throws IOException {
         var _ = withProfile(profile).saveJson("number", 1);
         assertTrue(uploads.getFirst().contains("Credential=role-id/"), uploads::toString);
+        assertTrue(uploads.getFirst().endsWith(" role-token"), uploads::toString);
+    }
+
+    @Test
+    void anonymousCredentialsSignNothing() throws IOException {
+        var _ = store.credentials(AnonymousCredentialsProvider.class).saveJson("number", 1);
+        assertTrue(uploads.getFirst().endsWith(" null null"), uploads::toString);
+    }
+
+    /** Each row has its own bucket, because a process remembers the addresses. No request is sent. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            eu-west-1  | box                 | false | https://box.s3.eu-west-1.amazonaws.com/ eu-west-1 s3
+            eu-west-1  | a.box               | false | https://s3.eu-west-1.amazonaws.com/a.box/ eu-west-1 s3
+            cn-north-1 | china               | false | https://china.s3.cn-north-1.amazonaws.com.cn/ cn-north-1 s3
+            aws-global | global              | false | https://global.s3.amazonaws.com/ us-east-1 s3
+            us-west-2  | fips                | true  | https://fips.s3-fips.us-west-2.amazonaws.com/ us-west-2 s3
+            us-west-2  | a--usw2-az1--x-s3   | false | https://a--usw2-az1--x-s3.s3express-usw2-az1.us-west-2.amazonaws.com/ us-west-2 s3express
+            """)
+    void theSdkChoosesTheHostOfABucket(String region, String name, String fips, String expected) throws IOException {
+        System.clearProperty("aws.endpointUrl");
+        System.setProperty("aws.useFipsEndpoint", fips);
+        var bucket = new Server(region, Optional.empty(), ProfileCredentialsProvider.class).bucket(name);
+        assertEquals(expected, bucket.route().uri() + " " + bucket.region() + " " + bucket.service());
+    }
+
+    @Test
+    void aStoreWithoutAnEndpointUsesThatOfItsProcess() throws IOException {
+        var bucket = new Server("us-east-1", Optional.empty(), ProfileCredentialsProvider.class).bucket("own");
+        assertEquals(
+                System.getProperty("aws.endpointUrl") + "/own/",
+                bucket.route().uri().toString());
     }
 
     @Test
@@ -132,7 +168,7 @@ class AmazonRulesTest {
         var _ = locked.write("small", out -> out.write(new byte[] {7}));
         assertEquals(Md5Utils.md5AsBase64(new byte[] {7}), uploads.getFirst().split(" ", 2)[0]);
         uploads.clear();
-        var part = new byte[(int) Upload.PART_BYTES];
+        var part = new byte[32 << 20];
         var _ = locked.write("large", out -> {
             out.write(part);
             out.write(7);

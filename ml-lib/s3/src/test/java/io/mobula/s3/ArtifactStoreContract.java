@@ -79,7 +79,7 @@ abstract class ArtifactStoreContract {
 
     @Test
     void aFileOfSeveralPartsComesBackUnchanged() throws IOException {
-        var bytes = new byte[(int) Upload.PART_BYTES + 1];
+        var bytes = new byte[(32 << 20) + 1];
         new SplittableRandom(1).nextBytes(bytes);
         Path file = Files.write(folder.resolve("large"), bytes);
         assertEquals(-1, Files.mismatch(file, store().saveFile("large", file).copyTo(folder.resolve("copy"))));

@@ -2,87 +2,73 @@ package io.mobula.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.data.DataTable;
+import io.mobula.data.IfExists;
+import io.mobula.files.FileEntry;
+import io.mobula.files.FileSystem;
+import io.mobula.files.Location;
+import io.mobula.files.s3.MemoryS3Server;
 import io.mobula.trigger.files.SeaweedServer;
-import io.mobula.workflow.spi.RemoteStorage;
-import io.mobula.workflow.spi.RemoteStorage.Entry;
+import io.mobula.workflow.spi.StorageModule;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The requests for tables, as a stand-in for a server sees them. */
+/** The file system that tables and catalogs find for {@code s3://}. */
 class S3StorageTest {
-    private static final String LISTING = """
-            <ListBucketResult><EncodingType>url</EncodingType>
-            <Contents><Key>in/</Key><Size>0</Size><ETag>v0</ETag></Contents>
-            <Contents><Key>in/a%20b.csv</Key><Size>5</Size><LastModified>2026-03-01T00:00:01Z</LastModified><ETag>v1</ETag></Contents>
-            </ListBucketResult>""";
+    private final Properties before = (Properties) System.getProperties().clone();
+    private final MemoryS3Server server;
 
-    private final List<String> changes = new CopyOnWriteArrayList<>();
-
-    @Test
-    void listsReadsAndChangesObjects(@TempDir Path folder) throws IOException {
-        var address = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
-        HttpServer server = HttpServer.create(address, 0, "/", this::answer);
-        server.start();
-        var before = (Properties) System.getProperties().clone();
-        try {
-            System.setProperty(
-                    "aws.endpointUrlS3",
-                    "http://127.0.0.1:" + server.getAddress().getPort());
-            System.setProperty("aws.accessKeyId", SeaweedServer.ACCESS_KEY);
-            System.setProperty("aws.secretAccessKey", SeaweedServer.SECRET_KEY);
-            System.setProperty("aws.disableEc2Metadata", "true");
-            RemoteStorage storage = RemoteStorage.of("s3://bucket");
-
-            var entry = new Entry("s3://bucket/in/a b.csv", 5, "v1");
-            assertEquals(List.of(entry), storage.list("s3://bucket/in/"));
-            assertEquals(
-                    Map.of(entry.url(), Instant.parse("2026-03-01T00:00:01Z")), storage.writeTimes("s3://bucket/in/"));
-            try (InputStream rest = storage.open(entry, 2).orElseThrow()) {
-                assertEquals("bytes=2-", new String(rest.readAllBytes(), UTF_8));
-            }
-            assertTrue(storage.open(new Entry(entry.url(), 5, "old"), 0).isEmpty());
-
-            storage.put("s3://bucket/draft", Files.createFile(folder.resolve("empty")));
-            storage.copy("s3://bucket/draft", "s3://bucket/part");
-            storage.delete("s3://bucket/draft");
-            assertEquals(
-                    List.of("PUT /bucket/draft", "PUT /bucket/part from bucket/draft", "DELETE /bucket/draft"),
-                    changes);
-        } finally {
-            System.setProperties(before);
-            server.stop(0);
-        }
+    S3StorageTest() throws IOException {
+        server = new MemoryS3Server();
+        System.setProperty("aws.endpointUrlS3", server.endpoint());
+        System.setProperty("aws.accessKeyId", SeaweedServer.ACCESS_KEY);
+        System.setProperty("aws.secretAccessKey", SeaweedServer.SECRET_KEY);
+        System.setProperty("aws.disableEc2Metadata", "true");
     }
 
-    /** The contents of an object are the range that was asked for. */
-    private void answer(HttpExchange exchange) throws IOException {
-        exchange.getRequestBody().readAllBytes();
-        String version = exchange.getRequestHeaders().getFirst("If-Match");
-        String source = exchange.getRequestHeaders().getFirst("x-amz-copy-source");
-        String method = exchange.getRequestMethod();
-        String body = version == null ? LISTING : exchange.getRequestHeaders().getFirst("Range");
-        if (!method.equals("GET")) {
-            changes.add(method + " " + exchange.getRequestURI().getPath() + (source == null ? "" : " from " + source));
-            body = "<CopyObjectResult/>";
+    @AfterEach
+    void stop() {
+        System.setProperties(before);
+        server.close();
+    }
+
+    @Test
+    void aTableIsWrittenReplacedAndRead(@TempDir Path local) throws IOException {
+        DataTable table = DataTable.csv(write("in/a b.csv", "a,b\nx,1\ny,2\n").toString());
+        String out = "s3://bucket/folder/out";
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(local))) {
+            assertEquals(2, table.writeParquet(mobula, out));
+            assertEquals(2, DataTable.parquet(out).writeCsv(mobula, out + ".gz"));
+            assertEquals(2, DataTable.csv(out + ".gz/*").writeJsonLines(mobula, out, IfExists.REPLACE));
         }
-        byte[] bytes = String.valueOf(body).getBytes(UTF_8);
-        exchange.sendResponseHeaders("old".equals(version) ? 412 : 200, bytes.length);
-        exchange.getResponseBody().write(bytes);
-        exchange.close();
+        List<FileEntry> parts = files().list(Location.of(out));
+        assertEquals(1, parts.size(), parts::toString);
+        assertEquals("{\"a\":\"x\",\"b\":1}\n{\"a\":\"y\",\"b\":2}\n", text(files().open(parts.getFirst(), 0)));
+    }
+
+    private static FileSystem files() {
+        return StorageModule.filesAt(Location.of("s3://bucket"));
+    }
+
+    private static Location write(String path, String text) throws IOException {
+        Location file = Location.of("s3://bucket/folder").resolve(path);
+        files().write(file, out -> out.write(text.getBytes(UTF_8)));
+        return file;
+    }
+
+    private static String text(Optional<InputStream> file) throws IOException {
+        try (InputStream in = file.orElseThrow()) {
+            return new String(in.readAllBytes(), UTF_8);
+        }
     }
 }

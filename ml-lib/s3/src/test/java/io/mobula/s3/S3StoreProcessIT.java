@@ -12,6 +12,8 @@ import io.mobula.api.Mobula;
 import io.mobula.api.resource.Bytes;
 import io.mobula.data.DataTable;
 import io.mobula.data.IfExists;
+import io.mobula.files.FileSystem;
+import io.mobula.files.Location;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
 import io.mobula.trigger.files.SeaweedServer;
@@ -23,7 +25,7 @@ import io.mobula.workflow.Workflow;
 import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
 import io.mobula.workflow.file.WorkflowFile;
-import io.mobula.workflow.spi.RemoteStorage;
+import io.mobula.workflow.spi.StorageModule;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -45,8 +47,12 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** The contract against a real server. Every client has a loopback endpoint, a region and fixed credentials. */
@@ -183,14 +189,12 @@ public class S3StoreProcessIT extends ArtifactStoreContract {
     }
 
     private static String contents(String path) throws IOException {
-        if (!RemoteStorage.isUrl(path)) return Files.readString(Path.of(path));
-        RemoteStorage storage = RemoteStorage.of(path);
-        try (var in = storage.open(storage.list(path).getFirst(), 0).orElseThrow()) {
+        Location file = Location.of(path);
+        try (var in = StorageModule.filesAt(file).open(file).orElseThrow()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
-    /** Triggers list objects without the SDK, so the server judges their signature here. */
     @Test
     void aTriggerSeesAllNewObjectsOverSeveralPages(@TempDir Path folder) throws InterruptedException {
         String location = "s3://" + BUCKET + "/" + prefix + " ü+/";
@@ -234,7 +238,8 @@ public class S3StoreProcessIT extends ArtifactStoreContract {
             System.setProperty("aws.endpointUrlS3", endpoint().toString());
             System.setProperty("aws.accessKeyId", SeaweedServer.ACCESS_KEY);
             System.setProperty("aws.secretAccessKey", SeaweedServer.SECRET_KEY);
-            RemoteStorage.of(start).put(start + "in.csv", local);
+            Location root = Location.of(start);
+            StorageModule.filesAt(root).put(root.resolve("in.csv"), local);
             DataTable table = DataTable.csv(start + "*.csv").shardSize(new Bytes(100_000));
 
             assertEquals(ROWS, table.writeParquet(mobula, start + "a"));
@@ -247,7 +252,11 @@ public class S3StoreProcessIT extends ArtifactStoreContract {
                     DataTable.csv(start + "a").toList(mobula, Place.class).stream()
                             .map(place -> place.id() + "," + place.town() + "\n")
                             .collect(Collectors.joining()));
-            assertEquals(List.of(), RemoteStorage.of(start).list(start + "a/_"), "drafts and the marker are deleted");
+            assertEquals(
+                    List.of(),
+                    StorageModule.filesAt(root)
+                            .list(root.resolve("a"), FileSystem.ANY_DEPTH, path -> path.startsWith("_")),
+                    "drafts and the marker are deleted");
         } finally {
             System.setProperties(before);
         }
@@ -261,8 +270,17 @@ public class S3StoreProcessIT extends ArtifactStoreContract {
         return server.orElseThrow().endpoint();
     }
 
+    /** Amazon's own client, as the reference for what the server holds. */
     private static S3Client client() {
-        return new Server(REGION, Optional.of(endpoint().toString()), RightKeys.class).client();
+        return S3Client.builder()
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .region(Region.of(REGION))
+                .defaultsMode(DefaultsMode.STANDARD)
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .credentialsProvider(new RightKeys())
+                .endpointOverride(endpoint())
+                .forcePathStyle(true)
+                .build();
     }
 
     private static String key(String location) {

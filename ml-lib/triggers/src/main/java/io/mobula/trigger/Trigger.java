@@ -8,7 +8,7 @@ import io.mobula.run.view.Words;
 import io.mobula.trigger.core.Cron;
 import io.mobula.trigger.core.Interval;
 import io.mobula.trigger.core.Schedule;
-import io.mobula.trigger.files.Glob;
+import io.mobula.trigger.files.FileFilter;
 import io.mobula.trigger.files.PathText;
 import io.mobula.trigger.files.S3Access;
 import io.mobula.trigger.files.S3Listing;
@@ -221,7 +221,7 @@ public final class Trigger {
     /** For files: a pattern such as {@code *.csv}. One with a slash applies to the path below the location,
      * where two stars and a slash stand for any number of folders, also none. */
     public Trigger matching(String glob) {
-        var _ = new Glob(glob);
+        var _ = new FileFilter(glob);
         Source.NewFiles files = newFiles("matching");
         return with(new Source.NewFiles(files.location(), glob, files.interval(), files.s3()));
     }

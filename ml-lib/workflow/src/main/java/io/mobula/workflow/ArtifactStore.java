@@ -2,6 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.files.Location;
 import io.mobula.json.JsonRules;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
@@ -11,7 +12,7 @@ import io.mobula.run.log.Values;
 import io.mobula.workflow.artifact.KeptArtifacts;
 import io.mobula.workflow.folder.StoreKeys;
 import io.mobula.workflow.folder.StoreUsers;
-import io.mobula.workflow.spi.RemoteStorage;
+import io.mobula.workflow.spi.StorageModule;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -68,7 +69,8 @@ public abstract class ArtifactStore {
      * {@code &endpoint=URL} and {@code &credentials=CLASS}. S3 needs {@code mobula-s3}.
      */
     public static ArtifactStore at(String address) {
-        return RemoteStorage.isUrl(address) ? RemoteStorage.of(address).store(address) : folder(Path.of(address));
+        Location location = Location.of(address);
+        return location.isUrl() ? StorageModule.of(location).store(address) : folder(location.path());
     }
 
     /** The text from which {@link #at} makes this store again. It holds no credentials. */

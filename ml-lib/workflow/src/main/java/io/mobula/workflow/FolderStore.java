@@ -1,16 +1,17 @@
 package io.mobula.workflow;
 
 import io.mobula.api.spi.AtomicFile;
+import io.mobula.files.Disk;
+import io.mobula.files.FileEntry;
+import io.mobula.files.Location;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -54,38 +55,22 @@ final class FolderStore extends ArtifactStore {
 
     @Override
     protected Optional<InputStream> get(String key) throws IOException {
-        try {
-            return Optional.of(Files.newInputStream(Path.of(folder, key)));
-        } catch (NoSuchFileException missing) {
-            return Optional.empty();
-        }
+        return Disk.USUAL.open(Location.of(Path.of(folder, key)));
     }
 
     @Override
     protected OptionalLong size(String key) throws IOException {
-        try {
-            return OptionalLong.of(Files.size(Path.of(folder, key)));
-        } catch (NoSuchFileException missing) {
-            return OptionalLong.empty();
-        }
+        return Disk.USUAL.find(Location.of(Path.of(folder, key))).stream()
+                .mapToLong(FileEntry::sizeBytes)
+                .findFirst();
     }
 
     @Override
     protected List<StoredKey> listKeys(String prefix) throws IOException {
-        var entries = new ArrayList<StoredKey>();
-        try (var children = Files.newDirectoryStream(Path.of(folder, prefix))) {
-            for (Path child : children) {
-                String key = prefix + child.getFileName();
-                var facts = attributes(child);
-                if (facts.filter(BasicFileAttributes::isDirectory).isPresent()) entries.addAll(listKeys(key + "/"));
-                else
-                    facts.ifPresent(file -> entries.add(new StoredKey(
-                            key, file.size(), file.lastModifiedTime().toInstant())));
-            }
-        } catch (NoSuchFileException missing) {
-            return List.of();
-        }
-        return entries;
+        Location root = Location.of(folder);
+        return Disk.USUAL.list(root.resolve(prefix)).stream()
+                .map(file -> new StoredKey(file.location().relativeTo(root), file.sizeBytes(), file.written()))
+                .toList();
     }
 
     /** Moves the file aside before its last check, so that a writer cannot renew it between that and the deletion. */
@@ -108,17 +93,10 @@ final class FolderStore extends ArtifactStore {
     }
 
     private static boolean isOlder(Path file, Instant limit) throws IOException {
-        return attributes(file)
-                .filter(facts -> facts.lastModifiedTime().toInstant().isBefore(limit))
+        return Disk.USUAL
+                .find(Location.of(file))
+                .filter(found -> found.written().isBefore(limit))
                 .isPresent();
-    }
-
-    private static Optional<BasicFileAttributes> attributes(Path path) throws IOException {
-        try {
-            return Optional.of(Files.readAttributes(path, BasicFileAttributes.class));
-        } catch (NoSuchFileException missing) {
-            return Optional.empty();
-        }
     }
 
     @Override

@@ -27,6 +27,7 @@ final class Engine {
     private static final List<String> PACKAGES = List.of(
             "io/mobula/json/",
             "io/mobula/yaml/",
+            "io/mobula/files/",
             "io/mobula/run/",
             "io/mobula/workflow/",
             "io/mobula/trigger/",

@@ -49,11 +49,12 @@ record BackupActions(Console console) {
                     boolean withoutLost) {
         refuseProject();
         var place = new LocationArgument(location, endpoint, region);
-        try (BackupStore store = place.openFolder()) {
-            var written = new BackupWriter(terminal().mobula(), place.folder(), store)
+        try {
+            Backups store = place.openFolder();
+            var written = new BackupWriter(terminal().mobula(), store)
                     .write(BackupName.Kind.MANUAL, withoutLost ? LiveBackup.IfLost.LEAVE_OUT : LiveBackup.IfLost.FAIL);
             terminal().recordChange("createBackup", written.name().file());
-            console.print(place.folder().resolve(written.name().file()));
+            console.print(store.location(written.name().file()));
             console.warn("Saved %s. Keep a copy of the cluster's token elsewhere: it is not in the backup."
                     .formatted(Figures.bytes(written.sizeBytes())));
             warnOfLosses(written.lostValues());
@@ -68,8 +69,9 @@ record BackupActions(Console console) {
             @Option(names = "--endpoint", paramLabel = "URL", description = ENDPOINT) Optional<String> endpoint,
             @Option(names = "--region", paramLabel = "NAME", description = REGION) Optional<String> region) {
         refuseProjectAndAddress();
-        try (BackupStore store = new LocationArgument(location, endpoint, region).openFolder()) {
-            List<List<String>> rows = store.backups().entrySet().stream()
+        try {
+            Backups store = new LocationArgument(location, endpoint, region).openFolder();
+            List<List<String>> rows = store.sizes().entrySet().stream()
                     .map(file -> List.of(file.getKey(), Figures.bytes(file.getValue())))
                     .toList();
             if (rows.isEmpty()) console.warn(location + " has no backups.");
@@ -167,7 +169,7 @@ record BackupActions(Console console) {
                             description = "The number of scheduled backups that stay. Default: 7.")
                     int keep) {
         var place = new LocationArgument(location, endpoint, region);
-        Location folder = place.folder();
+        BackupFolder folder = place.folder();
         if (keep < 1) throw new IllegalArgumentException("--keep must be at least 1.");
         if (!place.isS3() && !Path.of(location).isAbsolute())
             throw new IllegalArgumentException(
@@ -178,12 +180,9 @@ record BackupActions(Console console) {
         if (!storage.hasProtocol(JournalExport.SINCE_PROTOCOL))
             throw new CommandFailed(
                     "Some nodes run an earlier release, which makes no backups. Finish the upgrade first.");
-        try (var _ = folder.open(name -> session.secrets().read(name).reveal())) { // fails without the secrets
-            var plan = new BackupRecords.Plan(folder, storage.project().text(), times, zone, keep);
-            BackupRecords.of(session).set(new BackupRecords.Schedule(plan, Instant.now(), Optional.empty()));
-        } catch (IOException failure) {
-            throw BackupFailures.of("Cannot use " + location, failure);
-        }
+        var _ = folder.open(name -> session.secrets().read(name).reveal()); // fails without the secrets
+        var plan = new BackupRecords.Plan(folder, storage.project().text(), times, zone, keep);
+        BackupRecords.of(session).set(new BackupRecords.Schedule(plan, Instant.now(), Optional.empty()));
         terminal().recordChange("scheduleBackups", folder.folder());
         console.print("The first backup begins now. `mobula backup status` shows whether it has succeeded.");
     }

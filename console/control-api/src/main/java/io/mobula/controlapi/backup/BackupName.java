@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param cluster the beginning of the cluster's id
  */
 record BackupName(String time, String cluster, Kind kind) {
-    static final String START = "mobula-";
+    private static final String START = "mobula-";
     private static final Pattern FORM =
             Pattern.compile(START + "(\\d{8}T\\d{6}\\.\\d{3}Z)-([0-9a-f]{8})-(manual|scheduled)\\.zip");
     private static final DateTimeFormatter TIME =

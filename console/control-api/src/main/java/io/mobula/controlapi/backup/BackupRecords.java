@@ -18,7 +18,7 @@ public record BackupRecords(Journal journal) {
     public record Last(String file, Instant time, long sizeBytes) {}
 
     /** @param project the project whose secrets have the keys for S3 */
-    record Plan(Location location, String project, String cron, ZoneId zone, int keep) {
+    record Plan(BackupFolder location, String project, String cron, ZoneId zone, int keep) {
         Instant next(Instant after) {
             return Instant.ofEpochMilli(Cron.parse(cron, zone).next(after.toEpochMilli()));
         }

@@ -2,9 +2,9 @@ package io.mobula.controlapi.backup;
 
 import io.mobula.backup.BackupArchive;
 import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.files.Location;
 import io.mobula.trigger.files.S3Access;
 import io.mobula.trigger.files.S3Listing;
-import io.mobula.workflow.spi.RemoteStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,31 +23,31 @@ record LocationArgument(String text, Optional<String> endpoint, Optional<String>
         return text.startsWith(S3Listing.SCHEME);
     }
 
-    Location folder() {
+    BackupFolder folder() {
         if (text.endsWith(".zip"))
             throw new IllegalArgumentException("Name a folder, not a file. Each backup gets a name with its time.");
         return at(text);
     }
 
-    private Location at(String folder) {
+    private BackupFolder at(String folder) {
         if (endpoint.isPresent() && !endpoint.get().matches("https?://[^/@\\s]+(/\\S*)?"))
             throw new IllegalArgumentException(
                     "--endpoint needs a URL without a password, such as https://s3.example.org.");
         if (region.isPresent() && !region.get().matches("[\\w-]+"))
             throw new IllegalArgumentException("--region needs a name such as eu-central-1.");
         if (isS3())
-            return new Location(
+            return new BackupFolder(
                     folder,
                     Optional.of(
                             new S3Access(region.orElse(S3Access.DEFAULT.region()), endpoint.orElse(""), KEY_ID, KEY)));
-        if (text.isBlank() || RemoteStorage.isUrl(text))
+        if (text.isBlank() || Location.of(text).isUrl())
             throw new IllegalArgumentException("The location must be a path or an s3:// URL.");
         if (endpoint.isPresent() || region.isPresent())
             throw new IllegalArgumentException("--endpoint and --region are only for an s3:// location.");
-        return new Location(Path.of(folder).toAbsolutePath().normalize().toString(), Optional.empty());
+        return new BackupFolder(Path.of(folder).toAbsolutePath().normalize().toString(), Optional.empty());
     }
 
-    BackupStore openFolder() throws IOException {
+    Backups openFolder() {
         return folder().open(LocationArgument::variable);
     }
 
@@ -55,17 +55,15 @@ record LocationArgument(String text, Optional<String> endpoint, Optional<String>
     BackupArchive openArchive() throws IOException {
         boolean isFile = text.endsWith(".zip") || (!isS3() && Files.isRegularFile(Path.of(text)));
         int nameStart = text.lastIndexOf('/') + 1;
-        Location folder = at(isFile ? text.substring(0, nameStart) : text);
-        try (BackupStore store = folder.open(LocationArgument::variable)) {
-            String name = isFile ? text.substring(nameStart) : newest(store.backups());
-            try {
-                return store.open(name);
-            } catch (ZipException damaged) {
-                throw new CommandFailed(
-                        "%s is cut, damaged or not a backup: %s. Name another file of `mobula backup list`."
-                                .formatted(folder.resolve(name), damaged.getMessage()),
-                        damaged);
-            }
+        Backups store = at(isFile ? text.substring(0, nameStart) : text).open(LocationArgument::variable);
+        String name = isFile ? text.substring(nameStart) : newest(store.sizes());
+        try {
+            return store.open(name);
+        } catch (ZipException damaged) {
+            throw new CommandFailed(
+                    "%s is cut, damaged or not a backup: %s. Name another file of `mobula backup list`."
+                            .formatted(store.location(name), damaged.getMessage()),
+                    damaged);
         }
     }
 

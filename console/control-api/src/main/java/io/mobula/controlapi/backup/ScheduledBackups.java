@@ -58,13 +58,14 @@ public record ScheduledBackups(Function<String, Mobula> sessions, InstantSource 
 
     /** Returns the reason of a failure. Old backups are deleted only after a success. */
     private Optional<String> attempt(Mobula session, Plan plan) {
-        try (BackupStore store = plan.location()
-                .open(name ->
-                        sessions.apply(plan.project()).secrets().read(name).reveal())) {
-            BackupName name = new BackupWriter(session, plan.location(), store)
+        try {
+            Backups store = plan.location()
+                    .open(name ->
+                            sessions.apply(plan.project()).secrets().read(name).reveal());
+            BackupName name = new BackupWriter(session, store)
                     .write(BackupName.Kind.SCHEDULED, LiveBackup.IfLost.FAIL)
                     .name();
-            for (String old : name.superseded(store.backups().keySet(), plan.keep())) store.delete(old);
+            for (String old : name.superseded(store.sizes().keySet(), plan.keep())) store.delete(old);
             return Optional.empty();
         } catch (IOException failure) {
             return Optional.of(BackupFailures.reason(failure));

@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -90,8 +91,7 @@ class BackupProcessIT {
     }
 
     private static BackupWriter.Written backUp(Path target, LiveBackup.IfLost ifLost) throws IOException {
-        return new BackupWriter(mobula, at(target).folder(), at(target).openFolder())
-                .write(BackupName.Kind.MANUAL, ifLost);
+        return new BackupWriter(mobula, at(target).openFolder()).write(BackupName.Kind.MANUAL, ifLost);
     }
 
     private static void schedule(Path target) {
@@ -158,27 +158,28 @@ class BackupProcessIT {
         SeaweedServer server = SeaweedServer.start(program.get(), data);
         var place = new LocationArgument(
                 "s3://backups/of the night", Optional.of(server.endpoint().toString()), Optional.empty());
-        try (BackupStore store = place.folder()
-                .open(name ->
-                        name.equals(LocationArgument.KEY) ? SeaweedServer.SECRET_KEY : SeaweedServer.ACCESS_KEY)) {
+        try {
+            Backups store = place.folder()
+                    .open(name ->
+                            name.equals(LocationArgument.KEY) ? SeaweedServer.SECRET_KEY : SeaweedServer.ACCESS_KEY);
             awaitWritable(store);
-            String name = new BackupWriter(mobula, place.folder(), store)
+            String name = new BackupWriter(mobula, store)
                     .write(BackupName.Kind.MANUAL, LiveBackup.IfLost.FAIL)
                     .name()
                     .file();
-            assertEquals(Set.of(name), store.backups().keySet());
+            assertEquals(Set.of(name), store.sizes().keySet());
             try (BackupArchive archive = store.open(name)) {
                 assertTrue(archive.manifest().isOfToken(TOKEN));
             }
             store.delete(name);
-            assertEquals(Set.of(), store.backups().keySet());
+            assertEquals(Set.of(), store.sizes().keySet());
         } finally {
             server.stop();
         }
     }
 
     /** The first write that the server accepts also creates the bucket. */
-    private static void awaitWritable(BackupStore store) throws IOException, InterruptedException {
+    private static void awaitWritable(Backups store) throws IOException, InterruptedException {
         for (long endNanos = System.nanoTime() + Duration.ofMinutes(1).toNanos(); ; Thread.sleep(200)) {
             try {
                 store.write("ready", out -> out.write(1));
@@ -204,7 +205,7 @@ class BackupProcessIT {
                 Mobula session =
                         Mobula.connect(ConnectOptions.to(saved.address()).withToken(TOKEN))) {
             Kept.start(session);
-            var _ = new BackupWriter(session, at(target).folder(), at(target).openFolder())
+            var _ = new BackupWriter(session, at(target).openFolder())
                     .write(BackupName.Kind.MANUAL, LiveBackup.IfLost.FAIL);
         }
         Path settings = settings("after", UUID.randomUUID());
@@ -294,12 +295,12 @@ class BackupProcessIT {
         var made = new ArrayList<String>();
         for (int minutes : List.of(10, 11, 24 * 60, 5 * 24 * 60)) {
             tick(minutes);
-            made.add(at(target).openFolder().backups().lastKey());
+            made.add(at(target).openFolder().sizes().lastKey());
         }
         assertEquals(made.get(0), made.get(1));
         assertEquals(
                 Set.of(foreign, manual, made.get(2), made.get(3)),
-                at(target).openFolder().files().keySet());
+                Set.of(Objects.requireNonNull(target.toFile().list())));
         assertEquals(Optional.of(false), BackupRecords.of(mobula).isFailing());
     }
 }

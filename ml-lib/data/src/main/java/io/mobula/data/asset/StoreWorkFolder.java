@@ -2,8 +2,8 @@ package io.mobula.data.asset;
 
 import io.mobula.data.plan.WorkFolder;
 import io.mobula.data.sql.Scratch;
+import io.mobula.files.Location;
 import io.mobula.workflow.folder.WriteNotes;
-import io.mobula.workflow.spi.RemoteStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,9 @@ record StoreWorkFolder(WriteNotes notes) implements WorkFolder {
 
     @Override
     public Optional<Path> path() {
-        return RemoteStorage.isUrl(notes.location()) ? Optional.empty() : Optional.of(Path.of(notes.location()));
+        return Optional.of(Location.of(notes.location()))
+                .filter(folder -> !folder.isUrl())
+                .map(Location::path);
     }
 
     void tryToDelete() {

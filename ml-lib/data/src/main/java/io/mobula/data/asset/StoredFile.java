@@ -2,9 +2,9 @@ package io.mobula.data.asset;
 
 import io.mobula.data.file.InputFile;
 import io.mobula.data.sql.Session;
+import io.mobula.files.Location;
 import io.mobula.workflow.FolderFile;
 import io.mobula.workflow.FolderSnapshot;
-import io.mobula.workflow.spi.RemoteStorage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ public record StoredFile(FolderSnapshot snapshot, FolderFile file) implements In
 
     /** If a file is gone or cut, the store is asked for it, and names the problem. */
     private boolean isOnDisk() {
-        return !RemoteStorage.isUrl(name()) && Path.of(name()).toFile().length() == bytes();
+        return !Location.of(name()).isUrl() && Path.of(name()).toFile().length() == bytes();
     }
 
     @Override

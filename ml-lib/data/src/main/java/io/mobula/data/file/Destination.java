@@ -3,8 +3,8 @@ package io.mobula.data.file;
 import io.mobula.data.IfExists;
 import io.mobula.data.plan.WorkFolder;
 import io.mobula.data.sql.Session;
+import io.mobula.files.Location;
 import io.mobula.workflow.StepContext;
-import io.mobula.workflow.spi.RemoteStorage;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ import java.util.UUID;
 /** The place of one write. Tasks put drafts there, which readers do not see, and the driver commits them. */
 public interface Destination extends Serializable {
     static Destination of(String location, IfExists ifExists) {
-        return RemoteStorage.isUrl(location)
+        return Location.of(location).isUrl()
                 ? RemoteDestination.of(location, ifExists)
                 : FolderDestination.of(location, ifExists);
     }

@@ -6,6 +6,8 @@ import io.mobula.data.TableException;
 import io.mobula.data.plan.WorkFolder;
 import io.mobula.data.sql.Scratch;
 import io.mobula.data.sql.Session;
+import io.mobula.files.Disk;
+import io.mobula.files.Location;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +22,7 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
     static final String BEING_REPLACED = ".being-replaced";
 
     static FolderDestination of(String location, IfExists ifExists) {
-        Path folder = Path.of(LocalFiles.absolute(location)).normalize();
+        Path folder = Path.of(InputFile.absolute(location)).normalize();
         Path work = folder.resolveSibling("." + folder.getFileName() + ".writing-" + Destination.writeId());
         return new FolderDestination(folder.toString(), work.toString(), ifExists);
     }
@@ -34,30 +36,8 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
     }
 
     @Override
-    public Optional<WorkFolder> workFolder() {
-        return Optional.of(new Drafts(Path.of(work)));
-    }
-
-    private record Drafts(Path folder) implements WorkFolder {
-        @Override
-        public boolean has(String name) {
-            return Files.exists(folder.resolve(name));
-        }
-
-        @Override
-        public String read(String name) throws IOException {
-            return Files.readString(folder.resolve(name));
-        }
-
-        @Override
-        public void write(String name, String text) throws IOException {
-            AtomicFile.shared(folder.resolve(name)).write(text);
-        }
-
-        @Override
-        public Optional<Path> path() {
-            return Optional.of(folder);
-        }
+    public Optional<WorkFolder> workFolder() throws IOException {
+        return Optional.of(Drafts.in(Disk.USUAL, Location.of(work).asFolder()));
     }
 
     private void checkOutput() throws IOException {

@@ -1,7 +1,7 @@
 package io.mobula.data.file;
 
 import io.mobula.data.sql.Session;
-import io.mobula.workflow.spi.RemoteStorage;
+import io.mobula.files.Location;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
@@ -18,12 +18,15 @@ public interface InputFile extends Serializable {
      * @param pattern a result of {@link #absolute}
      */
     static List<InputFile> list(String pattern) {
-        return RemoteStorage.isUrl(pattern) ? RemoteFile.list(pattern) : LocalFiles.list(pattern);
+        return InputListing.of(pattern);
     }
 
     /** The pattern in a form that means the same in every process. */
     static String absolute(String pattern) {
-        return RemoteStorage.isUrl(pattern) ? pattern : LocalFiles.absolute(pattern);
+        if (pattern.isBlank()) throw new IllegalArgumentException("The path of a table must not be blank");
+        return Location.of(pattern).isUrl()
+                ? pattern
+                : Path.of(pattern).toAbsolutePath().toString();
     }
 
     /** The whole path or address. */

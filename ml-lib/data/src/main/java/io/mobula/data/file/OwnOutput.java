@@ -3,8 +3,8 @@ package io.mobula.data.file;
 import io.mobula.data.IfExists;
 import io.mobula.data.TableException;
 import io.mobula.data.plan.Job;
+import io.mobula.files.Location;
 import io.mobula.workflow.spi.Glob;
-import io.mobula.workflow.spi.RemoteStorage;
 import java.nio.file.Path;
 
 /** Refuses a write that would take its own earlier output for input when it runs again. */
@@ -29,7 +29,7 @@ final class OwnOutput {
     }
 
     private static String withSlash(String folder) {
-        String plain = RemoteStorage.isUrl(folder)
+        String plain = Location.of(folder).isUrl()
                 ? folder
                 : Path.of(folder).normalize().toString();
         return plain.endsWith("/") ? plain : plain + "/";

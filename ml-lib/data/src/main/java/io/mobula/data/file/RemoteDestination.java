@@ -4,7 +4,10 @@ import io.mobula.data.IfExists;
 import io.mobula.data.TableException;
 import io.mobula.data.plan.WorkFolder;
 import io.mobula.data.sql.Session;
-import io.mobula.workflow.spi.RemoteStorage;
+import io.mobula.files.FileEntry;
+import io.mobula.files.FileSystem;
+import io.mobula.files.Location;
+import io.mobula.workflow.spi.StorageModule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -18,19 +21,23 @@ import java.util.stream.Gatherers;
  * A folder behind a URL. The drafts lie in a hidden folder within it. Such servers cannot rename a folder, so the commit
  * copies the drafts, and a marker makes readers refuse the folder meanwhile.
  *
- * @param folder ends with a slash, as {@code drafts} does
+ * @param output ends with a slash, as {@code drafts} does
  */
-record RemoteDestination(RemoteStorage storage, String folder, String drafts, IfExists ifExists)
-        implements Destination {
+record RemoteDestination(FileSystem files, Location output, Location drafts, IfExists ifExists) implements Destination {
     static final String INCOMPLETE = "_INCOMPLETE";
 
     private static final String DRAFTS = "_writing-";
     private static final int MAX_REQUESTS = 16;
 
     static RemoteDestination of(String url, IfExists ifExists) {
-        String folder = url.endsWith("/") ? url : url + "/";
+        Location output = Location.of(url).asFolder();
         return new RemoteDestination(
-                RemoteStorage.of(url), folder, folder + DRAFTS + Destination.writeId() + "/", ifExists);
+                StorageModule.filesAt(output), output, output.resolve(DRAFTS + Destination.writeId() + "/"), ifExists);
+    }
+
+    @Override
+    public String folder() {
+        return output.toString();
     }
 
     @Override
@@ -40,14 +47,13 @@ record RemoteDestination(RemoteStorage storage, String folder, String drafts, If
 
     @Override
     public Optional<WorkFolder> workFolder() throws IOException {
-        return Optional.of(new RemoteDrafts(storage, drafts));
+        return Optional.of(Drafts.in(files, drafts));
     }
 
     /** The names of the files that this write replaces. It may always replace a write that did not end. */
     private List<String> oldParts() throws IOException {
         var names = new ArrayList<String>();
-        for (RemoteStorage.Entry entry : storage.list(folder))
-            names.add(entry.url().substring(folder.length()));
+        for (FileEntry file : files.list(output)) names.add(file.location().relativeTo(output));
         boolean isBroken = names.remove(INCOMPLETE);
         names.removeIf(name -> name.startsWith(DRAFTS));
         if (!names.isEmpty() && ifExists == IfExists.FAIL && !isBroken)
@@ -62,7 +68,7 @@ record RemoteDestination(RemoteStorage storage, String folder, String drafts, If
 
     private TableException exists(String problem) {
         return new TableException(
-                TableException.Code.TABLE_OUTPUT_EXISTS, "The output " + folder + " " + problem + ".");
+                TableException.Code.TABLE_OUTPUT_EXISTS, "The output " + output + " " + problem + ".");
     }
 
     @Override
@@ -72,24 +78,24 @@ record RemoteDestination(RemoteStorage storage, String folder, String drafts, If
 
     @Override
     public void keep(Path file, String draft) throws IOException {
-        storage.put(drafts + draft, file);
+        files.put(drafts.resolve(draft), file);
     }
 
     @Override
     public void commit(List<Part> parts) throws IOException {
         var outdated = new HashSet<>(oldParts());
         parts.forEach(part -> outdated.remove(part.name()));
-        RemoteDrafts.put(storage, folder + INCOMPLETE, "");
-        forEach(parts, part -> storage.copy(drafts + part.draft(), folder + part.name()));
-        forEach(List.copyOf(outdated), name -> storage.delete(folder + name));
-        storage.delete(folder + INCOMPLETE);
+        files.write(output.resolve(INCOMPLETE), _ -> {});
+        forEach(parts, part -> files.copy(drafts.resolve(part.draft()), output.resolve(part.name())));
+        forEach(List.copyOf(outdated), name -> files.delete(output.resolve(name)));
+        files.delete(output.resolve(INCOMPLETE));
         abort();
     }
 
     @Override
     public void abort() {
         try {
-            forEach(storage.list(drafts), draft -> storage.delete(draft.url()));
+            forEach(files.list(drafts), draft -> files.delete(draft.location()));
         } catch (IOException | RuntimeException _) {
             // Readers do not see drafts, and an error here would hide the outcome of the write.
         }
@@ -118,6 +124,6 @@ record RemoteDestination(RemoteStorage storage, String folder, String drafts, If
 
     @Override
     public String toString() {
-        return folder;
+        return folder();
     }
 }

@@ -6,8 +6,8 @@ import io.mobula.api.spi.RetryAfter;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Wake;
 import io.mobula.run.log.StoredCause;
+import io.mobula.trigger.files.FileFilter;
 import io.mobula.trigger.files.FolderListing;
-import io.mobula.trigger.files.Glob;
 import io.mobula.trigger.files.ListedFile;
 import io.mobula.trigger.files.Listing;
 import io.mobula.trigger.files.RenamedFiles;
@@ -63,7 +63,7 @@ public final class ChangedFiles implements CauseFinder {
         this.client = client;
         this.starter = starter;
         this.source = source;
-        this.renamed = new RenamedFiles(source.location(), new Glob(source.glob()));
+        this.renamed = new RenamedFiles(source.location(), new FileFilter(source.glob()));
     }
 
     /** The files that the source has now. The message of an exception says why it cannot be listed. */
@@ -73,12 +73,13 @@ public final class ChangedFiles implements CauseFinder {
 
     private static Listing list(Source.NewFiles source, Secrets secrets, OptionalLong movedBeforeMillis)
             throws IOException {
-        var glob = new Glob(source.glob());
+        var filter = new FileFilter(source.glob());
         try {
             return source.isInS3()
-                    ? new S3Listing(source.location(), source.s3()).list(glob, secrets)
-                    : FolderListing.of(source.location(), glob, movedBeforeMillis);
-        } catch (IOException | ValueException failure) {
+                    ? new S3Listing(source.location(), source.s3()).list(filter, secrets)
+                    : FolderListing.of(source.location(), filter, movedBeforeMillis);
+        } catch (IOException | ValueException | IllegalArgumentException failure) {
+            if (source.isInS3() && failure instanceof IOException explained) throw explained;
             throw new IOException("Could not list " + source.location() + ": " + failure.getMessage(), failure);
         }
     }

@@ -20,18 +20,18 @@ public final class FolderListing extends SimpleFileVisitor<Path> {
     private final Path given;
     private final Path root;
     private final int rootChars;
-    private final Glob glob;
+    private final FileFilter filter;
     private final OptionalLong movedBeforeMillis;
     private final List<ListedFile> files = new ArrayList<>();
     private final List<Path> folders = new ArrayList<>();
     private Optional<String> problem = Optional.empty();
     private int visited;
 
-    private FolderListing(Path given, Glob glob, OptionalLong movedBeforeMillis) throws IOException {
+    private FolderListing(Path given, FileFilter filter, OptionalLong movedBeforeMillis) throws IOException {
         this.given = given;
         this.root = given.toRealPath();
         this.rootChars = PathText.of(root).replaceFirst("/$", "").length() + 1;
-        this.glob = glob;
+        this.filter = filter;
         this.movedBeforeMillis = movedBeforeMillis;
     }
 
@@ -40,12 +40,12 @@ public final class FolderListing extends SimpleFileVisitor<Path> {
      *
      * @param movedBeforeMillis leaves out the files and folders that were moved to their place after this time
      */
-    public static Listing of(String location, Glob glob, OptionalLong movedBeforeMillis) throws IOException {
+    public static Listing of(String location, FileFilter filter, OptionalLong movedBeforeMillis) throws IOException {
         Path folder = PathText.path(location);
         String noFolder = " is no folder on this machine. On a cluster, every control node must see it";
         if (Files.notExists(folder)) return new Listing(List.of(), Optional.of(location + noFolder));
         if (!Files.isDirectory(folder)) throw new IOException("it" + noFolder);
-        var listing = new FolderListing(folder, glob, movedBeforeMillis);
+        var listing = new FolderListing(folder, filter, movedBeforeMillis);
         Files.walkFileTree(listing.root, listing);
         return new Listing(listing.files, listing.problem, listing.folders);
     }
@@ -60,7 +60,7 @@ public final class FolderListing extends SimpleFileVisitor<Path> {
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes ofLink) throws IOException {
         if (++visited > ListedFile.MOST) throw ListedFile.tooMany();
-        if (!glob.matches(PathText.of(file).substring(rootChars)) || wasMovedLater(file, ofLink))
+        if (!filter.matches(PathText.of(file).substring(rootChars)) || wasMovedLater(file, ofLink))
             return FileVisitResult.CONTINUE;
         try {
             BasicFileAttributes attributes =

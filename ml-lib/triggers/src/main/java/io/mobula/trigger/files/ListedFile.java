@@ -2,6 +2,7 @@ package io.mobula.trigger.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.files.FileEntry;
 import io.mobula.run.log.Digests;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,6 +23,10 @@ public record ListedFile(String address, long changedMillis, String stamp) {
     static ListedFile of(Path file, BasicFileAttributes attributes) {
         return new ListedFile(
                 PathText.of(file), attributes.lastModifiedTime().toMillis(), Long.toString(attributes.size()));
+    }
+
+    static ListedFile of(FileEntry object) {
+        return new ListedFile(object.location().toString(), object.written().toEpochMilli(), object.version());
     }
 
     /** A hash of the address, the time and the stamp. Triggers store it, so it must never change. */

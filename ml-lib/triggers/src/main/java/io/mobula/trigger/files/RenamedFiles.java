@@ -40,7 +40,7 @@ public final class RenamedFiles {
     private record Candidate(ListedFile file, long sinceNanos) {}
 
     private final String location;
-    private final Glob glob;
+    private final FileFilter filter;
     private final Map<Path, Candidate> candidates = new HashMap<>();
     private final AtomicBoolean isRegistering = new AtomicBoolean();
 
@@ -48,9 +48,9 @@ public final class RenamedFiles {
     private final Map<Path, ListedFile> complete = new HashMap<>();
     private CompletableFuture<Boolean> arrival = new CompletableFuture<>();
 
-    public RenamedFiles(String location, Glob glob) {
+    public RenamedFiles(String location, FileFilter filter) {
         this.location = location;
-        this.glob = glob;
+        this.filter = filter;
     }
 
     /** Begins to watch the folders of a listing. It does not wait, because the disk of any trigger may block the shared service. */
@@ -89,7 +89,7 @@ public final class RenamedFiles {
                 PathText.of(PathText.path(location)).replaceFirst("/$", "").length() + 1;
         if (candidates.size() < MAX_FILES
                 && PathText.isExact(file)
-                && glob.matches(PathText.of(file).substring(rootChars)))
+                && filter.matches(PathText.of(file).substring(rootChars)))
             read(file).ifPresent(found -> candidates.put(file, new Candidate(found, nowNanos)));
     }
 

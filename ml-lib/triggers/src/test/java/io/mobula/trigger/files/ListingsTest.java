@@ -43,17 +43,17 @@ class ListingsTest {
             .done            | .done b/.done           | .b/.done
             """)
     void aPatternSelectsThesePaths(String pattern, String matching, String others) {
-        var glob = new Glob(pattern);
-        for (String path : matching.split(" ", -1)) assertTrue(glob.matches(path), path);
+        var filter = new FileFilter(pattern);
+        for (String path : matching.split(" ", -1)) assertTrue(filter.matches(path), path);
         assertEquals(
                 List.of(),
-                Stream.of(others.split(" ", -1)).filter(glob::matches).toList());
+                Stream.of(others.split(" ", -1)).filter(filter::matches).toList());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"[a", "{a,b", "a\\", "[z-a]", "[]"})
     void aBrokenPatternIsRefused(String pattern) {
-        assertThrows(IllegalArgumentException.class, () -> new Glob(pattern));
+        assertThrows(IllegalArgumentException.class, () -> new FileFilter(pattern));
     }
 
     private static List<String> addresses(Listing listing) {
@@ -64,11 +64,11 @@ class ListingsTest {
     void aLocationInS3IsAFolderOrOneObject(@TempDir Path folder) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
-            String prefix = exchange.getRequestURI().getQuery().replaceFirst(".*prefix=", "");
+            String prefix = exchange.getRequestURI().getQuery().replaceFirst(".*prefix=([^&]*).*", "$1");
             byte[] page = Stream.of("in/2026/b.csv", "in/a.csv", "invoices/c.csv", "sales-1.csv")
                     .filter(key -> key.startsWith(prefix))
                     .map(
-                            "<Contents><Key>%s</Key><LastModified>2026-01-01T00:00:00Z</LastModified></Contents>"
+                            "<Contents><Key>%s</Key><Size>1</Size><LastModified>2026-01-01T00:00:00Z</LastModified></Contents>"
                                     ::formatted)
                     .collect(joining("", "<ListBucketResult>", "</ListBucketResult>"))
                     .getBytes(UTF_8);
@@ -80,12 +80,13 @@ class ListingsTest {
         var access = new S3Access(
                 "us-east-1", "http://localhost:" + server.getAddress().getPort(), "", "");
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
-            var all = new Glob("**");
+            var all = new FileFilter("**");
             var in = new S3Listing("s3://box/in", access);
             assertEquals(
                     List.of("s3://box/in/2026/b.csv", "s3://box/in/a.csv"), addresses(in.list(all, mobula.secrets())));
             assertEquals(
-                    List.of("s3://box/in/2026/b.csv"), addresses(in.list(new Glob("2026/*.csv"), mobula.secrets())));
+                    List.of("s3://box/in/2026/b.csv"),
+                    addresses(in.list(new FileFilter("2026/*.csv"), mobula.secrets())));
             assertEquals(
                     List.of("s3://box/in/a.csv"),
                     addresses(new S3Listing("s3://box/in/a.csv", access).list(all, mobula.secrets())));
@@ -108,7 +109,7 @@ class ListingsTest {
         Files.createFile(Path.of(URI.create(folder.toUri() + "caf%E9.csv")));
         Path valid = Files.createFile(Path.of(URI.create(folder.toUri() + "a%EF%BF%BD.csv")));
 
-        Listing listing = FolderListing.of(folder.toString(), new Glob("*.csv"), OptionalLong.empty());
+        Listing listing = FolderListing.of(folder.toString(), new FileFilter("*.csv"), OptionalLong.empty());
 
         assertEquals(List.of(PathText.of(valid)), addresses(listing));
         String problem = listing.problem().orElseThrow();
@@ -120,7 +121,7 @@ class ListingsTest {
         private Lister() {}
 
         public static void main(String[] arguments) throws IOException {
-            Listing listing = FolderListing.of(arguments[0] + "/für", new Glob("zü*.csv"), OptionalLong.empty());
+            Listing listing = FolderListing.of(arguments[0] + "/für", new FileFilter("zü*.csv"), OptionalLong.empty());
             System.out.write(addresses(listing).toString().getBytes(UTF_8));
             System.out.flush();
         }
@@ -159,7 +160,7 @@ class ListingsTest {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
             var busy = assertThrows(
                     IOException.class,
-                    () -> new S3Listing("s3://box/in", access).list(new Glob("**"), mobula.secrets()));
+                    () -> new S3Listing("s3://box/in", access).list(new FileFilter("**"), mobula.secrets()));
             assertEquals(Duration.ofSeconds(90), RetryAfter.of(busy));
         } finally {
             server.stop(0);

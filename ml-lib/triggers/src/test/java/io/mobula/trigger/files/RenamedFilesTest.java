@@ -22,11 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 class RenamedFilesTest {
     @Test
     void onlyARenamedFileArrivesAndItEqualsTheListedOne(@TempDir Path inbox, @TempDir Path outside) throws Exception {
-        var glob = new Glob("*.csv");
+        var filter = new FileFilter("*.csv");
         Path inner = Files.createDirectory(inbox.resolve("inner"));
-        var renamed = new RenamedFiles(inbox.toString(), glob);
+        var renamed = new RenamedFiles(inbox.toString(), filter);
         renamed.register(
-                FolderListing.of(inbox.toString(), glob, OptionalLong.empty()).folders());
+                FolderListing.of(inbox.toString(), filter, OptionalLong.empty()).folders());
         try (OutputStream half = Files.newOutputStream(inbox.resolve("half.csv"))) {
             half.write(1);
             Files.createFile(inbox.resolve("empty.csv"));
@@ -36,7 +36,7 @@ class RenamedFilesTest {
                 Path whole = Files.move(
                         Files.writeString(source, "a,b"), inner.resolve("whole.csv"), StandardCopyOption.ATOMIC_MOVE);
                 renamed.arrival().get();
-                List<ListedFile> listed = FolderListing.of(inbox.toString(), glob, OptionalLong.empty())
+                List<ListedFile> listed = FolderListing.of(inbox.toString(), filter, OptionalLong.empty())
                         .files();
                 assertEquals(
                         listed.stream()
@@ -49,7 +49,7 @@ class RenamedFilesTest {
 
     @Test
     void aFileThatGrowsOrWhoseEventsAreLostIsLeftToTheListings(@TempDir Path inbox) throws IOException {
-        var renamed = new RenamedFiles(inbox.toString(), new Glob("*"));
+        var renamed = new RenamedFiles(inbox.toString(), new FileFilter("*"));
         renamed.appeared(Files.writeString(inbox.resolve("lost"), "a"), 0);
         renamed.eventsWereLost();
         renamed.appeared(Files.writeString(inbox.resolve("grows"), "a"), 0);

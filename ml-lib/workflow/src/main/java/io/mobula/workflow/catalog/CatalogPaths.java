@@ -1,7 +1,7 @@
 package io.mobula.workflow.catalog;
 
 import io.mobula.api.CanIgnoreReturnValue;
-import io.mobula.workflow.spi.RemoteStorage;
+import io.mobula.files.Location;
 import java.nio.file.Path;
 
 /**
@@ -12,7 +12,7 @@ public final class CatalogPaths {
     private CatalogPaths() {}
 
     public static boolean isUrl(String path) {
-        return RemoteStorage.isUrl(path);
+        return Location.of(path).isUrl();
     }
 
     @CanIgnoreReturnValue

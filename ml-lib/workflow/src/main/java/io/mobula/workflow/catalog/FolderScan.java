@@ -1,14 +1,13 @@
 package io.mobula.workflow.catalog;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.files.Location;
 import io.mobula.json.JsonRules;
 import io.mobula.workflow.AssetLocation.Format;
 import io.mobula.workflow.catalog.FileGroups.Group;
-import io.mobula.workflow.spi.RemoteStorage;
+import io.mobula.workflow.spi.StorageModule;
 import io.mobula.workflow.spi.TableProvider;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Writes the text of a catalog file for the files of a folder. A comment explains each entry that needs a decision. */
 public final class FolderScan {
@@ -78,21 +76,12 @@ public final class FolderScan {
     }
 
     private List<String> list() throws IOException {
-        if (CatalogPaths.isUrl(root))
-            return RemoteStorage.of(root).list(root + "/").stream()
-                    .map(file -> file.url().substring(root.length() + 1))
-                    .toList();
-        Path folder = Path.of(root);
-        if (!Files.isDirectory(folder)) throw new IllegalArgumentException(PrintableText.of(root + " is not a folder"));
-        try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
-            return all.filter(Files::isRegularFile)
-                    .map(file -> folder.relativize(file)
-                            .toString()
-                            .replace(file.getFileSystem().getSeparator(), "/"))
-                    .toList();
-        } catch (UncheckedIOException unreadable) {
-            throw unreadable.getCause();
-        }
+        Location folder = Location.of(root).asFolder();
+        if (!folder.isUrl() && !Files.isDirectory(folder.path()))
+            throw new IllegalArgumentException(PrintableText.of(root + " is not a folder"));
+        return StorageModule.filesAt(folder).list(folder).stream()
+                .map(file -> file.location().relativeTo(folder))
+                .toList();
     }
 
     private void add(Group group) {

@@ -1,9 +1,9 @@
 package io.mobula.workflow.catalog;
 
-import io.mobula.workflow.spi.RemoteStorage;
+import io.mobula.files.FileEntry;
+import io.mobula.files.Location;
+import io.mobula.workflow.spi.StorageModule;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The files at an output before its step runs. Their hash cannot tell whether the step has written them, because it may
@@ -51,16 +50,11 @@ record OldFiles(String path, Map<String, Instant> times) {
 
     private static Map<String, Instant> times(String path) throws IOException {
         var times = new TreeMap<String, Instant>();
-        if (CatalogPaths.isUrl(path)) {
-            times.putAll(RemoteStorage.of(path).writeTimes(path));
-            times.keySet().removeIf(url -> !url.equals(path) && !url.startsWith(path + "/"));
-        } else if (Files.exists(Path.of(path)))
-            try (Stream<Path> all = Files.walk(Path.of(path), FileVisitOption.FOLLOW_LINKS)) {
-                for (Path file : (Iterable<Path>) all::iterator)
-                    if (Files.isRegularFile(file)) times.put(file.toString(), time(file));
-            } catch (UncheckedIOException unreadable) {
-                throw unreadable.getCause();
-            }
+        Location output = Location.of(path);
+        for (FileEntry file : StorageModule.filesAt(output).list(output))
+            times.put(
+                    file.location().toString(),
+                    output.isUrl() ? file.written() : time(file.location().path()));
         return times;
     }
 

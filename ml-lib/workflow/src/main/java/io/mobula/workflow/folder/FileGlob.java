@@ -2,7 +2,7 @@ package io.mobula.workflow.folder;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.workflow.FolderFile;
-import io.mobula.workflow.spi.GlobRegex;
+import io.mobula.workflow.spi.Glob;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ public final class FileGlob {
     public static final String ALL = "/";
 
     private final String glob;
-    private final GlobRegex matcher;
+    private final Glob matcher;
 
     /** Throws {@link IllegalArgumentException} for a wrong glob. */
     public FileGlob(String glob) {
@@ -25,7 +25,7 @@ public final class FileGlob {
         if (!glob.startsWith("/") || (glob.endsWith("/") && !glob.equals(ALL)))
             throw refusal("it must begin with a slash, and end with a name");
         try {
-            this.matcher = new GlobRegex(glob);
+            this.matcher = Glob.pattern(glob);
         } catch (PatternSyntaxException wrong) {
             throw refusal(wrong.getDescription());
         }

@@ -1,23 +1,21 @@
 package io.mobula.trigger.files;
 
 import io.mobula.api.spi.PrintableText;
-import io.mobula.workflow.spi.GlobRegex;
+import io.mobula.workflow.spi.Glob;
 import java.util.regex.PatternSyntaxException;
 
-/**
- * A pattern for paths below a folder or a prefix. Without a slash it applies to the names of files at any depth.
- */
-public final class Glob {
+/** Chooses the files of a trigger by a {@link Glob#pattern}. Without a slash, it applies to their names at any depth. */
+public final class FileFilter {
     private static final int MOST_CHARS = 200;
     /** Matching takes time that grows steeply with the number of stars. */
     private static final int MOST_STARS = 8;
 
     private final boolean isForNames;
     private final boolean namesHiddenFiles;
-    private final GlobRegex regex;
+    private final Glob glob;
 
     /** Throws {@link IllegalArgumentException} if the pattern is invalid. */
-    public Glob(String pattern) {
+    public FileFilter(String pattern) {
         if (pattern.isEmpty()
                 || pattern.length() > MOST_CHARS
                 || pattern.chars().filter(c -> c == '*').count() > MOST_STARS)
@@ -26,7 +24,7 @@ public final class Glob {
         this.isForNames = !pattern.contains("/");
         this.namesHiddenFiles = name(pattern).startsWith(".");
         try {
-            this.regex = new GlobRegex(pattern.replaceFirst("^\\.?/", ""));
+            this.glob = Glob.pattern(pattern.replaceFirst("^\\.?/", ""));
         } catch (PatternSyntaxException invalid) {
             throw new IllegalArgumentException(
                     "'" + PrintableText.of(pattern) + "' is no pattern for files: " + invalid.getDescription()
@@ -40,7 +38,7 @@ public final class Glob {
         String name = name(relativePath);
         String folder = relativePath.substring(0, relativePath.length() - name.length());
         if (ListedFile.isHidden(namesHiddenFiles ? folder : relativePath)) return false;
-        return regex.matches(isForNames ? name : relativePath);
+        return glob.matches(isForNames ? name : relativePath);
     }
 
     private static String name(String path) {

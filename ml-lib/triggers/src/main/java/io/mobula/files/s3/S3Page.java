@@ -1,4 +1,4 @@
-package io.mobula.trigger.files;
+package io.mobula.files.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,7 +14,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * One answer to S3's operation ListObjectsV2, or its error.
+ * The XML of an answer: a page of a listing, a result or an error.
  *
  * @param objects for each object, its fields by name
  * @param fields the other fields, such as {@code NextContinuationToken} or {@code Code}
