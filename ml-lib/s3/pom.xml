@@ -8,7 +8,7 @@
   </parent>
   <artifactId>mobula-s3</artifactId>
   <name>Mobula S3</name>
-  <description>Keeps the artifacts of workflows in S3 or a compatible server. It travels with the program, so nodes need no S3 client.</description>
+  <description>Keeps the artifacts of workflows in S3 or a compatible server. It travels with the program, so nodes need no AWS SDK for credentials.</description>
 
   <dependencies>
     <dependency>
@@ -16,6 +16,7 @@
       <artifactId>mobula-ml</artifactId>
     </dependency>
     <dependency>
+      <!-- It knows the hosts of buckets, and brings the providers of credentials. It sends no request to S3 (ADR 99). -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
       <version>${version.awssdk}</version>

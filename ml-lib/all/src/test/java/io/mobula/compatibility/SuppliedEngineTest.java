@@ -30,8 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The runtime lists the jars, packages and libraries that nodes supply. This compares those lists with the modules. */
 class SuppliedEngineTest {
-    /** These classes send mail and list buckets. They run in a node's server or in an embedded program, never in a job. */
-    private static final String ONLY_IN_DUTIES = ".*/(send/(MailSender|MimeMail)|files/S3Bucket)[.$].*";
+    /**
+     * These classes send mail and sign requests to S3. They run in a node's server or in an embedded program. A job signs
+     * only through {@code mobula-s3}, which brings the signer.
+     */
+    private static final String ONLY_IN_DUTIES = ".*/(send/(MailSender|MimeMail)|s3/S3Signer)[.$].*";
 
     @TempDir
     private Path dir;

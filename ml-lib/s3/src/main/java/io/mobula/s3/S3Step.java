@@ -120,5 +120,10 @@ public final class S3Step implements StepKind {
         public String keysName() {
             return "the credentials of the step";
         }
+
+        @Override
+        public int attempts() {
+            return usual.attempts();
+        }
     }
 }

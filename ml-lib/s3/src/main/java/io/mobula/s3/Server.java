@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
@@ -105,6 +106,11 @@ record Server(String region, Optional<String> endpoint, Class<? extends AwsCrede
     @Override
     public String keysName() {
         return "the credentials of " + credentials.getSimpleName();
+    }
+
+    @Override
+    public int attempts() {
+        return SdkSystemSetting.AWS_MAX_ATTEMPTS.getIntegerValue().orElse(USUAL_ATTEMPTS);
     }
 
     /** Names the exception. Adds its message if the SDK has written it: that of a user's provider may have any secret. */

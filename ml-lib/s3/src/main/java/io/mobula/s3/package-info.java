@@ -1,4 +1,4 @@
-/** Keeps the artifacts of workflows in S3, through the AWS SDK. All types are safe for any thread. */
+/** Keeps the artifacts of workflows in S3, with the credentials that the AWS SDK finds. All types are safe for any thread. */
 @NullMarked
 package io.mobula.s3;
 

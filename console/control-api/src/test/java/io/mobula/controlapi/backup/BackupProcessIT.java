@@ -24,6 +24,8 @@ import io.mobula.config.MobulaConfig;
 import io.mobula.controlapi.backup.BackupRecords.Plan;
 import io.mobula.controlapi.backup.BackupRecords.Schedule;
 import io.mobula.core.directory.ActorRecord;
+import io.mobula.files.Disk;
+import io.mobula.files.Location;
 import io.mobula.journal.KeptFiles;
 import io.mobula.node.NodeDaemon;
 import io.mobula.runstorage.ClusterRunStorage;
@@ -38,7 +40,6 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -260,7 +261,7 @@ class BackupProcessIT {
             assertTrue(assertThrows(IOException.class, () -> backUp(target, LiveBackup.IfLost.FAIL))
                     .toString()
                     .contains("--without-lost-values"));
-            assertEquals(Map.of(), at(target).openFolder().files());
+            assertEquals(List.of(), Disk.STRICT.list(Location.of(target)));
             assertEquals(1, backUp(target, LiveBackup.IfLost.LEAVE_OUT).lostValues());
             assertEquals(last, BackupRecords.of(mobula).last());
         } finally {

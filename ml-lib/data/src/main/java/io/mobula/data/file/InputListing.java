@@ -41,14 +41,15 @@ final class InputListing {
                                     + ". Check the permissions and the links.",
                     e);
         }
-        for (FileEntry file : listed) if (file.location().equals(location)) return List.of(new ListedFile(files, file));
+        for (FileEntry file : listed)
+            if (file.location().equals(location)) return List.of(new ListedInput(files, file));
 
         Set<Location> all = listed.stream().map(FileEntry::location).collect(Collectors.toSet());
         var inputs = new ArrayList<InputFile>();
         for (FileEntry file : listed) {
             if (!glob.matches(file.location().relativeTo(folder))) continue;
             checkIsWhole(file.location(), folder, all);
-            inputs.add(new ListedFile(files, file));
+            inputs.add(new ListedInput(files, file));
         }
         if (inputs.isEmpty()) throw noFiles(location, folder);
         return inputs;

@@ -128,7 +128,8 @@ public record S3FileSystem(S3Server server) implements FileSystem {
         if (offset >= file.sizeBytes()) return Optional.of(InputStream.nullInputStream());
         return explained(
                 "read " + file.location(),
-                () -> S3Download.open(http(), file.location(), Optional.of(file.version()), offset));
+                () -> S3Download.open(
+                        http(), file.location(), Optional.of(file.version()).filter(tag -> !tag.isEmpty()), offset));
     }
 
     @Override

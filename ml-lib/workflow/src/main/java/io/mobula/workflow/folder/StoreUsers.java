@@ -11,8 +11,6 @@ import io.mobula.run.log.Streams;
 import io.mobula.workflow.ArtifactStore;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -28,16 +26,10 @@ public record StoreUsers(StoreKeys store, RunStorage storage) {
     public void addOwn() throws IOException {
         String key = FOLDER + ownId().orElseGet(this::createId);
         if (store.size(key).isPresent()) return;
-        Path partial = store.newPartialFile();
-        try {
-            String kind = storage.isEmbedded() ? "the embedded programs" : "a cluster";
-            if (!storage.project().isDefault()) kind = "project " + storage.project() + " of " + kind;
-            Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-            Files.writeString(partial, kind + " of user " + System.getProperty("user.name") + ", since " + now);
-            store.put(key, partial);
-        } finally {
-            Files.deleteIfExists(partial);
-        }
+        String kind = storage.isEmbedded() ? "the embedded programs" : "a cluster";
+        if (!storage.project().isDefault()) kind = "project " + storage.project() + " of " + kind;
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        store.put(key, (kind + " of user " + System.getProperty("user.name") + ", since " + now).getBytes(UTF_8));
     }
 
     /** Throws {@code STORE_NOT_PRUNED} unless this journal is the only one that uses the store, besides those given. */

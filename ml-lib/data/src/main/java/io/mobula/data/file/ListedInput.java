@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** A file from a listing. One on a disk has the same path on the driver and on all nodes. */
-record ListedFile(FileSystem files, FileEntry entry) implements InputFile {
+record ListedInput(FileSystem files, FileEntry entry) implements InputFile {
     private static final int BUFFER_BYTES = 1 << 16;
 
     /** Some disks give the same time to all changes within this span. */
