@@ -23,6 +23,7 @@ import io.mobula.run.log.Registration;
 import io.mobula.run.log.Retention;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.log.Standby;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
@@ -192,9 +193,7 @@ public final class Decider implements AutoCloseable {
 
     /** Whether a webhook starts a workflow of this program. Its requests must not wait for a new decider. */
     private boolean isOnStandby() {
-        return store.journal().listAll(Streams.STANDBY.of()).stream()
-                .map(webhook -> new String(webhook.header(), UTF_8))
-                .distinct()
+        return Standby.workflows(store.journal()).stream()
                 .flatMap(workflow -> store.journal().find(Streams.WORKFLOW.of(workflow)).stream())
                 .anyMatch(stream -> Registration.read(stream.header()).program().equals(program));
     }

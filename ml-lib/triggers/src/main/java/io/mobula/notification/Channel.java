@@ -51,12 +51,13 @@ public final class Channel {
 
     /** Posts JSON to a URL, which is stored and shown as it is. For a URL with a token, use {@link #webhookInSecret}. */
     public static Channel webhook(URI url) {
-        return of(new Target.Webhook(Addresses.http(url.toString()).toString(), false, Optional.empty()));
+        return of(
+                new Target.Webhook(new Target.Url(Addresses.http(url.toString()).toString()), Optional.empty()));
     }
 
     /** Posts JSON to the URL that is stored in this secret. */
     public static Channel webhookInSecret(String urlSecret) {
-        return of(new Target.Webhook(checkSecret(urlSecret), true, Optional.empty()));
+        return of(new Target.Webhook(new Target.SecretUrl(checkSecret(urlSecret)), Optional.empty()));
     }
 
     /** Posts text to an incoming webhook of Slack or a compatible chat, whose URL is stored in this secret. */
@@ -114,7 +115,7 @@ public final class Channel {
     /** For a webhook: signs each request as Standard Webhooks specifies, with the key in this secret. */
     public Channel signedWith(String secret) {
         Target.Webhook hook = require(Target.Webhook.class, "A signature", "webhooks");
-        return with(new Target.Webhook(hook.url(), hook.isSecret(), Optional.of(checkSecret(secret))));
+        return with(new Target.Webhook(hook.address(), Optional.of(checkSecret(secret))));
     }
 
     /** For mail: logs in with the user name and the password in these secrets. */

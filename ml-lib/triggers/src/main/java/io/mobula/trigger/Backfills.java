@@ -10,7 +10,6 @@ import io.mobula.run.log.Streams;
 import io.mobula.run.refresh.RefreshJob;
 import io.mobula.run.refresh.RefreshRequest;
 import io.mobula.run.refresh.RefreshRequest.Selection;
-import io.mobula.run.refresh.RefreshStore;
 import io.mobula.run.refresh.RefreshWorker;
 import io.mobula.trigger.core.Cron;
 import io.mobula.trigger.core.Schedule;
@@ -157,12 +156,7 @@ public final class Backfills {
 
     /** Starts no more runs. Those that are under way continue. Does nothing if the backfill has ended. */
     public void cancel(String id) {
-        store.refresh(id).ifPresent(new RefreshStore(store.journal())::cancel);
-        while (true) {
-            StoredBackfill backfill = store.require(id);
-            if (backfill.hasEnded()
-                    || store.update(backfill, backfill.progress().ended(BackfillStatus.State.CANCELLED, ""))) return;
-        }
+        store.cancel(id);
     }
 
     /** Present if partitions decide what is missing, and not runs. */

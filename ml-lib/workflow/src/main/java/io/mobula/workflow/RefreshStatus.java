@@ -1,7 +1,6 @@
 package io.mobula.workflow;
 
 import io.mobula.run.refresh.RefreshProgress;
-import io.mobula.run.refresh.RefreshProgress.Outcome;
 import io.mobula.run.refresh.RefreshStore;
 import java.time.Instant;
 import java.util.List;
@@ -46,19 +45,15 @@ public record RefreshStatus(
 
     static RefreshStatus of(RefreshStore.Stored stored) {
         RefreshProgress progress = stored.progress();
+        RefreshProgress.Counts counts = progress.counts();
         return new RefreshStatus(
                 stored.id(),
-                progress.subject,
-                Instant.ofEpochMilli(progress.startedMillis),
+                progress.subject(),
+                Instant.ofEpochMilli(progress.startedMillis()),
                 State.valueOf(progress.state().name()),
-                new Jobs(
-                        progress.total(),
-                        progress.count(Outcome.MADE),
-                        progress.count(Outcome.UNCHANGED),
-                        progress.count(Outcome.FAILED),
-                        progress.count(Outcome.LEFT_OUT)),
-                progress.running.stream().map(RefreshProgress.Running::run).toList(),
-                List.copyOf(progress.problems),
+                new Jobs(progress.total(), counts.made(), counts.unchanged(), counts.failed(), counts.leftOut()),
+                progress.running().stream().map(RefreshProgress.Running::run).toList(),
+                List.copyOf(progress.problems()),
                 progress.note());
     }
 }

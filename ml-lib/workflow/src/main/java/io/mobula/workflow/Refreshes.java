@@ -4,7 +4,6 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.spi.Transaction;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duties;
 import io.mobula.run.partition.StoredPartition;
@@ -87,10 +86,9 @@ public final class Refreshes {
     public String start(Refresh refresh) {
         RefreshPlan plan = plan(refresh);
         RefreshStore.checkStartable(client, plan);
-        Optional<String> id = Optional.empty();
-        while (id.isEmpty()) id = store.tryAdd(refresh.request, plan, Set.of(), _ -> new Transaction());
+        String id = store.journal().transact(change -> store.add(change, refresh.request, plan, Set.of()));
         Duties.startIfEmbedded(client, RefreshWorker.DUTY);
-        return id.get();
+        return id;
     }
 
     public RefreshStatus status(String id) {

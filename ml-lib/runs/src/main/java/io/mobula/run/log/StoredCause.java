@@ -2,6 +2,7 @@ package io.mobula.run.log;
 
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.record.Field;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,11 @@ import java.util.TreeMap;
  * @param kind the name of a constant of the public {@code Cause.Kind}
  * @param source the name of the trigger or the backfill
  */
-public record StoredCause(String kind, String source, List<String> files, Map<String, String> details) {
+public record StoredCause(
+        @Field(1) String kind,
+        @Field(2) String source,
+        @Field(3) List<String> files,
+        @Field(4) Map<String, String> details) {
     public static final StoredCause NONE = new StoredCause("NONE", "", List.of(), Map.of());
 
     /** The key of the detail with the zone of the run's scheduled time. */

@@ -1,17 +1,31 @@
 package io.mobula.run.refresh;
 
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.StoredRecord;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
-/** The part of a refresh that changes. Its size does not grow with the number of jobs. For one thread. */
-public final class RefreshProgress {
+/**
+ * The part of a refresh that changes. Its size does not grow with the number of jobs.
+ *
+ * @param subject the request in words
+ * @param total the number of jobs
+ * @param note why no run can start at the moment, or why the refresh has stopped; may be empty
+ * @param problems about the first jobs that have failed or were left out; failures come first
+ */
+@StoredRecord(71)
+public record RefreshProgress(
+        @Field(1) String subject,
+        @Field(2) long startedMillis,
+        @Field(3) int total,
+        @Field(4) State state,
+        @Field(5) String note,
+        @Field(6) List<String> problems,
+        @Field(7) Counts counts,
+        @Field(8) List<Running> running) {
     private static final int MAX_PROBLEMS = 10;
 
-    /** The order is stored. */
     public enum State {
         RUNNING,
         SUCCEEDED,
@@ -19,7 +33,7 @@ public final class RefreshProgress {
         CANCELLED
     }
 
-    /** The end of a job. The order is stored. */
+    /** The end of a job. */
     public enum Outcome {
         MADE,
         /** It was fresh when its turn came. */
@@ -33,71 +47,87 @@ public final class RefreshProgress {
         }
     }
 
+    /** The number of jobs with each outcome. */
+    public record Counts(
+            @Field(1) int made,
+            @Field(2) int unchanged,
+            @Field(3) int failed,
+            @Field(4) int leftOut) {
+        int done() {
+            return made + unchanged + failed + leftOut;
+        }
+
+        private Counts plus(Outcome outcome) {
+            return switch (outcome) {
+                case MADE -> new Counts(made + 1, unchanged, failed, leftOut);
+                case UNCHANGED -> new Counts(made, unchanged + 1, failed, leftOut);
+                case FAILED -> new Counts(made, unchanged, failed + 1, leftOut);
+                case LEFT_OUT -> new Counts(made, unchanged, failed, leftOut + 1);
+            };
+        }
+    }
+
     /** @param isOwn false if another refresh has started the run */
-    public record Running(String job, String run, boolean isOwn) {}
+    public record Running(
+            @Field(1) String job,
+            @Field(2) String run,
+            @Field(3) boolean isOwn) {}
 
-    public final String subject;
-    public final long startedMillis;
-    public final List<Running> running = new ArrayList<>();
-    /** About the first jobs that have failed or were left out. */
-    public final List<String> problems = new ArrayList<>();
-
-    private final Map<Outcome, Integer> counts = new EnumMap<>(Outcome.class);
-    State state = State.RUNNING;
-    int total;
-    String note = "";
-
-    RefreshProgress(String subject, long startedMillis, int total) {
-        this.subject = subject;
-        this.startedMillis = startedMillis;
-        this.total = total;
+    /** A refresh without jobs has succeeded at once. */
+    static RefreshProgress begin(String subject, long nowMillis, int jobs) {
+        State state = jobs == 0 ? State.SUCCEEDED : State.RUNNING;
+        return new RefreshProgress(subject, nowMillis, jobs, state, "", List.of(), new Counts(0, 0, 0, 0), List.of());
     }
 
-    public State state() {
-        return state;
+    boolean hasEnded() {
+        return state != State.RUNNING;
     }
 
-    public int total() {
-        return total;
+    RefreshProgress withTotal(int jobs) {
+        return new RefreshProgress(subject, startedMillis, jobs, state, note, problems, counts, running);
     }
 
-    /** The reason why no run can start at the moment, or why the refresh has stopped; may be empty. */
-    public String note() {
-        return note;
+    RefreshProgress withNote(String text) {
+        return in(state, text);
     }
 
-    public int count(Outcome outcome) {
-        return counts.getOrDefault(outcome, 0);
+    RefreshProgress with(Running run) {
+        return withRunning(Stream.concat(running.stream(), Stream.of(run)).toList());
     }
 
-    int done() {
-        return counts.values().stream().mapToInt(Integer::intValue).sum();
+    RefreshProgress without(Running run) {
+        return withRunning(running.stream().filter(other -> !other.equals(run)).toList());
     }
 
-    /** @param problem empty for a job that is fresh */
-    void add(Outcome outcome, String problem) {
-        counts.merge(outcome, 1, Integer::sum);
-        if (outcome == Outcome.FAILED) problems.add(Math.min(count(outcome) - 1, problems.size()), problem);
-        else if (!outcome.isFresh()) problems.add(problem);
-        if (problems.size() > MAX_PROBLEMS) problems.removeLast();
+    private RefreshProgress withRunning(List<Running> runs) {
+        return new RefreshProgress(subject, startedMillis, total, state, note, problems, counts, runs);
     }
 
-    byte[] toBytes() {
-        var out = new RecordWriter().text(subject).number(startedMillis).number(total);
-        out.constant(state).text(note).list(problems, RecordWriter::text);
-        for (Outcome outcome : Outcome.values()) out.number(count(outcome));
-        return out.list(running, (_, one) -> out.text(one.job).text(one.run).flag(one.isOwn))
-                .toBytes();
+    /** Counts the end of a job. The problem is ignored for a job that is fresh. */
+    RefreshProgress after(Outcome outcome, String problem) {
+        var listed = new ArrayList<>(problems);
+        if (outcome == Outcome.FAILED) listed.add(Math.min(counts.failed, listed.size()), problem);
+        else if (!outcome.isFresh()) listed.add(problem);
+        if (listed.size() > MAX_PROBLEMS) listed.removeLast();
+        return new RefreshProgress(subject, startedMillis, total, state, note, listed, counts.plus(outcome), running);
     }
 
-    static RefreshProgress read(byte[] header) {
-        var in = new RecordReader(header);
-        var progress = new RefreshProgress(in.text(), in.number(), in.smallNumber());
-        progress.state = in.constant(State.values());
-        progress.note = in.text();
-        progress.problems.addAll(in.list(RecordReader::text));
-        for (Outcome outcome : Outcome.values()) progress.counts.put(outcome, in.smallNumber());
-        progress.running.addAll(in.list(_ -> new Running(in.text(), in.text(), in.flag())));
-        return progress;
+    /** The progress once all jobs have ended. */
+    RefreshProgress completed() {
+        return in(counts.failed + counts.leftOut == 0 ? State.SUCCEEDED : State.FAILED, "");
+    }
+
+    /** Changes nothing if the refresh has ended. */
+    RefreshProgress cancelled() {
+        return hasEnded() ? this : in(State.CANCELLED, note);
+    }
+
+    /** The progress of a refresh that can no longer be planned. Changes nothing if it has ended. */
+    RefreshProgress failed(String why) {
+        return hasEnded() ? this : in(State.FAILED, why);
+    }
+
+    private RefreshProgress in(State next, String text) {
+        return new RefreshProgress(subject, startedMillis, total, next, text, problems, counts, running);
     }
 }

@@ -2,9 +2,10 @@ package io.mobula.run.refresh;
 
 import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetReader;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.partition.Periods;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.StandIn;
+import io.mobula.run.record.StoredRecord;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -14,13 +15,21 @@ import java.util.Optional;
  *
  * @param inputJson the input of the workflows that produce these assets
  */
-public record RefreshRequest(List<String> assets, Selection selection, Optional<String> inputJson, int concurrency) {
+@StoredRecord(72)
+public record RefreshRequest(
+        @Field(1) List<String> assets,
+        @Field(2) Selection selection,
+        @Field(3) Optional<String> inputJson,
+        @Field(4) int concurrency) {
     public static final int DEFAULT_CONCURRENCY = 8;
 
     /**
      * Chooses partitions by days, which are both included, or by keys. With neither, all that are due.
      */
-    public record Selection(Optional<LocalDate> from, Optional<LocalDate> to, List<String> keys) {
+    public record Selection(
+            @Field(value = 1, as = Day.class) Optional<LocalDate> from,
+            @Field(value = 2, as = Day.class) Optional<LocalDate> to,
+            @Field(3) List<String> keys) {
         public static final Selection ALL = new Selection(Optional.empty(), Optional.empty(), List.of());
 
         /** Throws {@link IllegalArgumentException} if the asset has no such partitions. */
@@ -53,31 +62,26 @@ public record RefreshRequest(List<String> assets, Selection selection, Optional<
         }
     }
 
+    /** The stored form of a date. */
+    record Day(
+            @Field(1) int year,
+            @Field(2) int month,
+            @Field(3) int day) implements StandIn<LocalDate> {
+        static Day of(LocalDate date) {
+            return new Day(date.getYear(), date.getMonthValue(), date.getDayOfMonth());
+        }
+
+        @Override
+        public LocalDate original() {
+            return LocalDate.of(year, month, day);
+        }
+    }
+
     /** The addresses that it asks for. */
     public List<String> addresses(AssetReader reader) {
         return assets.stream()
                 .flatMap(asset -> selection.addresses(asset, reader).stream())
                 .toList();
-    }
-
-    public void write(RecordWriter out) {
-        out.list(assets, RecordWriter::text)
-                .optional(selection.from.map(LocalDate::toString), RecordWriter::text)
-                .optional(selection.to.map(LocalDate::toString), RecordWriter::text)
-                .list(selection.keys, RecordWriter::text)
-                .optional(inputJson, RecordWriter::text)
-                .number(concurrency);
-    }
-
-    public static RefreshRequest read(RecordReader in) {
-        return new RefreshRequest(
-                in.list(RecordReader::text),
-                new Selection(
-                        in.optional(RecordReader::text).map(LocalDate::parse),
-                        in.optional(RecordReader::text).map(LocalDate::parse),
-                        in.list(RecordReader::text)),
-                in.optional(RecordReader::text),
-                in.smallNumber());
     }
 
     @Override

@@ -1,28 +1,27 @@
 package io.mobula.run.refresh;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duty;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
-import io.mobula.run.log.RunStore;
+import io.mobula.run.log.Counter;
+import io.mobula.run.log.RunId;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Reads and stores refreshes. Methods block. */
 public record RefreshStore(RecordJournal journal) {
     static final String KIND = "refresh";
-
     private static final String COUNTER = Streams.SETTING.of("refresh-number");
     private static final int KEPT = 200;
     /** A trigger or a backfill still reads the end of its refresh, however many others have followed. */
@@ -30,16 +29,27 @@ public record RefreshStore(RecordJournal journal) {
 
     private static final int MAX_DELETES = 1_000;
 
+    /** The index of the first {@link JobEnd} in the stream of a refresh. The request comes before it. */
+    static final long FIRST_END = 1;
+
+    @StoredRecord(73)
+    record JobEnd(@Field(1) String job, @Field(2) RefreshProgress.Outcome outcome) {}
+
     /** A refresh as it was read. */
     public record Stored(String id, RefreshProgress progress, long version) {
-        public boolean hasEnded() {
-            return progress.state != RefreshProgress.State.RUNNING;
+        private static Optional<Stored> of(Header<RefreshProgress> header) {
+            String id = header.stream().substring(Streams.REFRESH.of().length());
+            return header.value().map(progress -> new Stored(id, progress, header.version()));
         }
 
-        /** Adds the changed progress to a transaction, which then commits only if nobody else has changed it. */
-        Transaction write(Transaction change) {
-            change.expect(stream(id), version).setHeader(stream(id), progress.toBytes());
-            return hasEnded() ? change.delete(Duty.stream(KIND, id)) : change;
+        public boolean hasEnded() {
+            return progress.hasEnded();
+        }
+
+        /** Adds the replacement of the progress to a transaction, which then commits only if nobody else has changed it. */
+        Transaction write(Transaction change, RefreshProgress next) {
+            RecordJournal.setHeader(change.expect(stream(id), version), stream(id), next);
+            return next.hasEnded() ? change.delete(Duty.stream(KIND, id)) : change;
         }
     }
 
@@ -54,90 +64,77 @@ public record RefreshStore(RecordJournal journal) {
     }
 
     /**
-     * Tries once to store a new refresh together with other changes, and deletes old ones. Returns its id; empty if nothing
-     * has changed, because a version is outdated.
+     * Adds a new refresh to a transaction, and the deletion of old ones. Returns the id that it has if that commits.
      *
      * @param leftOut the ids of jobs that must not run, because they have just failed
-     * @param otherChanges gets the id
      */
-    public Optional<String> tryAdd(
-            RefreshRequest request, RefreshPlan plan, Set<String> leftOut, Function<String, Transaction> otherChanges) {
+    public String add(Transaction change, RefreshRequest request, RefreshPlan plan, Set<String> leftOut) {
         long nowMillis = plan.reader().nowMillis();
-        Optional<Journal.Stream> counter = journal.find(COUNTER);
-        long number = 1
-                + counter.map(stream -> new RecordReader(stream.header()).number())
-                        .orElse(0L);
+        Header<Counter> counter = journal.header(COUNTER, Counter.class);
+        long number = Counter.last(counter) + 1;
         String id = KIND + "-" + number;
+        counter.replace(change, new Counter(number));
         var progress =
-                new RefreshProgress(request.toString(), nowMillis, plan.jobs().size());
-        var change = new Transaction()
-                .expect(COUNTER, counter.map(Journal.Stream::version).orElse(Journal.ABSENT))
-                .setHeader(COUNTER, new RecordWriter().number(number).toBytes());
-        if (plan.jobs().isEmpty()) progress.state = RefreshProgress.State.SUCCEEDED;
-        else change.setHeader(Duty.stream(KIND, id), new byte[0]);
-        var first = new RecordWriter();
-        request.write(first);
-        new Stored(id, progress, Journal.ABSENT).write(change).append(stream(id), first.toBytes());
-        leftOut.forEach(job -> addEnd(change, id, job, RefreshProgress.Outcome.FAILED));
+                RefreshProgress.begin(request.toString(), nowMillis, plan.jobs().size());
+        Header.absent(stream(id)).replace(change, progress);
+        if (!progress.hasEnded()) change.setHeader(Duty.stream(KIND, id), new byte[0]);
+        RecordJournal.append(change, stream(id), request);
+        for (String job : leftOut)
+            RecordJournal.append(change, stream(id), new JobEnd(job, RefreshProgress.Outcome.FAILED));
         list().stream()
                 .skip(KEPT)
-                .filter(old -> old.hasEnded() && nowMillis - old.progress.startedMillis > MIN_KEPT.toMillis())
+                .filter(old -> old.hasEnded() && nowMillis - old.progress.startedMillis() > MIN_KEPT.toMillis())
                 .limit(MAX_DELETES)
                 .forEach(old -> change.delete(stream(old.id)));
-        otherChanges.apply(id).parts().forEach(change::add);
-        return new RunStore(journal).commit(change).isPresent() ? Optional.of(id) : Optional.empty();
+        return id;
     }
 
     public Optional<Stored> find(String id) {
-        return journal.find(stream(id)).map(RefreshStore::stored);
+        return Stored.of(journal.header(stream(id), RefreshProgress.class));
     }
 
     /** The newest first. */
     public List<Stored> list() {
-        return journal.listAll(Streams.REFRESH.of()).stream()
-                .map(RefreshStore::stored)
+        return journal.headers(Streams.REFRESH.of(), RefreshProgress.class).stream()
+                .flatMap(header -> Stored.of(header).stream())
                 .sorted(Comparator.comparingLong((Stored one) -> -Long.parseLong(one.id.substring(KIND.length() + 1))))
                 .toList();
     }
 
     /** Starts no more runs. Does nothing if the refresh has ended. */
     public void cancel(String id) {
-        for (var found = find(id); found.isPresent() && !found.get().hasEnded(); found = find(id)) {
-            found.get().progress.state = RefreshProgress.State.CANCELLED;
-            new RunStore(journal).commit(found.get().write(new Transaction()));
-        }
+        update(id, RefreshProgress::cancelled);
+    }
+
+    /** Changes the newest progress. Does nothing if the refresh is deleted. */
+    void update(String id, UnaryOperator<RefreshProgress> how) {
+        journal.transact(change -> {
+            Stored refresh = find(id).orElse(null);
+            if (refresh == null) return change;
+            RefreshProgress next = how.apply(refresh.progress);
+            return next.equals(refresh.progress) ? change : refresh.write(change, next);
+        });
     }
 
     /** The ids of the jobs that have failed, also those that it has left out for an earlier failure. */
     public Set<String> failedJobs(String id) {
         var failed = new HashSet<String>();
-        var _ = readEnds(id, 1, (job, outcome) -> {
-            if (outcome == RefreshProgress.Outcome.FAILED) failed.add(job);
+        journal.read(stream(id), FIRST_END, JobEnd.class, end -> {
+            if (end.outcome == RefreshProgress.Outcome.FAILED) failed.add(end.job);
         });
         return failed;
     }
 
     RefreshRequest request(String id) {
-        return RefreshRequest.read(new RecordReader(journal.read(stream(id), 0).getFirst()));
+        return journal.record(stream(id), 0, RefreshRequest.class).orElseThrow();
     }
 
-    static void addEnd(Transaction change, String id, String job, RefreshProgress.Outcome outcome) {
-        change.append(stream(id), new RecordWriter().text(job).constant(outcome).toBytes());
-    }
-
-    /** Reads the ends of jobs from this record on, and returns the index of the next. The first has the index 1. */
-    long readEnds(String id, long from, BiConsumer<String, RefreshProgress.Outcome> each) {
-        return new RunStore(journal).read(stream(id), from, record -> {
-            var in = new RecordReader(record);
-            each.accept(in.text(), in.constant(RefreshProgress.Outcome.values()));
-        });
+    /** Names the run that a refresh has started for this job. That run may have ended. */
+    Header<RunId> claim(String job) {
+        return journal.header(Streams.REFRESH_CLAIM.of(job), RunId.class);
     }
 
     public static String stream(String id) {
         return Streams.REFRESH.of(id);
-    }
-
-    private static Stored stored(Journal.Stream stream) {
-        return new Stored(Streams.lastPart(stream), RefreshProgress.read(stream.header()), stream.version());
     }
 }

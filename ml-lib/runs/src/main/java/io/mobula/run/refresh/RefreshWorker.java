@@ -1,10 +1,7 @@
 package io.mobula.run.refresh;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.error.ActorException;
 import io.mobula.api.error.ObjectLostException;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
@@ -15,11 +12,13 @@ import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.duty.Duty;
 import io.mobula.run.duty.Wake;
 import io.mobula.run.duty.Worker;
+import io.mobula.run.log.RunId;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Streams;
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.run.refresh.RefreshProgress.Outcome;
 import io.mobula.run.refresh.RefreshProgress.Running;
@@ -55,7 +54,7 @@ public final class RefreshWorker implements Worker {
     private final Map<String, CompletableFuture<Void>> watches = new HashMap<>();
 
     private @Nullable Planned planned;
-    private long nextRecord = 1;
+    private long nextRecord = RefreshStore.FIRST_END;
 
     RefreshWorker(RunClient client, String id) {
         this.client = client;
@@ -76,21 +75,23 @@ public final class RefreshWorker implements Worker {
                 var plan = new RefreshPlan(client.journal(), request, client.now());
                 planned = new Planned(request, plan, plan.queue());
             } catch (IllegalArgumentException impossible) {
-                refresh.progress().note = String.valueOf(impossible.getMessage());
-                refresh.progress().state = RefreshProgress.State.FAILED;
-                runs.commit(refresh.write(new Transaction()));
+                store.update(id, progress -> progress.failed(String.valueOf(impossible.getMessage())));
                 return Wake.AT_ONCE;
             }
         }
         JobQueue queue = planned.queue;
-        nextRecord = store.readEnds(id, nextRecord, (job, outcome) -> queue.end(job, outcome.isFresh()));
+        nextRecord = journal.read(
+                RefreshStore.stream(id),
+                nextRecord,
+                RefreshStore.JobEnd.class,
+                end -> queue.end(end.job(), end.outcome().isFresh()));
         return new Turn(refresh, planned).take();
     }
 
     /** Builds and commits one transaction. The queue learns of the ends in it only by reading them again. */
     private final class Turn {
         private final RefreshStore.Stored refresh;
-        private final RefreshProgress progress;
+        private RefreshProgress progress;
         private final Planned planned;
         private final JobQueue queue;
         private final Transaction change = new Transaction();
@@ -104,32 +105,30 @@ public final class RefreshWorker implements Worker {
             this.progress = refresh.progress();
             this.planned = planned;
             this.queue = planned.queue;
-            this.before = List.copyOf(progress.running);
+            this.before = progress.running();
         }
 
         Wake take() {
             long unplanned = before.stream()
                     .filter(one -> queue.find(one.job()).isEmpty())
                     .count();
-            progress.total = progress.done() + queue.remaining() + (int) unplanned;
+            progress = progress.withTotal(progress.counts().done() + queue.remaining() + (int) unplanned);
             watches.values().removeIf(CompletableFuture::isDone);
             for (Running one : before) if (!watches.containsKey(one.run())) look(one);
             int ends = 0;
             for (RefreshJob job : queue.ready()) {
-                if (progress.running.size() >= planned.request.concurrency() || ends == MAX_ENDS_PER_COMMIT) break;
+                if (progress.running().size() >= planned.request.concurrency() || ends == MAX_ENDS_PER_COMMIT) break;
                 if (before.stream().anyMatch(one -> one.job().equals(job.id()))) continue;
                 if (needsRun(job)) return start(job);
                 ends++;
             }
-            if (progress.done() == progress.total && progress.running.isEmpty()) {
-                boolean isFresh = progress.count(Outcome.FAILED) + progress.count(Outcome.LEFT_OUT) == 0;
-                progress.state = isFresh ? RefreshProgress.State.SUCCEEDED : RefreshProgress.State.FAILED;
-                progress.note = "";
-            } else if (!isChanged)
+            if (progress.counts().done() == progress.total()
+                    && progress.running().isEmpty()) progress = progress.completed();
+            else if (!isChanged)
                 return Wake.NEVER
                         .orOn(CompletableFuture.anyOf(watches.values().toArray(CompletableFuture<?>[]::new)))
                         .orAt(client.now() + RETRY_MILLIS);
-            runs.commit(refresh.write(change));
+            journal.commit(refresh.write(change, progress));
             return Wake.AT_ONCE;
         }
 
@@ -142,12 +141,10 @@ public final class RefreshWorker implements Worker {
                         journal.changed(Streams.RUN.of(one.run()), run.get().version()));
                 return;
             }
-            progress.running.remove(one);
+            progress = progress.without(one);
             isChanged = true;
-            journal.find(claim(one.job()))
-                    .filter(claim -> new String(claim.header(), UTF_8).equals(one.run()))
-                    .ifPresent(claim ->
-                            change.expect(claim.name(), claim.version()).delete(claim.name()));
+            Header<RunId> claim = store.claim(one.job());
+            if (claim.value().equals(Optional.of(new RunId(one.run())))) claim.delete(change);
             if (run.isEmpty()) return;
             RunSummary summary = run.get().summary();
             Optional<RefreshJob> job = queue.find(one.job());
@@ -178,20 +175,20 @@ public final class RefreshWorker implements Worker {
                 end(job.id(), Outcome.LEFT_OUT, job + ": " + obstacle.get());
                 return false;
             }
-            Optional<Journal.Stream> claim = journal.find(claim(job.id()));
-            Optional<RunSummary> other = claim.flatMap(stream -> runs.find(new String(stream.header(), UTF_8)))
+            Header<RunId> claim = store.claim(job.id());
+            Optional<RunSummary> other = claim.value()
+                    .flatMap(run -> runs.find(run.id()))
                     .map(RunStore.Stored::summary)
                     .filter(run -> !run.state().hasEnded() && !client.isOrphaned(run));
             if (other.isPresent()) {
-                progress.running.add(new Running(job.id(), other.get().id(), false));
+                progress = progress.with(new Running(job.id(), other.get().id(), false));
                 isChanged = true;
                 return false;
             }
-            var read = new Transaction()
-                    .expect(claim(job.id()), claim.map(Journal.Stream::version).orElse(Journal.ABSENT));
+            var read = claim.expect(new Transaction());
             job.addresses().stream()
                     .map(AssetAddress::stream)
-                    .forEach(stream -> read.expect(stream, runs.version(stream)));
+                    .forEach(stream -> read.expect(stream, journal.version(stream)));
             if (!job.isDue(new AssetReader(client.journal(), client.now()))) {
                 end(job.id(), Outcome.UNCHANGED, "");
                 return false;
@@ -201,23 +198,22 @@ public final class RefreshWorker implements Worker {
         }
 
         private void end(String job, Outcome outcome, String problem) {
-            progress.add(outcome, problem);
-            RefreshStore.addEnd(change, id, job, outcome);
+            progress = progress.after(outcome, problem);
+            RecordJournal.append(change, RefreshStore.stream(id), new RefreshStore.JobEnd(job, outcome));
             isChanged = true;
         }
 
         private Wake start(RefreshJob job) {
-            String note = progress.note;
-            progress.note = "";
+            String note = progress.note();
             try {
                 var _ = new RegisteredWorkflows(client).tryStart(run(job), run -> {
-                    progress.running.add(new Running(job.id(), run, true));
-                    return refresh.write(change).setHeader(claim(job.id()), run.getBytes(UTF_8));
+                    RecordJournal.setHeader(change, Streams.REFRESH_CLAIM.of(job.id()), new RunId(run));
+                    return refresh.write(change, progress.withNote("").with(new Running(job.id(), run, true)));
                 });
                 return Wake.AT_ONCE;
             } catch (RegisteredWorkflows.Refusal | ActorException | ObjectLostException obstacle) {
-                progress.note = String.valueOf(obstacle.getMessage());
-                if (isChanged || !progress.note.equals(note)) runs.commit(refresh.write(change));
+                progress = progress.withNote(String.valueOf(obstacle.getMessage()));
+                if (isChanged || !progress.note().equals(note)) journal.commit(refresh.write(change, progress));
                 return Wake.NEVER.orAt(client.now() + RETRY_MILLIS);
             }
         }
@@ -236,9 +232,5 @@ public final class RefreshWorker implements Worker {
                     span.map(StoredPartition.Span::startMillis).orElseGet(client::now),
                     StoredSlice.only(List.copyOf(job.assets())).addTo(cause));
         }
-    }
-
-    private static String claim(String job) {
-        return Streams.REFRESH_CLAIM.of(job);
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.notification.core;
 
+import io.mobula.run.record.Field;
 import java.util.Optional;
 
 /**
@@ -14,7 +15,12 @@ import java.util.Optional;
  * @param dropped the number of events that found the outbox full, and that no message has counted yet
  * @param refilledMillis when the allowance is whole again
  */
-public record Outbox(long first, long next, long dropped, long refilledMillis, Optional<Sending> sending) {
+public record Outbox(
+        @Field(1) long first,
+        @Field(2) long next,
+        @Field(3) long dropped,
+        @Field(4) long refilledMillis,
+        @Field(5) Optional<Sending> sending) {
     public static final Outbox EMPTY = new Outbox(0, 0, 0, 0, Optional.empty());
     public static final int MOST_UNSENT = 5_000;
     public static final int MOST_ATTEMPTS = 30;
@@ -42,7 +48,12 @@ public record Outbox(long first, long next, long dropped, long refilledMillis, O
      * @param dueMillis when the next attempt may begin; during an attempt, when its process is taken for dead
      */
     public record Sending(
-            int events, long dropped, long createdMillis, int attempts, long dueMillis, boolean isUnderWay) {
+            @Field(1) int events,
+            @Field(2) long dropped,
+            @Field(3) long createdMillis,
+            @Field(4) int attempts,
+            @Field(5) long dueMillis,
+            @Field(6) boolean isUnderWay) {
         private Sending with(int attemptCount, long due, boolean underWay) {
             return new Sending(events, dropped, createdMillis, attemptCount, due, underWay);
         }

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.mobula.notification.Notification.Event;
 import io.mobula.run.log.Digests;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.StoredRecord;
 import io.mobula.run.view.Words;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -16,8 +18,15 @@ import java.util.stream.Collectors;
  * @param signal the signal for which the step waits; empty for other events
  * @param detail the failure, or how slow the run is; may be empty
  */
+@StoredRecord(75)
 public record Notice(
-        String id, Event event, RunSummary.Identity run, long atMillis, String step, String signal, String detail) {
+        @Field(1) String id,
+        @Field(2) Event event,
+        @Field(3) RunSummary.Identity run,
+        @Field(4) long atMillis,
+        @Field(5) String step,
+        @Field(6) String signal,
+        @Field(7) String detail) {
     private static final int MOST_TEXT_CHARS = 1_000;
     private static final int ID_DIGITS = 32;
 

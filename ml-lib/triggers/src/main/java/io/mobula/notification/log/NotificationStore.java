@@ -8,10 +8,10 @@ import io.mobula.notification.Notification.Event;
 import io.mobula.notification.NotificationException;
 import io.mobula.notification.core.Outbox;
 import io.mobula.run.duty.Duty;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunFeed;
-import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Header;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ public record NotificationStore(RecordJournal journal) {
     }
 
     public Optional<StoredRule> find(String name) {
-        return journal.find(stream(name)).map(NotificationStore::read);
+        return StoredRule.of(header(name));
     }
 
     public StoredRule require(String name) {
@@ -53,35 +53,37 @@ public record NotificationStore(RecordJournal journal) {
 
     /** All rules, sorted by name. */
     public List<StoredRule> list() {
-        return journal.listAll(stream("")).stream().map(NotificationStore::read).toList();
+        return journal.headers(stream(""), RuleHeader.class).stream()
+                .flatMap(header -> StoredRule.of(header).stream())
+                .toList();
     }
 
-    private static StoredRule read(Journal.Stream stream) {
-        return NotificationCodec.rule(stream.header(), stream.version());
+    private Header<RuleHeader> header(String name) {
+        return journal.header(stream(name), RuleHeader.class);
     }
 
     /** Stores a new rule or replaces its definition. A message that has failed is then tried again at once. */
     public void set(Rule rule, long nowMillis) {
-        while (true) {
-            Optional<StoredRule> old = find(rule.name());
-            if (old.filter(stored -> stored.rule().equals(rule)).isPresent()) return;
-            RuleState state = old.map(StoredRule::state).orElse(RuleState.NEW);
+        journal.update(stream(rule.name()), RuleHeader.class, old -> {
+            if (old.filter(stored -> stored.rule().equals(rule)).isPresent()) return old;
+            RuleState state = old.map(RuleHeader::state).orElse(RuleState.NEW);
             if (old.filter(stored -> stored.rule().hasEndsOf(rule)).isEmpty())
                 state = state.at(new RunFeed(journal).present());
-            var base = new StoredRule(rule, state, old.map(StoredRule::version).orElse(Journal.ABSENT));
-            if (replace(base, state.withOutbox(state.outbox().endPause(nowMillis)))) return;
-        }
+            return Optional.of(
+                    new RuleHeader(rule, state.withOutbox(state.outbox().endPause(nowMillis))));
+        });
     }
 
     /** Removes a rule with its unsent events, and returns whether it existed. */
     public boolean remove(String name) {
-        for (Optional<StoredRule> old = find(name); old.isPresent(); old = find(name)) {
-            var change = new Transaction().expect(stream(name), old.get().version());
-            Outbox outbox = old.get().state().outbox();
+        return journal.transact(change -> {
+            Header<RuleHeader> header = header(name);
+            if (header.value().isEmpty()) return false;
+            Outbox outbox = header.value().get().state().outbox();
             for (long number = outbox.first(); number < outbox.next(); number++) change.delete(unsent(name, number));
-            if (commit(change.delete(stream(name)))) return true;
-        }
-        return false;
+            header.delete(change);
+            return true;
+        });
     }
 
     /** Whether this wait or slow run is recorded already. */
@@ -94,13 +96,13 @@ public record NotificationStore(RecordJournal journal) {
     public boolean record(StoredRule stored, List<Notice> notices, long position) {
         Outbox before = stored.state().outbox();
         Outbox after = before.add(notices.size());
-        Transaction change = change(stored, stored.state().at(position).withOutbox(after));
+        Transaction change =
+                write(new Transaction(), stored, stored.state().at(position).withOutbox(after));
         long number = before.next();
         for (Notice notice : notices) {
-            if (number < after.next())
-                change.setHeader(unsent(stored.name(), number++), NotificationCodec.bytes(notice));
+            if (number < after.next()) RecordJournal.setHeader(change, unsent(stored.name(), number++), notice);
             if (notice.event() == Event.WAITING || notice.event() == Event.SLOW)
-                change.setHeader(mark(notice), new RecordWriter().toBytes());
+                change.setHeader(mark(notice), new byte[0]);
         }
         return commit(change);
     }
@@ -113,7 +115,7 @@ public record NotificationStore(RecordJournal journal) {
             if (page.isEmpty()) break;
             page.stream()
                     .limit(count - notices.size())
-                    .forEach(stream -> notices.add(NotificationCodec.notice(stream.header())));
+                    .forEach(stream -> notices.add(RecordCodec.read(stream.header(), Notice.class)));
             after = page.getLast().name();
         }
         return notices;
@@ -121,27 +123,29 @@ public record NotificationStore(RecordJournal journal) {
 
     /** Replaces the state. Returns false if the rule has changed since it was read. */
     public boolean replace(StoredRule stored, RuleState next) {
-        return commit(change(stored, next));
+        return commit(write(new Transaction(), stored, next));
     }
 
     /** Changes the newest state. Does nothing if the rule is removed. */
     public void update(String name, UnaryOperator<RuleState> how) {
-        for (Optional<StoredRule> old = find(name); old.isPresent(); old = find(name)) {
-            RuleState next = how.apply(old.get().state());
-            if (next.equals(old.get().state()) || replace(old.get(), next)) return;
-        }
+        journal.transact(change -> {
+            StoredRule old = find(name).orElse(null);
+            if (old == null) return change;
+            RuleState next = how.apply(old.state());
+            return next.equals(old.state()) ? change : write(change, old, next);
+        });
     }
 
     /** Writes the state, and deletes the events that have left its outbox. */
-    private static Transaction change(StoredRule stored, RuleState next) {
+    private static Transaction write(Transaction change, StoredRule stored, RuleState next) {
         String name = stored.name();
-        var change = new Transaction().expect(stream(name), stored.version());
+        change.expect(stream(name), stored.version());
         long end = next.outbox().first();
         for (long number = stored.state().outbox().first(); number < end; number++) change.delete(unsent(name, number));
-        return change.setHeader(stream(name), NotificationCodec.bytes(stored.rule(), next));
+        return RecordJournal.setHeader(change, stream(name), new RuleHeader(stored.rule(), next));
     }
 
     private boolean commit(Transaction change) {
-        return new RunStore(journal).commit(change).isPresent();
+        return journal.commit(change).isPresent();
     }
 }

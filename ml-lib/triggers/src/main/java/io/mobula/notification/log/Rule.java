@@ -1,6 +1,7 @@
 package io.mobula.notification.log;
 
 import io.mobula.notification.Notification.Event;
+import io.mobula.run.record.Field;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,11 @@ import java.util.Optional;
  * @param events sorted
  */
 public record Rule(
-        String name, Optional<String> workflow, List<Event> events, Optional<Duration> slowAfter, Target target) {
+        @Field(1) String name,
+        @Field(2) Optional<String> workflow,
+        @Field(3) List<Event> events,
+        @Field(4) Optional<Duration> slowAfter,
+        @Field(5) Target target) {
     public boolean has(Event event) {
         return events.contains(event);
     }

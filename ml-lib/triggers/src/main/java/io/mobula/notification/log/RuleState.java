@@ -2,6 +2,7 @@ package io.mobula.notification.log;
 
 import io.mobula.notification.Delivery;
 import io.mobula.notification.core.Outbox;
+import io.mobula.run.record.Field;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,7 +13,11 @@ import java.util.stream.Stream;
  * @param samples the ids of the samples that users have asked for, and that no process has taken
  * @param deliveries the newest first
  */
-public record RuleState(long position, Outbox outbox, List<String> samples, List<Delivery> deliveries) {
+public record RuleState(
+        @Field(1) long position,
+        @Field(2) Outbox outbox,
+        @Field(3) List<String> samples,
+        @Field(value = 4, as = StoredDelivery.class) List<Delivery> deliveries) {
     static final RuleState NEW = new RuleState(0, Outbox.EMPTY, List.of(), List.of());
 
     private static final int MOST_DELIVERIES = 10;

@@ -1,5 +1,6 @@
 package io.mobula.notification.log;
 
+import io.mobula.run.record.Field;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,29 +13,48 @@ import java.util.stream.Stream;
  * @param timeout the limit of one attempt
  * @param certificates the path of the trusted certificates; empty for those of Java
  */
-public record Target(Receiver receiver, Duration timeout, Optional<String> certificates) {
+public record Target(
+        @Field(1) Receiver receiver,
+        @Field(2) Duration timeout,
+        @Field(3) Optional<String> certificates) {
     public sealed interface Receiver {
         String describe();
 
         List<String> secretNames();
     }
 
-    /** @param url the URL or, if {@code isSecret}, the name of its secret */
-    public record Webhook(String url, boolean isSecret, Optional<String> signingSecret) implements Receiver {
+    /** The address of a webhook. */
+    public sealed interface Address {}
+
+    @Field(1)
+    public record Url(@Field(1) String text) implements Address {}
+
+    /** @param secret the name of the secret whose value is the URL */
+    @Field(2)
+    public record SecretUrl(@Field(1) String secret) implements Address {}
+
+    @Field(1)
+    public record Webhook(
+            @Field(1) Address address, @Field(2) Optional<String> signingSecret) implements Receiver {
         @Override
         public String describe() {
-            return "webhook " + (isSecret ? "in secret " : "") + url
+            String where = switch (address) {
+                case Url(String text) -> text;
+                case SecretUrl(String secret) -> "in secret " + secret;
+            };
+            return "webhook " + where
                     + signingSecret.map(name -> ", signed with secret " + name).orElse("");
         }
 
         @Override
         public List<String> secretNames() {
-            return Stream.concat(Stream.of(url).filter(_ -> isSecret), signingSecret.stream())
-                    .toList();
+            Stream<String> ofUrl = address instanceof SecretUrl(String secret) ? Stream.of(secret) : Stream.empty();
+            return Stream.concat(ofUrl, signingSecret.stream()).toList();
         }
     }
 
-    public record Slack(String urlSecret) implements Receiver {
+    @Field(2)
+    public record Slack(@Field(1) String urlSecret) implements Receiver {
         @Override
         public String describe() {
             return "Slack webhook in secret " + urlSecret;
@@ -46,7 +66,12 @@ public record Target(Receiver receiver, Duration timeout, Optional<String> certi
         }
     }
 
-    public record Mail(Server server, String from, List<String> to, Optional<Login> login) implements Receiver {
+    @Field(3)
+    public record Mail(
+            @Field(1) Server server,
+            @Field(2) String from,
+            @Field(3) List<String> to,
+            @Field(4) Optional<Login> login) implements Receiver {
         public Mail {
             if (login.isPresent() && server.tls() == Tls.NONE)
                 throw new IllegalArgumentException(
@@ -67,7 +92,9 @@ public record Target(Receiver receiver, Duration timeout, Optional<String> certi
     }
 
     /** @param secrets the name of a secret for each variable */
-    public record Command(List<String> words, SortedMap<String, String> secrets) implements Receiver {
+    @Field(4)
+    public record Command(
+            @Field(1) List<String> words, @Field(2) SortedMap<String, String> secrets) implements Receiver {
         @Override
         public String describe() {
             return "command " + String.join(" ", words) + (secrets.isEmpty() ? "" : ", with secrets " + secrets);
@@ -83,8 +110,11 @@ public record Target(Receiver receiver, Duration timeout, Optional<String> certi
      * @param experiment empty for the name of the workflow
      * @param secrets the name of a secret for each variable of the login
      */
-    public record Mlflow(String url, Optional<String> experiment, SortedMap<String, String> secrets)
-            implements Receiver {
+    @Field(5)
+    public record Mlflow(
+            @Field(1) String url,
+            @Field(2) Optional<String> experiment,
+            @Field(3) SortedMap<String, String> secrets) implements Receiver {
         @Override
         public String describe() {
             return "MLflow " + url
@@ -98,7 +128,10 @@ public record Target(Receiver receiver, Duration timeout, Optional<String> certi
         }
     }
 
-    public record Server(String host, int port, Tls tls) {
+    public record Server(
+            @Field(1) String host,
+            @Field(2) int port,
+            @Field(3) Tls tls) {
         public String describe() {
             return (tls == Tls.IMPLICIT ? "smtps://" : "smtp://") + host + ":" + port
                     + (tls == Tls.NONE ? " without TLS" : "");
@@ -111,5 +144,6 @@ public record Target(Receiver receiver, Duration timeout, Optional<String> certi
         NONE
     }
 
-    public record Login(String userSecret, String passwordSecret) {}
+    public record Login(
+            @Field(1) String userSecret, @Field(2) String passwordSecret) {}
 }

@@ -144,7 +144,10 @@ public final class Sender {
     }
 
     private static URI url(Target.Webhook hook, ChannelSecrets secrets) {
-        return hook.isSecret() ? secrets.url(hook.url()) : URI.create(hook.url());
+        return switch (hook.address()) {
+            case Target.Url(String text) -> URI.create(text);
+            case Target.SecretUrl(String secret) -> secrets.url(secret);
+        };
     }
 
     /** Source: the specification Standard Webhooks 1.0. Each attempt is signed with its own time. */

@@ -1,6 +1,7 @@
 package io.mobula.trigger.core;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.record.Field;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A local time that does not exist fires once, right after the gap; one that exists twice fires the first time. An
  * expression for every hour follows the clock instead, so that it neither pauses nor fires early when the clock changes.
  */
+@Field(value = 1, as = StoredCron.class)
 public final class Cron implements Schedule {
     private static final int MOST_CHARS = 500;
     private static final long EVERY_HOUR = (1L << 24) - 1;

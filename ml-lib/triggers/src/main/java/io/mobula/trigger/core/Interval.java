@@ -1,10 +1,12 @@
 package io.mobula.trigger.core;
 
+import io.mobula.run.record.Field;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
 /** The multiples of a period since 1970. So 15 minutes give :00, :15, :30 and :45, whenever the trigger was made. */
-public record Interval(long periodMillis) implements Schedule {
+@Field(2)
+public record Interval(@Field(1) long periodMillis) implements Schedule {
     @Override
     public long next(long afterMillis) {
         return (Math.floorDiv(afterMillis, periodMillis) + 1) * periodMillis;

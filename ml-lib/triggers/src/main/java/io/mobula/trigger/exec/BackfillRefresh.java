@@ -10,7 +10,6 @@ import io.mobula.run.partition.Periods;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.run.refresh.RefreshPlan;
 import io.mobula.run.refresh.RefreshProgress;
-import io.mobula.run.refresh.RefreshProgress.Outcome;
 import io.mobula.run.refresh.RefreshRequest;
 import io.mobula.run.refresh.RefreshStore;
 import io.mobula.trigger.BackfillStatus;
@@ -69,14 +68,11 @@ public record BackfillRefresh(RunClient client, String workflow, RefreshRequest 
     /** Stores the backfill and its refresh in one transaction, and returns the id of the backfill. */
     public String start() {
         RecordJournal journal = client.journal();
-        var backfills = new BackfillStore(journal);
         var facts = new StoredBackfill.Facts(workflow, items(), total(), client.now());
-        while (true) {
-            long number = backfills.nextNumber();
-            if (new RefreshStore(journal)
-                    .tryAdd(request, plan, Set.of(), refresh -> backfills.addition(number, facts, refresh))
-                    .isPresent()) return BackfillStore.id(number);
-        }
+        return journal.transact(change -> {
+            String refresh = new RefreshStore(journal).add(change, request, plan, Set.of());
+            return new BackfillStore(journal).add(change, facts, refresh);
+        });
     }
 
     /** Copies the progress of the refresh to its backfill. */
@@ -95,15 +91,15 @@ public record BackfillRefresh(RunClient client, String workflow, RefreshRequest 
     private static BackfillProgress progress(RefreshStore.Stored refresh, int total) {
         RefreshProgress from = refresh.progress();
         var counts = new BackfillProgress.Counts(
-                from.count(Outcome.MADE),
-                from.count(Outcome.FAILED) + from.count(Outcome.LEFT_OUT),
-                from.count(Outcome.UNCHANGED) + Math.max(0, total - from.total()));
+                from.counts().made(),
+                from.counts().failed() + from.counts().leftOut(),
+                from.counts().unchanged() + Math.max(0, total - from.total()));
         return new BackfillProgress(
                 BackfillStatus.State.valueOf(from.state().name()),
                 0,
                 counts,
-                from.running.stream().map(RefreshProgress.Running::run).toList(),
-                refresh.hasEnded() && !from.problems.isEmpty()
+                from.running().stream().map(RefreshProgress.Running::run).toList(),
+                refresh.hasEnded() && !from.problems().isEmpty()
                         ? "`mobula assets refreshes " + refresh.id() + "` says what was not made"
                         : from.note());
     }

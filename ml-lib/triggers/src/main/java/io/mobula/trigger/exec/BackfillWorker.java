@@ -3,6 +3,7 @@ package io.mobula.trigger.exec;
 import io.mobula.api.error.ActorException;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.error.ObjectStoreFullException;
+import io.mobula.api.spi.Transaction;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.RecipeStore;
@@ -74,7 +75,7 @@ public final class BackfillWorker implements Worker {
             Optional<String> refresh = store.refresh(id);
             if (refresh.isPresent()) return BackfillRefresh.follow(store, backfill, refresh.get());
             if (store.require(id).hasEnded()) return Wake.NEVER; // since it was read, so it may have had a refresh
-            cachedPlan = store.plan(id);
+            cachedPlan = store.plan(id).orElseThrow();
         }
         BackfillPlan plan = cachedPlan;
         BackfillProgress progress = countEnded(backfill.progress());
@@ -215,7 +216,7 @@ public final class BackfillWorker implements Worker {
             BackfillItems.Item item,
             RegisteredWorkflows.CausedRun run) {
         var _ = new RegisteredWorkflows(client)
-                .tryStart(run, started -> backfill.write(progress.started(item, started)));
+                .tryStart(run, started -> backfill.write(new Transaction(), progress.started(item, started)));
         return Wake.AT_ONCE;
     }
 

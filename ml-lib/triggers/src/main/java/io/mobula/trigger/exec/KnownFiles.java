@@ -1,18 +1,16 @@
 package io.mobula.trigger.exec;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
-import io.mobula.run.log.RunStore;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import io.mobula.trigger.files.ListedFile;
 import io.mobula.trigger.log.StoredTrigger;
 import io.mobula.trigger.log.TriggerStore;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -21,34 +19,36 @@ final class KnownFiles {
     /** Missing files are forgotten only beyond this number, because their disk may be away for a while. */
     private static final int MOST_FINGERPRINTS = 2 * ListedFile.MOST;
 
-    private final RunStore store;
+    /** The header of the stream. It changes when the records are replaced. */
+    @StoredRecord(65)
+    record Edition(@Field(1) long triggerVersion) {}
+
+    /** One record of the stream. */
+    @StoredRecord(66)
+    record Handled(@Field(1) List<Long> fingerprints) {}
+
+    private final RecordJournal journal;
     private final String stream;
     private final Set<Long> fingerprints = new HashSet<>();
-    private long version = Journal.ABSENT;
+    private Header<Edition> seen;
     private long recordsRead;
-    /** The header of the stream, which changes when its records are replaced. */
-    private byte[] edition = {};
 
     KnownFiles(RecordJournal journal, String trigger) {
-        this.store = new RunStore(journal);
+        this.journal = journal;
         this.stream = TriggerStore.knownFiles(trigger);
+        this.seen = Header.absent(stream);
     }
 
     void refresh() {
-        Optional<Journal.Stream> stored = store.journal().find(stream);
-        long current = stored.map(Journal.Stream::version).orElse(Journal.ABSENT);
-        if (current == version) return;
-        byte[] header = stored.map(Journal.Stream::header).orElseGet(() -> new byte[0]);
-        if (!Arrays.equals(header, edition)) {
+        Header<Edition> current = journal.header(stream, Edition.class);
+        if (current.equals(seen)) return;
+        if (!current.value().equals(seen.value())) {
             fingerprints.clear();
             recordsRead = 0;
         }
-        edition = header;
-        recordsRead = store.read(
-                stream,
-                recordsRead,
-                record -> fingerprints.addAll(new RecordReader(record).list(RecordReader::number)));
-        version = current;
+        recordsRead =
+                journal.read(stream, recordsRead, Handled.class, files -> fingerprints.addAll(files.fingerprints()));
+        seen = current;
     }
 
     boolean contains(long fingerprint) {
@@ -61,7 +61,8 @@ final class KnownFiles {
      * @param existing the fingerprints of all files that exist
      */
     Transaction add(StoredTrigger trigger, Collection<Long> added, Set<Long> existing) {
-        if (fingerprints.size() <= MOST_FINGERPRINTS) return new Transaction().append(stream, bytes(added));
+        if (fingerprints.size() <= MOST_FINGERPRINTS)
+            return RecordJournal.append(new Transaction(), stream, new Handled(List.copyOf(added)));
         return replace(
                 trigger,
                 Stream.concat(existing.stream().filter(this::contains), added.stream())
@@ -69,13 +70,8 @@ final class KnownFiles {
     }
 
     Transaction replace(StoredTrigger trigger, Collection<Long> all) {
-        return new Transaction()
-                .delete(stream)
-                .setHeader(stream, new RecordWriter().number(trigger.version()).toBytes())
-                .append(stream, bytes(all));
-    }
-
-    private static byte[] bytes(Collection<Long> fingerprints) {
-        return new RecordWriter().list(fingerprints, RecordWriter::number).toBytes();
+        Transaction change =
+                RecordJournal.setHeader(new Transaction().delete(stream), stream, new Edition(trigger.version()));
+        return RecordJournal.append(change, stream, new Handled(List.copyOf(all)));
     }
 }

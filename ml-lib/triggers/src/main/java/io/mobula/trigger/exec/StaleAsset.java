@@ -100,18 +100,11 @@ final class StaleAsset implements CauseFinder {
         RefreshStore.checkStartable(client, plan);
         TriggerState state =
                 (leftOut.isEmpty() ? trigger.state().at(client.now()) : trigger.state()).causedAt(client.now());
-        return refreshes
-                .tryAdd(
-                        request,
-                        plan,
-                        leftOut,
-                        id -> trigger.write(
-                                new Transaction(), state.after(started(id)).withLastRun(id)))
-                .map(this::started);
-    }
-
-    private Firing started(String refresh) {
-        return firing(refresh + " of " + source.asset(), Firing.Outcome.STARTED);
+        var change = new Transaction();
+        String id = refreshes.add(change, request, plan, leftOut);
+        Firing firing = firing(id + " of " + source.asset(), Firing.Outcome.STARTED);
+        trigger.write(change, state.after(firing).withLastRun(id));
+        return refreshes.journal().commit(change).isPresent() ? Optional.of(firing) : Optional.empty();
     }
 
     private Firing firing(String cause, Firing.Outcome outcome) {

@@ -57,7 +57,8 @@ public final class Starter {
         this.workflows = new RegisteredWorkflows(client);
         this.triggers = new TriggerStore(journal);
         this.runs = new RunStore(journal);
-        this.waitingCauses = new WaitingCauses(new Values(client.storage(), ClassLoader.getPlatformClassLoader()));
+        this.waitingCauses =
+                new WaitingCauses(journal, new Values(client.storage(), ClassLoader.getPlatformClassLoader()));
     }
 
     /**
@@ -121,9 +122,9 @@ public final class Starter {
         TriggerState.Waiting waiting = trigger.state().waiting();
         String stream = TriggerStore.waitingCause(trigger.name(), waiting.first());
         TriggerState shorter = trigger.state().withWaiting(waiting.first() + 1, waiting.end());
-        // The record is missing if another process has just taken it.
-        for (byte[] record : runs.journal().read(stream, 0))
-            start(new Offer(trigger, waitingCauses.read(record), shorter, new Transaction().delete(stream)));
+        waitingCauses
+                .find(stream)
+                .ifPresent(cause -> start(new Offer(trigger, cause, shorter, new Transaction().delete(stream))));
         return Optional.empty();
     }
 

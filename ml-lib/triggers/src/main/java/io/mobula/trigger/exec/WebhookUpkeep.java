@@ -6,7 +6,8 @@ import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Wake;
 import io.mobula.run.log.CleanupClock;
-import io.mobula.run.log.RecordReader;
+import io.mobula.run.record.RecordCodec;
+import io.mobula.trigger.log.HandledRequest;
 import io.mobula.trigger.log.StoredTrigger;
 import io.mobula.trigger.log.TriggerStore;
 import java.time.Duration;
@@ -60,6 +61,6 @@ final class WebhookUpkeep implements CauseFinder {
     }
 
     private static long receivedMillis(Journal.Stream request) {
-        return new RecordReader(request.header()).number();
+        return RecordCodec.read(request.header(), HandledRequest.class).receivedMillis();
     }
 }

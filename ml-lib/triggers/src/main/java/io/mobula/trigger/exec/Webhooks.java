@@ -4,19 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.error.ActorException;
 import io.mobula.api.error.ObjectLostException;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.run.view.JsonText;
 import io.mobula.trigger.Firing;
 import io.mobula.trigger.TriggerException;
+import io.mobula.trigger.log.HandledRequest;
 import io.mobula.trigger.log.PendingCause;
 import io.mobula.trigger.log.Source;
 import io.mobula.trigger.log.StoredTrigger;
@@ -107,22 +105,21 @@ public final class Webhooks {
                 + (delivery.isEmpty() ? "it" : delivery) + " in GitHub");
         LOG.warn("Trigger {}: {}. {}", name, cause, PrintableText.of(String.valueOf(refused.getMessage())));
         var firing = new Firing(Instant.ofEpochMilli(client.now()), cause, Firing.Outcome.SKIPPED, "");
-        var store = new TriggerStore(journal());
-        while (true) {
+        journal().transact(change -> {
             StoredTrigger trigger = find(name, journal());
-            if (store.update(trigger, trigger.state().after(firing))) return;
-        }
+            return trigger.write(change, trigger.state().after(firing));
+        });
     }
 
     private Optional<Firing> handle(StoredTrigger trigger, Verified request) {
         String mark = TriggerStore.request(trigger.name(), request.fingerprint());
         String workflow = trigger.definition().workflow();
         String description = request.description();
-        Optional<Journal.Stream> earlier = journal().monotonic().find(mark);
+        Optional<HandledRequest> earlier =
+                journal().monotonic().header(mark, HandledRequest.class).value();
         if (earlier.isPresent()) {
-            var in = new RecordReader(earlier.get().header());
-            Instant time = Instant.ofEpochMilli(in.number());
-            String run = client.findKey(workflow, in.text()).orElse("");
+            Instant time = Instant.ofEpochMilli(earlier.get().receivedMillis());
+            String run = client.findKey(workflow, earlier.get().runKey()).orElse("");
             return Optional.of(new Firing(time, description, Firing.Outcome.REPEATED, run));
         }
         boolean isPing = request.event().equals(PING);
@@ -142,9 +139,9 @@ public final class Webhooks {
                 client.now(),
                 isPing ? Optional.empty() : input(trigger, request),
                 cause);
-        byte[] handled =
-                new RecordWriter().number(client.now()).text(pending.key()).toBytes();
-        var offer = new Starter.Offer(trigger, pending, trigger.state(), new Transaction().setHeader(mark, handled));
+        Transaction handled =
+                RecordJournal.setHeader(new Transaction(), mark, new HandledRequest(client.now(), pending.key()));
+        var offer = new Starter.Offer(trigger, pending, trigger.state(), handled);
         return isPing ? starter.record(offer, Firing.Outcome.NOT_NEEDED, "") : starter.offer(offer);
     }
 

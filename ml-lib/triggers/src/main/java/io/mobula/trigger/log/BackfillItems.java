@@ -1,5 +1,6 @@
 package io.mobula.trigger.log;
 
+import io.mobula.run.record.Field;
 import io.mobula.trigger.core.Cron;
 import io.mobula.trigger.core.Schedule;
 import java.time.Instant;
@@ -47,9 +48,22 @@ public sealed interface BackfillItems {
      * The times of a schedule within some dates.
      *
      * @param name begins the keys of the runs, so that a backfill and a trigger of this name find each other's runs
+     * @param afterMillis the times are after this one, and not after {@code untilMillis}
      * @param zone the zone of the dates
      */
-    record Times(String name, Schedule schedule, long start, long untilMillis, ZoneId zone) implements BackfillItems {
+    @Field(1)
+    record Times(
+            @Field(1) String name,
+            @Field(2) Schedule schedule,
+            @Field(3) long afterMillis,
+            @Field(4) long untilMillis,
+            @Field(5) ZoneId zone)
+            implements BackfillItems {
+        @Override
+        public long start() {
+            return afterMillis;
+        }
+
         @Override
         public Optional<Item> after(long position) {
             long time = schedule.next(position);
@@ -60,7 +74,7 @@ public sealed interface BackfillItems {
 
         @Override
         public int count(int limit) {
-            return schedule.count(start, untilMillis, limit);
+            return schedule.count(afterMillis, untilMillis, limit);
         }
 
         @Override
@@ -76,10 +90,11 @@ public sealed interface BackfillItems {
         @Override
         public String toString() {
             // An end is named by its date, unless it leaves out a time of that day.
-            long dayMillis = date(start + 1).atStartOfDay(zone).toInstant().toEpochMilli();
-            boolean cutsFirstDay = schedule.next(dayMillis - 1) <= start;
+            long dayMillis =
+                    date(afterMillis + 1).atStartOfDay(zone).toInstant().toEpochMilli();
+            boolean cutsFirstDay = schedule.next(dayMillis - 1) <= afterMillis;
             boolean cutsLastDay = date(schedule.next(untilMillis)).equals(date(untilMillis));
-            return schedule + " from " + (cutsFirstDay ? time(start + 1) : date(start + 1)) + " to "
+            return schedule + " from " + (cutsFirstDay ? time(afterMillis + 1) : date(afterMillis + 1)) + " to "
                     + (cutsLastDay ? time(untilMillis) : date(untilMillis));
         }
 
@@ -93,7 +108,8 @@ public sealed interface BackfillItems {
     }
 
     /** The same times in the opposite order. */
-    record NewestFirst(Times times) implements BackfillItems {
+    @Field(3)
+    record NewestFirst(@Field(1) Times times) implements BackfillItems {
         @Override
         public long start() {
             return times.untilMillis() + 1;
@@ -126,7 +142,8 @@ public sealed interface BackfillItems {
         }
     }
 
-    record Partitions(List<String> names) implements BackfillItems {
+    @Field(2)
+    record Partitions(@Field(1) List<String> names) implements BackfillItems {
         @Override
         public long start() {
             return -1;

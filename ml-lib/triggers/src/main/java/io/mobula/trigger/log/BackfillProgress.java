@@ -1,8 +1,7 @@
 package io.mobula.trigger.log;
 
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.record.Field;
 import io.mobula.trigger.BackfillStatus;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,8 +12,15 @@ import java.util.stream.Stream;
  * @param position see {@link BackfillItems}
  */
 public record BackfillProgress(
-        BackfillStatus.State state, long position, Counts counts, List<String> running, String note) {
-    public record Counts(int succeeded, int failed, int leftOut) {}
+        @Field(1) BackfillStatus.State state,
+        @Field(2) long position,
+        @Field(3) Counts counts,
+        @Field(4) List<String> running,
+        @Field(5) String note) {
+    public record Counts(
+            @Field(1) int succeeded,
+            @Field(2) int failed,
+            @Field(3) int leftOut) {}
 
     public static BackfillProgress at(long position) {
         return new BackfillProgress(BackfillStatus.State.RUNNING, position, new Counts(0, 0, 0), List.of(), "");
@@ -47,20 +53,5 @@ public record BackfillProgress(
 
     public BackfillProgress withNote(String text) {
         return ended(state, text);
-    }
-
-    void write(RecordWriter out) {
-        out.constant(state).number(position);
-        out.number(counts.succeeded).number(counts.failed).number(counts.leftOut);
-        out.list(running, RecordWriter::text).text(note);
-    }
-
-    static BackfillProgress read(RecordReader in) {
-        return new BackfillProgress(
-                in.constant(BackfillStatus.State.values()),
-                in.number(),
-                new Counts(in.smallNumber(), in.smallNumber(), in.smallNumber()),
-                in.list(RecordReader::text),
-                in.text());
     }
 }

@@ -1,17 +1,16 @@
 package io.mobula.trigger.log;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.mobula.api.CanIgnoreReturnValue;
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.duty.Duty;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
-import io.mobula.run.log.RunStore;
+import io.mobula.run.log.Counter;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
+import io.mobula.run.refresh.RefreshStore;
+import io.mobula.trigger.BackfillStatus;
 import io.mobula.trigger.TriggerException;
 import java.time.Duration;
 import java.util.List;
@@ -20,59 +19,52 @@ import java.util.Optional;
 /** Reads and stores backfills. Methods block. */
 public record BackfillStore(RecordJournal journal) {
     public static final String KIND = "backfill";
-
     private static final String COUNTER = Streams.SETTING.of("backfill-number");
     private static final Duration KEPT = Duration.ofDays(30);
 
-    /** Stores a new backfill, returns its id, and deletes old ones that have ended. */
+    /** The header of a backfill's duty, if a refresh does its work. Otherwise the duty has no header. */
+    @StoredRecord(70)
+    record DoneBy(@Field(1) String refresh) {}
+
+    /** Stores a new backfill, and returns its id. */
     public String add(BackfillPlan plan, long nowMillis) {
-        while (true) {
-            long number = nextNumber();
-            var facts = new StoredBackfill.Facts(plan.workflow(), plan.items().toString(), plan.total(), nowMillis);
-            Transaction change = addition(
-                            number, facts, BackfillProgress.at(plan.items().start()))
-                    .append(Streams.BACKFILL.of(id(number)), plan.toBytes());
-            if (new RunStore(journal).commit(change).isPresent()) return id(number);
-        }
+        var facts = new StoredBackfill.Facts(plan.workflow(), plan.items().toString(), plan.total(), nowMillis);
+        return journal.transact(change -> {
+            String id = add(
+                    change,
+                    new BackfillHeader(facts, BackfillProgress.at(plan.items().start())));
+            RecordJournal.append(change, Streams.BACKFILL.of(id), plan).setHeader(Duty.stream(KIND, id), new byte[0]);
+            return id;
+        });
     }
 
-    public long nextNumber() {
-        return 1
-                + journal.find(COUNTER)
-                        .map(stream -> new RecordReader(stream.header()).number())
-                        .orElse(0L);
+    /** Adds a backfill to the transaction that stores the refresh which does its work. Returns the backfill's id. */
+    public String add(Transaction change, StoredBackfill.Facts facts, String refresh) {
+        String id = add(change, new BackfillHeader(facts, BackfillProgress.at(0)));
+        RecordJournal.setHeader(change, Duty.stream(KIND, id), new DoneBy(refresh));
+        return id;
     }
 
-    public static String id(long number) {
-        return KIND + "-" + number;
-    }
-
-    /** A transaction that stores a backfill which has no plan, because this refresh does its work. */
-    public Transaction addition(long number, StoredBackfill.Facts facts, String refresh) {
-        return addition(number, facts, BackfillProgress.at(0))
-                .setHeader(Duty.stream(KIND, id(number)), refresh.getBytes(UTF_8));
-    }
-
-    private Transaction addition(long number, StoredBackfill.Facts facts, BackfillProgress progress) {
-        Transaction change = new StoredBackfill(id(number), facts, progress, Journal.ABSENT)
-                .write(progress)
-                .setHeader(Duty.stream(KIND, id(number)), new byte[0])
-                .setHeader(COUNTER, new RecordWriter().number(number).toBytes());
+    /** Gives the backfill its id, and deletes old ones that have ended. */
+    private String add(Transaction change, BackfillHeader backfill) {
+        Header<Counter> counter = journal.header(COUNTER, Counter.class);
+        long number = Counter.last(counter) + 1;
+        String id = KIND + "-" + number;
+        counter.replace(change, new Counter(number));
+        Header.absent(Streams.BACKFILL.of(id)).replace(change, backfill);
         for (StoredBackfill old : list())
-            if (old.hasEnded() && facts.startedMillis() - old.facts().startedMillis() > KEPT.toMillis())
+            if (old.hasEnded() && backfill.facts().startedMillis() - old.facts().startedMillis() > KEPT.toMillis())
                 change.delete(Streams.BACKFILL.of(old.id()));
-        return change;
+        return id;
     }
 
     /** The id of the refresh that does the work of a backfill. Empty if it has a plan of its own, or has ended. */
     public Optional<String> refresh(String id) {
-        return journal.find(Duty.stream(KIND, id))
-                .map(stream -> new String(stream.header(), UTF_8))
-                .filter(text -> !text.isEmpty());
+        return journal.header(Duty.stream(KIND, id), DoneBy.class).value().map(DoneBy::refresh);
     }
 
     public Optional<StoredBackfill> find(String id) {
-        return journal.find(Streams.BACKFILL.of(id)).map(StoredBackfill::read);
+        return StoredBackfill.of(journal.header(Streams.BACKFILL.of(id), BackfillHeader.class));
     }
 
     public StoredBackfill require(String id) {
@@ -82,18 +74,29 @@ public record BackfillStore(RecordJournal journal) {
     }
 
     public List<StoredBackfill> list() {
-        return journal.listAll(Streams.BACKFILL.of()).stream()
-                .map(StoredBackfill::read)
+        return journal.headers(Streams.BACKFILL.of(), BackfillHeader.class).stream()
+                .flatMap(header -> StoredBackfill.of(header).stream())
                 .toList();
     }
 
-    public BackfillPlan plan(String id) {
-        return BackfillPlan.read(journal.read(Streams.BACKFILL.of(id), 0).getFirst());
+    /** Empty if a refresh does the work. */
+    public Optional<BackfillPlan> plan(String id) {
+        return journal.record(Streams.BACKFILL.of(id), 0, BackfillPlan.class);
     }
 
-    /** Replaces the progress. Returns false if the backfill has changed since it was read. */
-    @CanIgnoreReturnValue
-    public boolean update(StoredBackfill backfill, BackfillProgress next) {
-        return new RunStore(journal).commit(backfill.write(next)).isPresent();
+    /** Replaces the progress, unless the backfill has changed since it was read. */
+    public void update(StoredBackfill backfill, BackfillProgress next) {
+        journal.commit(backfill.write(new Transaction(), next));
+    }
+
+    /** Starts no more runs. Does nothing if the backfill has ended. */
+    public void cancel(String id) {
+        refresh(id).ifPresent(new RefreshStore(journal)::cancel);
+        journal.transact(change -> {
+            StoredBackfill backfill = require(id);
+            return backfill.hasEnded()
+                    ? change
+                    : backfill.write(change, backfill.progress().ended(BackfillStatus.State.CANCELLED, ""));
+        });
     }
 }

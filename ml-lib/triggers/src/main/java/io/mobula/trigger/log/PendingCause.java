@@ -1,6 +1,7 @@
 package io.mobula.trigger.log;
 
 import io.mobula.run.log.StoredCause;
+import io.mobula.run.record.Field;
 import java.util.Optional;
 
 /**
@@ -10,5 +11,11 @@ import java.util.Optional;
  * @param description for the trigger's history
  * @param inputJson replaces the trigger's input
  */
+@Field(1)
 public record PendingCause(
-        String key, String description, long scheduledForMillis, Optional<String> inputJson, StoredCause cause) {}
+        @Field(1) String key,
+        @Field(2) String description,
+        @Field(3) long scheduledForMillis,
+        @Field(4) Optional<String> inputJson,
+        @Field(5) StoredCause cause)
+        implements WaitingCause {}

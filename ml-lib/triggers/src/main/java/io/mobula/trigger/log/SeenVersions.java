@@ -3,10 +3,10 @@ package io.mobula.trigger.log;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.AssetReader;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +16,8 @@ import java.util.TreeMap;
  *
  * @param byAsset lacks the assets without a version
  */
-public record SeenVersions(Map<String, String> byAsset) {
+@StoredRecord(63)
+public record SeenVersions(@Field(1) Map<String, String> byAsset) {
     public static SeenVersions current(List<String> assets, AssetReader reader) {
         var versions = new TreeMap<String, String>();
         for (String asset : assets) reader.version(asset).ifPresent(version -> versions.put(asset, version));
@@ -24,9 +25,7 @@ public record SeenVersions(Map<String, String> byAsset) {
     }
 
     public static SeenVersions stored(RecordJournal journal, String trigger) {
-        return new SeenVersions(journal.find(stream(trigger))
-                .<Map<String, String>>map(stream -> new RecordReader(stream.header()).map(RecordReader::text))
-                .orElse(Map.of()));
+        return journal.header(stream(trigger), SeenVersions.class).value().orElse(new SeenVersions(Map.of()));
     }
 
     /** Whether the asset has a version here, and had another or none there. */
@@ -36,9 +35,7 @@ public record SeenVersions(Map<String, String> byAsset) {
 
     @CanIgnoreReturnValue
     public Transaction write(Transaction change, String trigger) {
-        return change.setHeader(
-                stream(trigger),
-                new RecordWriter().map(byAsset, RecordWriter::text).toBytes());
+        return RecordJournal.setHeader(change, stream(trigger), this);
     }
 
     private static String stream(String trigger) {

@@ -1,6 +1,7 @@
 package io.mobula.trigger.log;
 
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.record.Field;
 import io.mobula.run.view.Words;
 import io.mobula.trigger.Missed;
 import io.mobula.trigger.core.Schedule;
@@ -18,7 +19,11 @@ public sealed interface Source {
     Object subject();
 
     /** @param unless the time starts no run if this has arrived */
-    record Times(Schedule schedule, Missed missed, Optional<Arrival> unless) implements Source {
+    @Field(1)
+    record Times(
+            @Field(1) Schedule schedule,
+            @Field(2) Missed missed,
+            @Field(3) Optional<Arrival> unless) implements Source {
         @Override
         public Object subject() {
             return schedule;
@@ -31,7 +36,8 @@ public sealed interface Source {
     }
 
     /** A single time. It fires however late. */
-    record Once(Instant time) implements Source {
+    @Field(8)
+    record Once(@Field(1) Instant time) implements Source {
         @Override
         public Object subject() {
             return time;
@@ -44,7 +50,8 @@ public sealed interface Source {
     }
 
     /** @param schedule the trigger whose runs must succeed within this time after their scheduled times */
-    record Deadline(String schedule, Duration within) implements Source {
+    @Field(7)
+    record Deadline(@Field(1) String schedule, @Field(2) Duration within) implements Source {
         @Override
         public Object subject() {
             return List.of("deadline", schedule);
@@ -57,7 +64,10 @@ public sealed interface Source {
     }
 
     /** An event that is expected within some time before each time of a schedule. */
-    record Arrival(Kind kind, String name, Duration within) {
+    record Arrival(
+            @Field(1) Kind kind,
+            @Field(2) String name,
+            @Field(3) Duration within) {
         public enum Kind {
             /** The trigger with this name has had a cause. */
             FIRED,
@@ -72,7 +82,8 @@ public sealed interface Source {
     }
 
     /** @param secret the name of the secret with which requests are signed */
-    record Webhook(String secret) implements Source {
+    @Field(2)
+    record Webhook(@Field(1) String secret) implements Source {
         @Override
         public Object subject() {
             return "webhook";
@@ -85,7 +96,13 @@ public sealed interface Source {
     }
 
     /** @param location an absolute path, or {@code s3://bucket/folder} */
-    record NewFiles(String location, String glob, Duration interval, S3Access s3) implements Source {
+    @Field(3)
+    record NewFiles(
+            @Field(1) String location,
+            @Field(2) String glob,
+            @Field(3) Duration interval,
+            @Field(value = 4, as = StoredS3Access.class) S3Access s3)
+            implements Source {
         public static final String ALL = "**";
 
         public boolean isInS3() {
@@ -104,7 +121,8 @@ public sealed interface Source {
     }
 
     /** @param interval the time between two looks */
-    record Stale(String asset, Duration interval) implements Source {
+    @Field(5)
+    record Stale(@Field(1) String asset, @Field(2) Duration interval) implements Source {
         @Override
         public Object subject() {
             return List.of("stale", asset);
@@ -117,7 +135,8 @@ public sealed interface Source {
     }
 
     /** @param assets sorted */
-    record Changed(List<String> assets, Duration interval) implements Source {
+    @Field(6)
+    record Changed(@Field(1) List<String> assets, @Field(2) Duration interval) implements Source {
         @Override
         public Object subject() {
             return List.of("changed", assets);
@@ -130,7 +149,8 @@ public sealed interface Source {
     }
 
     /** @param ends sorted */
-    record RunEnds(String workflow, List<RunSummary.State> ends) implements Source {
+    @Field(4)
+    record RunEnds(@Field(1) String workflow, @Field(2) List<RunSummary.State> ends) implements Source {
         @Override
         public Object subject() {
             return List.of(workflow, ends);

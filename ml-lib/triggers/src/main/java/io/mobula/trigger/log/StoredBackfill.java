@@ -1,38 +1,42 @@
 package io.mobula.trigger.log;
 
-import io.mobula.api.spi.Journal;
+import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.duty.Duty;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.Header;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.BackfillStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
-/** The header of a backfill's stream, as it was read from the journal. */
+/** A backfill as it was read from the journal. */
 public record StoredBackfill(String id, Facts facts, BackfillProgress progress, long version) {
     public static final String FIXED_COUNTS = "Later retries of failed runs change neither the state nor the counts";
 
     /** The few facts of the {@link BackfillPlan} that a list shows. */
-    public record Facts(String workflow, String items, int total, long startedMillis) {}
+    public record Facts(
+            @Field(1) String workflow,
+            @Field(2) String items,
+            @Field(3) int total,
+            @Field(4) long startedMillis) {}
 
-    public static StoredBackfill read(Journal.Stream stream) {
-        var in = new RecordReader(stream.header());
-        var facts = new Facts(in.text(), in.text(), in.smallNumber(), in.number());
-        return new StoredBackfill(Streams.lastPart(stream), facts, BackfillProgress.read(in), stream.version());
+    static Optional<StoredBackfill> of(Header<BackfillHeader> header) {
+        String id = header.stream().substring(Streams.BACKFILL.of().length());
+        return header.value().map(found -> new StoredBackfill(id, found.facts(), found.progress(), header.version()));
     }
 
     public boolean hasEnded() {
         return progress.state() != BackfillStatus.State.RUNNING;
     }
 
-    /** A transaction that replaces the progress, unless somebody else has changed it. */
-    public Transaction write(BackfillProgress next) {
-        var out = new RecordWriter().text(facts.workflow).text(facts.items);
-        next.write(out.number(facts.total).number(facts.startedMillis));
+    /** Adds the replacement of the progress to a transaction, which then commits only if nobody else has changed it. */
+    @CanIgnoreReturnValue
+    public Transaction write(Transaction change, BackfillProgress next) {
         String stream = Streams.BACKFILL.of(id);
-        var change = new Transaction().expect(stream, version).setHeader(stream, out.toBytes());
+        RecordJournal.setHeader(change.expect(stream, version), stream, new BackfillHeader(facts, next));
         return next.state() == BackfillStatus.State.RUNNING
                 ? change
                 : change.delete(Duty.stream(BackfillStore.KIND, id));

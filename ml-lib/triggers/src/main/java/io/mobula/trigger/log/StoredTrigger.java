@@ -2,9 +2,20 @@ package io.mobula.trigger.log;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.record.Header;
+import io.mobula.run.record.RecordJournal;
+import java.util.Optional;
 
-/** A trigger as it was read from the journal. */
+/**
+ * A trigger as it was read from the journal.
+ *
+ * @param version that of its stream. It fences other processes, and makes the keys of runs unique
+ */
 public record StoredTrigger(TriggerDefinition definition, TriggerState state, long version) {
+    static Optional<StoredTrigger> of(Header<TriggerHeader> header) {
+        return header.value().map(found -> new StoredTrigger(found.definition(), found.state(), header.version()));
+    }
+
     public String name() {
         return definition.name();
     }
@@ -13,7 +24,7 @@ public record StoredTrigger(TriggerDefinition definition, TriggerState state, lo
     @CanIgnoreReturnValue
     public Transaction write(Transaction change, TriggerState next) {
         String stream = TriggerStore.stream(name());
-        return change.expect(stream, version).setHeader(stream, TriggerCodec.bytes(definition, next));
+        return RecordJournal.setHeader(change.expect(stream, version), stream, new TriggerHeader(definition, next));
     }
 
     /** A key that no other cause has or will have, for a cause that this version of the trigger accepts. */

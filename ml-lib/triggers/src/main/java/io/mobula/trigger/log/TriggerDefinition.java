@@ -1,5 +1,6 @@
 package io.mobula.trigger.log;
 
+import io.mobula.run.record.Field;
 import io.mobula.trigger.Overlap;
 import java.util.Optional;
 
@@ -9,4 +10,8 @@ import java.util.Optional;
  * @param inputJson if empty, a run gets the body of its webhook, or no input
  */
 public record TriggerDefinition(
-        String name, Source source, Overlap overlap, String workflow, Optional<String> inputJson) {}
+        @Field(1) String name,
+        @Field(2) Source source,
+        @Field(3) Overlap overlap,
+        @Field(4) String workflow,
+        @Field(5) Optional<String> inputJson) {}

@@ -1,5 +1,6 @@
 package io.mobula.trigger.log;
 
+import io.mobula.run.record.Field;
 import io.mobula.trigger.Firing;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,20 +16,20 @@ import java.util.stream.Stream;
  * @param history the newest first
  */
 public record TriggerState(
-        boolean paused,
-        long position,
-        long lastCauseMillis,
-        String lastRun,
-        Waiting waiting,
-        String problem,
-        List<Firing> history) {
+        @Field(1) boolean paused,
+        @Field(2) long position,
+        @Field(3) long lastCauseMillis,
+        @Field(4) String lastRun,
+        @Field(5) Waiting waiting,
+        @Field(6) String problem,
+        @Field(value = 7, as = StoredFiring.class) List<Firing> history) {
     public static final long LISTED = 0;
     public static final TriggerState NEW = new TriggerState(false, 0, 0, "", new Waiting(0, 0), "", List.of());
 
     public static final int MOST_HISTORY = 10;
 
     /** The numbers of the queued causes: from {@code first} to before {@code end}. */
-    public record Waiting(long first, long end) {
+    public record Waiting(@Field(1) long first, @Field(2) long end) {
         public int count() {
             return (int) (end - first);
         }

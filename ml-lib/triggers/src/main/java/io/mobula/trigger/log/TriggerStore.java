@@ -1,19 +1,18 @@
 package io.mobula.trigger.log;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.AssetReader;
 import io.mobula.run.duty.Duty;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunFeed;
-import io.mobula.run.log.RunStore;
+import io.mobula.run.log.Standby;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import io.mobula.trigger.TriggerException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -31,6 +30,10 @@ public record TriggerStore(RecordJournal journal) {
 
     private static final int DELETES_PER_COMMIT = 5_000;
 
+    /** When a trigger got its present schedule. */
+    @StoredRecord(62)
+    record ScheduleStart(@Field(1) long sinceMillis) {}
+
     static String stream(String name) {
         return Duty.stream(KIND, name);
     }
@@ -39,7 +42,7 @@ public record TriggerStore(RecordJournal journal) {
         return Streams.STANDBY.of(trigger.workflow(), trigger.name());
     }
 
-    /** The stream whose only record is a {@link PendingCause}. */
+    /** The stream of one of the {@link WaitingCauses}. */
     public static String waitingCause(String trigger, long number) {
         return Streams.TRIGGER_DATA.of(trigger, "waiting", Long.toString(number));
     }
@@ -49,7 +52,7 @@ public record TriggerStore(RecordJournal journal) {
         return Streams.TRIGGER_DATA.of(trigger, "files");
     }
 
-    /** The stream that marks a webhook's request as handled. Its header has the time and the key of the run. */
+    /** The stream whose header is a {@link HandledRequest}. */
     public static String request(String trigger, String fingerprint) {
         return Streams.TRIGGER_DATA.of(trigger, "request", fingerprint);
     }
@@ -60,7 +63,9 @@ public record TriggerStore(RecordJournal journal) {
 
     /** When a trigger got its present schedule. Empty if an early release has set it. */
     public Optional<Long> scheduledSinceMillis(String trigger) {
-        return journal.find(scheduleStart(trigger)).map(stream -> new RecordReader(stream.header()).number());
+        return journal.header(scheduleStart(trigger), ScheduleStart.class)
+                .value()
+                .map(ScheduleStart::sinceMillis);
     }
 
     /** The key of the run for a time of a schedule. Backfills use the same keys. */
@@ -79,7 +84,7 @@ public record TriggerStore(RecordJournal journal) {
     }
 
     public Optional<StoredTrigger> find(String name) {
-        return journal.find(stream(name)).map(TriggerStore::read);
+        return StoredTrigger.of(header(name));
     }
 
     public StoredTrigger require(String name) {
@@ -101,11 +106,13 @@ public record TriggerStore(RecordJournal journal) {
 
     /** All triggers, sorted by name. */
     public List<StoredTrigger> list() {
-        return journal.listAll(stream("")).stream().map(TriggerStore::read).toList();
+        return journal.headers(stream(""), TriggerHeader.class).stream()
+                .flatMap(header -> StoredTrigger.of(header).stream())
+                .toList();
     }
 
-    private static StoredTrigger read(Journal.Stream stream) {
-        return TriggerCodec.trigger(stream.header(), stream.version());
+    private Header<TriggerHeader> header(String name) {
+        return journal.header(stream(name), TriggerHeader.class);
     }
 
     /** Stores a new trigger or replaces its definition. Only events from now on count for a new source. */
@@ -115,45 +122,46 @@ public record TriggerStore(RecordJournal journal) {
 
     /** @param initial the state if the trigger is new */
     public void set(TriggerDefinition definition, TriggerState initial, long nowMillis) {
-        String name = definition.name();
-        Transaction change;
-        do {
-            Optional<StoredTrigger> old = find(name);
-            if (old.filter(trigger -> trigger.definition().equals(definition)).isPresent()) return;
-            TriggerState state = old.map(StoredTrigger::state).orElse(initial);
-            change = new Transaction();
+        journal.transact(change -> {
+            Header<TriggerHeader> header = header(definition.name());
+            Optional<TriggerDefinition> old = header.value().map(TriggerHeader::definition);
+            if (old.equals(Optional.of(definition))) return change;
+            TriggerState state = header.value().map(TriggerHeader::state).orElse(initial);
             Object subject = definition.source().subject();
-            if (old.filter(trigger -> trigger.definition().source().subject().equals(subject))
+            if (old.filter(trigger -> trigger.source().subject().equals(subject))
                     .isEmpty()) {
                 state = state.at(present(definition.source(), nowMillis));
-                change.delete(knownFiles(name));
-                if (definition.source() instanceof Source.Times)
-                    change.setHeader(
-                            scheduleStart(name),
-                            new RecordWriter().number(nowMillis).toBytes());
-                if (definition.source() instanceof Source.Changed changed)
-                    SeenVersions.current(changed.assets(), new AssetReader(journal, nowMillis))
-                            .write(change, name);
+                beginSource(change, definition, nowMillis);
             }
-            if (old.isPresent()) change.delete(standby(old.get().definition()));
+            old.ifPresent(trigger -> change.delete(standby(trigger)));
             if (startsAtOnce(definition.source()))
-                change.setHeader(standby(definition), definition.workflow().getBytes(UTF_8));
-            long version = old.map(StoredTrigger::version).orElse(Journal.ABSENT);
-            new StoredTrigger(definition, state, version).write(change, state.withProblem(""));
-        } while (!commit(change));
+                RecordJournal.setHeader(change, standby(definition), new Standby(definition.workflow()));
+            return header.replace(change, new TriggerHeader(definition, state.withProblem("")));
+        });
+    }
+
+    /** Replaces the data by which the trigger tells new events from old ones. */
+    private void beginSource(Transaction change, TriggerDefinition trigger, long nowMillis) {
+        String name = trigger.name();
+        change.delete(knownFiles(name));
+        if (trigger.source() instanceof Source.Times)
+            RecordJournal.setHeader(change, scheduleStart(name), new ScheduleStart(nowMillis));
+        if (trigger.source() instanceof Source.Changed changed)
+            SeenVersions.current(changed.assets(), new AssetReader(journal, nowMillis))
+                    .write(change, name);
     }
 
     /** The times and the ends of runs during a pause are left out afterwards. Files and a single time are not. */
     public void setPaused(String name, boolean paused, long nowMillis) {
-        while (true) {
+        journal.transact(change -> {
             StoredTrigger trigger = require(name);
             TriggerState state = trigger.state();
-            if (state.paused() == paused) return;
+            if (state.paused() == paused) return change;
             Source source = trigger.definition().source();
             boolean catchesUp = source instanceof Source.NewFiles || source instanceof Source.Once;
             if (!paused && !catchesUp) state = state.at(present(source, nowMillis));
-            if (update(trigger, state.withPaused(paused))) return;
-        }
+            return trigger.write(change, state.withPaused(paused));
+        });
     }
 
     /** Whether the workflow's program keeps a process, so that a run need not wait for one. */
@@ -168,17 +176,17 @@ public record TriggerStore(RecordJournal journal) {
 
     /** Removes a trigger with its waiting causes, and returns whether it existed. */
     public boolean remove(String name) {
-        while (true) {
-            Optional<StoredTrigger> trigger = find(name);
-            if (trigger.isEmpty()) return false;
-            List<String> data = journal.listAll(Streams.TRIGGER_DATA.of(name, "")).stream()
+        Optional<List<String>> data = journal.transact(change -> {
+            Header<TriggerHeader> header = header(name);
+            if (header.value().isEmpty()) return Optional.empty();
+            header.delete(change).delete(standby(header.value().get().definition()));
+            return Optional.of(journal.listAll(Streams.TRIGGER_DATA.of(name, "")).stream()
                     .map(Journal.Stream::name)
-                    .toList();
-            var change = new Transaction().expect(stream(name), trigger.get().version());
-            if (!commit(change.delete(stream(name)).delete(standby(trigger.get().definition())))) continue;
-            delete(data, () -> new Transaction().expect(stream(name), Journal.ABSENT));
-            return true;
-        }
+                    .toList());
+        });
+        data.ifPresent(
+                streams -> delete(streams, () -> Header.absent(stream(name)).expect(new Transaction())));
+        return data.isPresent();
     }
 
     /** Deletes streams in transactions of a limited size, each of which begins with the given conditions. */
@@ -200,6 +208,6 @@ public record TriggerStore(RecordJournal journal) {
     /** Returns false if an expected version is outdated. */
     @CanIgnoreReturnValue
     public boolean commit(Transaction change) {
-        return new RunStore(journal).commit(change).isPresent();
+        return journal.commit(change).isPresent();
     }
 }

@@ -1,4 +1,4 @@
-/** The stored form of triggers and backfills. Enums and kinds are stored by number, so new ones go at the end. */
+/** The records of triggers and backfills in the journal. */
 @NullMarked
 package io.mobula.trigger.log;
 

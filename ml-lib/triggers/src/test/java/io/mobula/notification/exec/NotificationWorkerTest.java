@@ -98,7 +98,7 @@ class NotificationWorkerTest {
     }
 
     private void setRule(Optional<String> workflow, Optional<Duration> slowAfter, Event... events) {
-        var hook = new Target.Webhook(receiver.url("/").toString(), false, Optional.empty());
+        var hook = new Target.Webhook(new Target.Url(receiver.url("/").toString()), Optional.empty());
         var target = new Target(hook, Duration.ofSeconds(30), Optional.empty());
         store.set(new Rule("team", workflow, List.of(events), slowAfter, target), now);
     }

@@ -137,7 +137,7 @@ class SenderTest {
     @Test
     void aWebhookHasItsDocumentedFieldsAndASignature() throws Exception {
         try (var receiver = new Receiver()) {
-            var hook = new Target.Webhook(receiver.url("/").toString(), false, Optional.of("key"));
+            var hook = new Target.Webhook(new Target.Url(receiver.url("/").toString()), Optional.of("key"));
             assertEquals(Receipt.DELIVERED, send(hook, LONG, message(Event.FAILED, "", "größer")));
             Receiver.Request request = receiver.next();
             assertEquals("""
@@ -175,7 +175,7 @@ class SenderTest {
     void aWebhookFollowsNoRedirectAndHasATimeLimit(String path, int status, String why) throws Exception {
         try (var receiver = new Receiver()) {
             receiver.status = status;
-            var hook = new Target.Webhook(receiver.url(path).toString(), false, Optional.empty());
+            var hook = new Target.Webhook(new Target.Url(receiver.url(path).toString()), Optional.empty());
             assertFailed(why, send(hook, status == 302 ? LONG : Duration.ofSeconds(1), FAILURE));
             assertTrue(receiver.requests.size() <= 1);
         }
@@ -382,7 +382,8 @@ class SenderTest {
         try (var receiver = new Receiver()) {
             receiver.status = 429;
             mobula.secrets().set("login-url", receiver.url("/s3cr3t").toString().replace("//", "//ann:s3cr3t@"));
-            Receipt receipt = send(new Target.Webhook("login-url", true, Optional.empty()), LONG, FAILURE);
+            Receipt receipt =
+                    send(new Target.Webhook(new Target.SecretUrl("login-url"), Optional.empty()), LONG, FAILURE);
             assertEquals(
                     "Basic " + base64("ann:s3cr3t"), receiver.next().headers().getFirst("Authorization"));
             assertFailed("status 429", receipt);

@@ -4,8 +4,7 @@ import io.mobula.notification.log.Target;
 import io.mobula.notification.send.Receipt;
 import io.mobula.notification.send.Sender;
 import io.mobula.run.RunClient;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.record.Field;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -25,13 +24,18 @@ import java.util.Optional;
  * @param certificates the path of the trusted certificates; empty for those of Java
  */
 public record Destination(
-        String address, boolean isFile, String namespace, Optional<String> keySecret, Optional<String> certificates) {
+        @Field(1) String address,
+        @Field(2) boolean isFile,
+        @Field(3) String namespace,
+        @Field(4) Optional<String> keySecret,
+        @Field(5) Optional<String> certificates) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Sends events in their order, and gives the receipt of each. The first that fails ends the list. */
     List<Receipt> send(List<byte[]> events, RunClient client) {
         if (!isFile) {
-            var server = new Target(new Target.Webhook(address, false, Optional.empty()), TIMEOUT, certificates);
+            var server =
+                    new Target(new Target.Webhook(new Target.Url(address), Optional.empty()), TIMEOUT, certificates);
             return Sender.post(server, keySecret, events, client);
         }
         try {
@@ -64,15 +68,5 @@ public record Destination(
             file.seek(file.length() - 1);
             return file.read() != '\n';
         }
-    }
-
-    void write(RecordWriter out) {
-        out.text(address).flag(isFile).text(namespace);
-        out.optional(keySecret, RecordWriter::text).optional(certificates, RecordWriter::text);
-    }
-
-    static Destination read(RecordReader in) {
-        return new Destination(
-                in.text(), in.flag(), in.text(), in.optional(RecordReader::text), in.optional(RecordReader::text));
     }
 }

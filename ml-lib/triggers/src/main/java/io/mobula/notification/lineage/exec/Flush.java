@@ -7,10 +7,10 @@ import io.mobula.run.duty.Duty;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.StreamChanges;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -37,21 +37,21 @@ public final class Flush {
     public static boolean await(RunClient client, Duration limit) {
         RecordJournal journal = client.journal();
         var store = new LineageStore(journal);
-        Optional<LineageStore.State> state = store.find();
-        if (state.isEmpty()) return true;
-        long wanted = lastChange(journal, state.get().progress().position());
+        Header<LineageStore.State> state = store.header();
+        if (state.value().isEmpty()) return true;
+        long wanted = lastChange(journal, state.value().get().progress().position());
         LineageWorker own = EMBEDDED.get(client);
         long startNanos = System.nanoTime();
-        for (; state.filter(now -> now.progress().position() < wanted).isPresent(); state = store.find()) {
+        for (; state.value().filter(now -> now.progress().position() < wanted).isPresent(); state = store.header()) {
             Duration left = limit.minusNanos(System.nanoTime() - startNanos);
             if (left.isNegative()) return false;
             if (own != null) {
                 var _ = own.workNow();
                 if (own.isFailing()) return false;
-            } else if (state.get().progress().problem().isPresent()) {
+            } else if (state.value().get().progress().problem().isPresent()) {
                 return false;
             } else {
-                journal.changedIn(Streams.DUTY.of(), state.get().version())
+                journal.changedIn(Streams.DUTY.of(), state.version())
                         .completeOnTimeout(null, left.toMillis(), TimeUnit.MILLISECONDS)
                         .join();
             }

@@ -1,15 +1,14 @@
 package io.mobula.notification.lineage.exec;
 
-import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.notification.send.Receipt;
 import io.mobula.run.duty.Duty;
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.RunFeed;
-import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.run.record.StoredRecord;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -21,7 +20,11 @@ public record LineageStore(RecordJournal journal) {
 
     /** @param position the transaction up to which the changes of all runs are sent */
     public record Progress(
-            long position, long sent, long refused, Optional<String> lastRefusal, Optional<String> problem) {
+            @Field(1) long position,
+            @Field(2) long sent,
+            @Field(3) long refused,
+            @Field(4) Optional<String> lastRefusal,
+            @Field(5) Optional<String> problem) {
         Progress at(long transaction) {
             return new Progress(Math.max(position, transaction), sent, refused, lastRefusal, problem);
         }
@@ -36,36 +39,32 @@ public record LineageStore(RecordJournal journal) {
         }
     }
 
-    public record State(Destination destination, Progress progress, long version) {}
+    /** The header of the target's stream. */
+    @StoredRecord(76)
+    public record State(
+            @Field(1) Destination destination, @Field(2) Progress progress) {}
+
+    Header<State> header() {
+        return journal.header(STREAM, State.class);
+    }
 
     public Optional<State> find() {
-        return journal.find(STREAM).map(stream -> {
-            var in = new RecordReader(stream.header());
-            Destination destination = Destination.read(in);
-            var progress = new Progress(
-                    in.number(),
-                    in.number(),
-                    in.number(),
-                    in.optional(RecordReader::text),
-                    in.optional(RecordReader::text));
-            return new State(destination, progress, stream.version());
-        });
+        return header().value();
     }
 
     /** A first target begins at the present. A later one continues where the one before has stopped. */
     public void set(Destination destination) {
-        while (true) {
-            Optional<State> old = find();
-            if (old.map(State::destination).equals(Optional.of(destination))) return;
+        journal.update(STREAM, State.class, old -> {
+            if (old.map(State::destination).equals(Optional.of(destination))) return old;
             long position = old.map(state -> state.progress().position()).orElseGet(new RunFeed(journal)::present);
-            var fresh = new Progress(position, 0, 0, Optional.empty(), Optional.empty());
-            if (commit(
-                    change(new State(destination, fresh, old.map(State::version).orElse(Journal.ABSENT))))) return;
-        }
+            return Optional.of(
+                    new State(destination, new Progress(position, 0, 0, Optional.empty(), Optional.empty())));
+        });
     }
 
     public boolean remove() {
-        return find().isPresent() && commit(new Transaction().delete(STREAM));
+        return find().isPresent()
+                && journal.commit(new Transaction().delete(STREAM)).isPresent();
     }
 
     /**
@@ -74,36 +73,25 @@ public record LineageStore(RecordJournal journal) {
      * @param marks by the id of the run; empty for a run that is deleted
      */
     void update(UnaryOperator<Progress> how, Map<String, Optional<RunMark>> marks) {
-        for (Optional<State> old = find(); old.isPresent(); old = find()) {
-            Progress next = how.apply(old.get().progress());
-            if (next.equals(old.get().progress()) && marks.isEmpty()) return;
-            Transaction change =
-                    change(new State(old.get().destination(), next, old.get().version()));
+        journal.transact(change -> {
+            Header<State> header = header();
+            State old = header.value().orElse(null);
+            if (old == null) return change;
+            Progress next = how.apply(old.progress());
+            if (next.equals(old.progress()) && marks.isEmpty()) return change;
             marks.forEach((run, mark) -> mark.ifPresentOrElse(
-                    known -> change.setHeader(markStream(run), known.toBytes()), () -> change.delete(markStream(run))));
-            if (commit(change)) return;
-        }
+                    known -> RecordJournal.setHeader(change, markStream(run), known),
+                    () -> change.delete(markStream(run))));
+            return header.replace(change, new State(old.destination(), next));
+        });
     }
 
     Optional<RunMark> mark(String run) {
-        return journal.find(markStream(run)).map(stream -> RunMark.read(stream.header()));
+        return journal.header(markStream(run), RunMark.class).value();
     }
 
     /** The stream is among the run's data, so it is deleted with the run. */
     private static String markStream(String run) {
         return Streams.DATA.of(run, "notified", KIND);
-    }
-
-    private static Transaction change(State next) {
-        var out = new RecordWriter();
-        next.destination().write(out);
-        Progress progress = next.progress();
-        out.number(progress.position()).number(progress.sent()).number(progress.refused());
-        out.optional(progress.lastRefusal(), RecordWriter::text).optional(progress.problem(), RecordWriter::text);
-        return new Transaction().expect(STREAM, next.version()).setHeader(STREAM, out.toBytes());
-    }
-
-    private boolean commit(Transaction change) {
-        return new RunStore(journal).commit(change).isPresent();
     }
 }

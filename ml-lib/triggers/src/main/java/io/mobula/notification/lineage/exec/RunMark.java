@@ -1,7 +1,7 @@
 package io.mobula.notification.lineage.exec;
 
-import io.mobula.run.log.RecordReader;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.record.Field;
+import io.mobula.run.record.StoredRecord;
 
 /**
  * The position up to which the events of one run are sent. A generation lasts from the run's start, or from a retry, to its next end.
@@ -12,14 +12,10 @@ import io.mobula.run.log.RecordWriter;
  * @param ended the number of generations whose end is sent
  * @param lastEndMillis the time of the latest of these ends
  */
-record RunMark(long records, int lastHash, int started, int ended, long lastEndMillis) {
-    byte[] toBytes() {
-        var out = new RecordWriter().number(records).number(Integer.toUnsignedLong(lastHash));
-        return out.number(started).number(ended).number(lastEndMillis).toBytes();
-    }
-
-    static RunMark read(byte[] header) {
-        var in = new RecordReader(header);
-        return new RunMark(in.number(), (int) in.number(), in.smallNumber(), in.smallNumber(), in.number());
-    }
-}
+@StoredRecord(77)
+record RunMark(
+        @Field(1) long records,
+        @Field(2) int lastHash,
+        @Field(3) int started,
+        @Field(4) int ended,
+        @Field(5) long lastEndMillis) {}

@@ -1,7 +1,5 @@
 package io.mobula.workflow.file.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.RegisteredWorkflows;
@@ -10,6 +8,7 @@ import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.log.Claim;
 import io.mobula.run.log.Registration;
+import io.mobula.run.log.Standby;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.file.loaded.AttachedNotification;
@@ -51,9 +50,7 @@ record ProjectState(
                         name -> recipes.of(name).stream()
                                 .map(AssetRecipe::asset)
                                 .toList()));
-        Set<String> onStandby = recipes.journal().listAll(Streams.STANDBY.of()).stream()
-                .map(stream -> new String(stream.header(), UTF_8))
-                .collect(Collectors.toSet());
+        Set<String> onStandby = Standby.workflows(recipes.journal());
         var claims = new Claims(mobula, Claim.Kind.WORKFLOW);
         SortedMap<String, Claim> removed = Claim.allFormer(recipes.journal());
         removed.keySet()

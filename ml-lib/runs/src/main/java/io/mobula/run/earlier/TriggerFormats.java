@@ -1,0 +1,76 @@
+package io.mobula.run.earlier;
+
+import static io.mobula.run.earlier.Form.MILLIS;
+import static io.mobula.run.earlier.Form.NUMBER;
+import static io.mobula.run.earlier.Form.TEXT;
+import static io.mobula.run.earlier.Form.message;
+import static io.mobula.run.earlier.Format.positional;
+import static io.mobula.run.earlier.Layout.field;
+import static io.mobula.run.earlier.Layout.list;
+import static io.mobula.run.earlier.Layout.map;
+import static io.mobula.run.earlier.Layout.number;
+import static io.mobula.run.earlier.Layout.oneOf;
+import static io.mobula.run.earlier.Layout.text;
+import static io.mobula.run.earlier.ValueForms.VALUE;
+
+import io.mobula.run.earlier.Layout.Variant;
+import java.util.List;
+
+/** The earlier formats of triggers and of their waiting causes. */
+final class TriggerFormats {
+    static final int CRON = 1;
+    static final int CRON_ZONE = 2;
+
+    static final Form SCHEDULE = message(
+            oneOf(new Variant(1, CRON, message(text(1), text(CRON_ZONE))), new Variant(2, 2, message(number(1)))));
+
+    private static final Form ARRIVAL = message(number(1), text(2), field(3, MILLIS));
+    private static final Form S3_ACCESS = message(text(1), text(2), text(3), text(4));
+
+    private static final Form SOURCE = message(oneOf(
+            new Variant(1, 1, message(field(1, SCHEDULE), number(2), list(3, ARRIVAL))), // Times
+            new Variant(2, 2, message(text(1))), // Webhook
+            new Variant(3, 3, message(text(1), text(2), field(3, MILLIS), field(4, S3_ACCESS))), // NewFiles
+            new Variant(4, 4, message(text(1), list(2, NUMBER))), // RunEnds
+            new Variant(5, 5, message(text(1), field(2, MILLIS))), // Stale
+            new Variant(6, 6, message(list(1, TEXT), field(2, MILLIS))), // Changed
+            new Variant(7, 7, message(text(1), field(2, MILLIS))), // Deadline
+            new Variant(8, 8, message(field(1, MILLIS))))); // Once
+
+    private static final Form DEFINITION = message(text(1), field(2, SOURCE), number(3), text(4), list(5, TEXT));
+    private static final Form FIRING = message(field(1, MILLIS), text(2), number(3), text(4));
+    private static final Form STATE = message(
+            number(1),
+            number(2),
+            number(3),
+            text(4),
+            field(5, message(number(1), number(2))),
+            text(6),
+            list(7, FIRING));
+
+    static final Format TRIGGER = positional(field(1, DEFINITION), field(2, STATE));
+
+    private static final int PENDING = 1;
+    private static final int SAVED = 2;
+    private static final int KEY = 1;
+    private static final Form CAUSE = message(text(1), text(2), list(3, TEXT), map(4, TEXT));
+    private static final Layout AFTER_KEY = Layout.of(text(2), number(3), list(4, TEXT), field(5, CAUSE));
+    private static final Layout SAVED_VALUE = field(1, VALUE);
+
+    /** A cause that was saved as a value had an empty key, and then that value. */
+    static final Format WAITING_CAUSE = positional(new Layout(
+            List.of(PENDING, SAVED),
+            (in, waiting) -> {
+                String key = in.text();
+                if (key.isEmpty()) waiting.add(SAVED, SAVED_VALUE.read(in));
+                else waiting.add(PENDING, AFTER_KEY.read(in).add(KEY, key));
+            },
+            (waiting, out) -> {
+                Fields pending = waiting.message(PENDING);
+                text(KEY).write(pending, out);
+                if (waiting.has(SAVED)) SAVED_VALUE.write(waiting.message(SAVED), out);
+                else AFTER_KEY.write(pending, out);
+            }));
+
+    private TriggerFormats() {}
+}
