@@ -10,8 +10,8 @@ import io.mobula.notification.lineage.exec.LineageWorker;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duties;
 import io.mobula.run.duty.Duty;
-import io.mobula.run.refresh.RefreshWorker;
-import io.mobula.trigger.exec.BackfillWorker;
+import io.mobula.run.refresh.RefreshSource;
+import io.mobula.trigger.exec.BackfillSource;
 import io.mobula.trigger.exec.TriggerWorker;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /** Runs triggers, backfills, notifications and OpenLineage of all projects while the node says that this server is in charge. */
 final class DutyHost implements AutoCloseable {
     private static final List<Duty> ALL = List.of(
-            TriggerWorker.DUTY, BackfillWorker.DUTY, RefreshWorker.DUTY, NotificationWorker.DUTY, LineageWorker.DUTY);
+            TriggerWorker.DUTY, BackfillSource.DUTY, RefreshSource.DUTY, NotificationWorker.DUTY, LineageWorker.DUTY);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(DutyHost.class);
 

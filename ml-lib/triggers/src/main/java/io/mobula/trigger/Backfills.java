@@ -10,11 +10,11 @@ import io.mobula.run.log.Streams;
 import io.mobula.run.refresh.RefreshJob;
 import io.mobula.run.refresh.RefreshRequest;
 import io.mobula.run.refresh.RefreshRequest.Selection;
-import io.mobula.run.refresh.RefreshWorker;
+import io.mobula.run.refresh.RefreshSource;
 import io.mobula.trigger.core.Cron;
 import io.mobula.trigger.core.Schedule;
 import io.mobula.trigger.exec.BackfillRefresh;
-import io.mobula.trigger.exec.BackfillWorker;
+import io.mobula.trigger.exec.BackfillSource;
 import io.mobula.trigger.exec.EarlierRuns;
 import io.mobula.trigger.exec.TimeText;
 import io.mobula.trigger.log.BackfillItems;
@@ -117,8 +117,8 @@ public final class Backfills {
     }
 
     private void continueIfEmbedded(String id) {
-        if (store.refresh(id).isPresent()) Duties.startIfEmbedded(client, RefreshWorker.DUTY);
-        Duties.startIfEmbedded(client, BackfillWorker.DUTY);
+        if (store.refresh(id).isPresent()) Duties.startIfEmbedded(client, RefreshSource.DUTY);
+        Duties.startIfEmbedded(client, BackfillSource.DUTY);
     }
 
     public BackfillStatus status(String id) {

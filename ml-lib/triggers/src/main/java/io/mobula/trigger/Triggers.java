@@ -15,7 +15,7 @@ import io.mobula.run.exec.JsonInput;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
-import io.mobula.run.refresh.RefreshWorker;
+import io.mobula.run.refresh.RefreshSource;
 import io.mobula.run.view.JsonText;
 import io.mobula.trigger.core.Backlog;
 import io.mobula.trigger.exec.MissedDeadlines;
@@ -132,7 +132,7 @@ public final class Triggers {
                 TriggerState.NEW.withPaused(trigger.startsPaused()),
                 client.now());
         Duties.startIfEmbedded(client, TriggerWorker.DUTY);
-        if (trigger.source() instanceof Source.Stale) Duties.startIfEmbedded(client, RefreshWorker.DUTY);
+        if (trigger.source() instanceof Source.Stale) Duties.startIfEmbedded(client, RefreshSource.DUTY);
     }
 
     /** Throws like {@link #setJson} if the trigger does not fit the assets of this workflow, which need not be registered. */

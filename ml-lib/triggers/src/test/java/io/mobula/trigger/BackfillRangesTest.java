@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.run.duty.Wake;
 import io.mobula.run.duty.Worker;
 import io.mobula.run.record.RecordJournal;
-import io.mobula.trigger.exec.BackfillWorker;
+import io.mobula.trigger.exec.BackfillSource;
 import io.mobula.trigger.log.BackfillItems;
 import io.mobula.trigger.log.BackfillPlan;
 import io.mobula.trigger.log.BackfillStore;
@@ -107,7 +107,7 @@ class BackfillRangesTest {
     }
 
     private BackfillStatus work(String id) {
-        Worker worker = BackfillWorker.DUTY.workers().apply(rig.client, id);
+        Worker worker = BackfillSource.DUTY.workers().apply(rig.client, id);
         while (worker.work().equals(Wake.AT_ONCE)) {}
         return Backfills.on(rig.program).status(id);
     }

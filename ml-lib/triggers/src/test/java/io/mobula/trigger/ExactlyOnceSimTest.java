@@ -9,7 +9,7 @@ import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duty;
 import io.mobula.run.duty.Worker;
 import io.mobula.run.record.RecordJournal;
-import io.mobula.trigger.exec.BackfillWorker;
+import io.mobula.trigger.exec.BackfillSource;
 import io.mobula.trigger.exec.TriggerWorker;
 import io.mobula.trigger.log.BackfillItems;
 import io.mobula.trigger.log.BackfillPlan;
@@ -87,7 +87,7 @@ class ExactlyOnceSimTest {
                 expected.add("request " + round);
                 postUntilAnswered(rig, faulty, expected.getLast());
                 for (int step = 0; step < 20; step++) {
-                    if (step % 5 == 0) step(BackfillWorker.DUTY, backfill, faulty, rig.client);
+                    if (step % 5 == 0) step(BackfillSource.DUTY, backfill, faulty, rig.client);
                     else step(TriggerWorker.DUTY, TRIGGERS.get(random.nextInt(TRIGGERS.size())), faulty, rig.client);
                 }
             }
@@ -141,7 +141,7 @@ class ExactlyOnceSimTest {
         }
         while (Backfills.on(rig.program).status(backfill).state() == BackfillStatus.State.RUNNING) {
             rig.causes();
-            BackfillWorker.DUTY.workers().apply(rig.client, backfill).work();
+            BackfillSource.DUTY.workers().apply(rig.client, backfill).work();
         }
     }
 

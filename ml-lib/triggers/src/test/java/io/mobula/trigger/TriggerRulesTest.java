@@ -13,7 +13,7 @@ import io.mobula.run.duty.Worker;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.core.Admission;
-import io.mobula.trigger.exec.BackfillWorker;
+import io.mobula.trigger.exec.BackfillSource;
 import io.mobula.trigger.log.BackfillItems;
 import io.mobula.trigger.log.BackfillPlan;
 import io.mobula.trigger.log.BackfillStore;
@@ -290,7 +290,7 @@ class TriggerRulesTest {
         var plan =
                 new BackfillPlan("echo", "null", new BackfillItems.Partitions(List.of("a")), 1, Backfill.Only.ALL, 1);
         String backfill = new BackfillStore(RecordJournal.of(rig.client.storage())).add(plan, 0);
-        Worker worker = BackfillWorker.DUTY.workers().apply(rig.client, backfill);
+        Worker worker = BackfillSource.DUTY.workers().apply(rig.client, backfill);
         worker.work();
         assertEquals(1, rig.causes().size());
         rig.workflows.find("echo-1").orElseThrow().delete();

@@ -8,8 +8,8 @@ import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duties;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.run.refresh.RefreshPlan;
+import io.mobula.run.refresh.RefreshSource;
 import io.mobula.run.refresh.RefreshStore;
-import io.mobula.run.refresh.RefreshWorker;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,7 +87,7 @@ public final class Refreshes {
         RefreshPlan plan = plan(refresh);
         RefreshStore.checkStartable(client, plan);
         String id = store.journal().transact(change -> store.add(change, refresh.request, plan, Set.of()));
-        Duties.startIfEmbedded(client, RefreshWorker.DUTY);
+        Duties.startIfEmbedded(client, RefreshSource.DUTY);
         return id;
     }
 
@@ -107,7 +107,7 @@ public final class Refreshes {
      */
     @CanIgnoreReturnValue
     public RefreshStatus await(String id, Consumer<RefreshStatus> progress) throws InterruptedException {
-        Duties.startIfEmbedded(client, RefreshWorker.DUTY);
+        Duties.startIfEmbedded(client, RefreshSource.DUTY);
         for (long reported = Journal.ABSENT; ; ) {
             RefreshStore.Stored refresh = require(id);
             if (refresh.version() != reported) progress.accept(RefreshStatus.of(refresh));

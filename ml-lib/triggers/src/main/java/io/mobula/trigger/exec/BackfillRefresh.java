@@ -76,7 +76,10 @@ public record BackfillRefresh(RunClient client, String workflow, RefreshRequest 
     }
 
     /** Copies the progress of the refresh to its backfill. */
-    static Wake follow(BackfillStore store, StoredBackfill backfill, String id) {
+    static Wake follow(BackfillStore store, String backfillId) {
+        StoredBackfill backfill = store.find(backfillId).orElse(null);
+        String id = store.refresh(backfillId).orElse(null);
+        if (backfill == null || id == null) return Wake.NEVER; // it has ended
         Optional<RefreshStore.Stored> refresh = new RefreshStore(store.journal()).find(id);
         BackfillProgress next = refresh.map(
                         found -> progress(found, backfill.facts().total()))

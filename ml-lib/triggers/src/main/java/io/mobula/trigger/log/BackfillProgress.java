@@ -51,6 +51,11 @@ public record BackfillProgress(
         return new BackfillProgress(end, position, counts, running, why);
     }
 
+    /** Changes nothing if the backfill has ended. */
+    public BackfillProgress cancelled() {
+        return state == BackfillStatus.State.RUNNING ? ended(BackfillStatus.State.CANCELLED, "") : this;
+    }
+
     public BackfillProgress withNote(String text) {
         return ended(state, text);
     }

@@ -10,7 +10,6 @@ import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.run.record.StoredRecord;
 import io.mobula.run.refresh.RefreshStore;
-import io.mobula.trigger.BackfillStatus;
 import io.mobula.trigger.TriggerException;
 import java.time.Duration;
 import java.util.List;
@@ -94,9 +93,8 @@ public record BackfillStore(RecordJournal journal) {
         refresh(id).ifPresent(new RefreshStore(journal)::cancel);
         journal.transact(change -> {
             StoredBackfill backfill = require(id);
-            return backfill.hasEnded()
-                    ? change
-                    : backfill.write(change, backfill.progress().ended(BackfillStatus.State.CANCELLED, ""));
+            BackfillProgress next = backfill.progress().cancelled();
+            return next.equals(backfill.progress()) ? change : backfill.write(change, next);
         });
     }
 }
