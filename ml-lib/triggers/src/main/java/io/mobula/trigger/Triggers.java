@@ -355,7 +355,7 @@ public final class Triggers {
 
     private static String overdue(Trigger trigger, TriggerState state, Instant now) {
         if (trigger.source() instanceof Source.Once) return ""; // its time may lie long before it was set
-        return trigger.timesAfter(Instant.ofEpochMilli(state.position()), 1).stream()
+        return trigger.timesAfter(Instant.ofEpochMilli(state.position().handledMillis()), 1).stream()
                 .filter(time -> time.plus(OVERDUE).isBefore(now))
                 .map(time -> "Its run for " + TimeText.of(time, trigger.zone())
                         + " is overdue. `mobula events` and the logs of the control nodes may say why")

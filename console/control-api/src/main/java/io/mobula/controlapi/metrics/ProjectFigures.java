@@ -16,6 +16,7 @@ import io.mobula.serve.Serve;
 import io.mobula.serve.ServeStatus;
 import io.mobula.trigger.TriggerStatus;
 import io.mobula.trigger.Triggers;
+import io.mobula.trigger.log.PendingCause;
 import io.mobula.trigger.log.Source;
 import io.mobula.trigger.log.StoredTrigger;
 import io.mobula.trigger.log.TriggerState;
@@ -73,15 +74,13 @@ public record ProjectFigures(Backend backend, RunOperations runs) {
         if (!(trigger.definition().source() instanceof Source.Times times))
             return Optional.of(state.lastCauseMillis())
                     .filter(_ -> state.waiting().count() > 0);
-        if (state.waiting().count() == 0) return Optional.of(times.schedule().next(state.position()));
-        var causes = new WaitingCauses(new Values(client().storage(), ClassLoader.getPlatformClassLoader()));
-        return backend
-                .journal()
-                .monotonic()
-                .read(TriggerStore.waitingCause(trigger.name(), state.waiting().first()), 0)
-                .stream()
-                .findFirst()
-                .map(record -> causes.read(record).scheduledForMillis());
+        if (state.waiting().count() == 0)
+            return Optional.of(times.schedule().next(state.position().handledMillis()));
+        var causes = new WaitingCauses(
+                backend.journal().monotonic(), new Values(client().storage(), ClassLoader.getPlatformClassLoader()));
+        return causes.find(TriggerStore.waitingCause(
+                        trigger.name(), state.waiting().first()))
+                .map(PendingCause::scheduledForMillis);
     }
 
     /** Reads all live runs, and so only while a pool is in use. */

@@ -21,6 +21,16 @@ final class TriggerFormats {
     static final int CRON = 1;
     static final int CRON_ZONE = 2;
 
+    private static final int TRIGGER_DEFINITION = 1;
+    private static final int TRIGGER_STATE = 2;
+    private static final int DEFINITION_SOURCE = 2;
+    private static final int NEW_FILES = 3;
+    private static final int RUN_ENDS = 4;
+    private static final int POSITION = 2;
+    private static final int HANDLED_MILLIS = 1;
+    private static final int FEED_CURSOR = 2;
+    private static final int IS_LISTED = 3;
+
     static final Form SCHEDULE = message(
             oneOf(new Variant(1, CRON, message(text(1), text(CRON_ZONE))), new Variant(2, 2, message(number(1)))));
 
@@ -30,25 +40,28 @@ final class TriggerFormats {
     private static final Form SOURCE = message(oneOf(
             new Variant(1, 1, message(field(1, SCHEDULE), number(2), list(3, ARRIVAL))), // Times
             new Variant(2, 2, message(text(1))), // Webhook
-            new Variant(3, 3, message(text(1), text(2), field(3, MILLIS), field(4, S3_ACCESS))), // NewFiles
-            new Variant(4, 4, message(text(1), list(2, NUMBER))), // RunEnds
+            new Variant(3, NEW_FILES, message(text(1), text(2), field(3, MILLIS), field(4, S3_ACCESS))),
+            new Variant(4, RUN_ENDS, message(text(1), list(2, NUMBER))),
             new Variant(5, 5, message(text(1), field(2, MILLIS))), // Stale
             new Variant(6, 6, message(list(1, TEXT), field(2, MILLIS))), // Changed
             new Variant(7, 7, message(text(1), field(2, MILLIS))), // Deadline
             new Variant(8, 8, message(field(1, MILLIS))))); // Once
 
-    private static final Form DEFINITION = message(text(1), field(2, SOURCE), number(3), text(4), list(5, TEXT));
+    private static final Form DEFINITION =
+            message(text(1), field(DEFINITION_SOURCE, SOURCE), number(3), text(4), list(5, TEXT));
     private static final Form FIRING = message(field(1, MILLIS), text(2), number(3), text(4));
     private static final Form STATE = message(
             number(1),
-            number(2),
+            number(POSITION),
             number(3),
             text(4),
             field(5, message(number(1), number(2))),
             text(6),
             list(7, FIRING));
 
-    static final Format TRIGGER = positional(field(1, DEFINITION), field(2, STATE));
+    static final Format TRIGGER =
+            positional(Layout.of(field(TRIGGER_DEFINITION, DEFINITION), field(TRIGGER_STATE, STATE))
+                    .disguised(TriggerFormats::positionFromNumber, TriggerFormats::positionAsNumber));
 
     private static final int PENDING = 1;
     private static final int SAVED = 2;
@@ -73,4 +86,24 @@ final class TriggerFormats {
             }));
 
     private TriggerFormats() {}
+
+    /** The position was one number, whose meaning depended on the source. For files, 0 meant that they were listed. */
+    private static Fields positionFromNumber(Fields trigger) {
+        Fields source = trigger.message(TRIGGER_DEFINITION).message(DEFINITION_SOURCE);
+        Fields state = trigger.message(TRIGGER_STATE);
+        long number = state.number(POSITION);
+        var position = new Fields();
+        if (source.has(NEW_FILES) && number == 0) position.add(IS_LISTED, 1);
+        else position.add(source.has(RUN_ENDS) ? FEED_CURSOR : HANDLED_MILLIS, number);
+        return trigger.remove(TRIGGER_STATE)
+                .add(TRIGGER_STATE, state.remove(POSITION).add(POSITION, position));
+    }
+
+    private static Fields positionAsNumber(Fields trigger) {
+        Fields state = trigger.message(TRIGGER_STATE);
+        Fields position = state.message(POSITION);
+        long number = position.number(position.has(FEED_CURSOR) ? FEED_CURSOR : HANDLED_MILLIS);
+        return trigger.remove(TRIGGER_STATE)
+                .add(TRIGGER_STATE, state.remove(POSITION).add(POSITION, number));
+    }
 }

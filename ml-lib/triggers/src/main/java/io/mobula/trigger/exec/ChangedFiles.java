@@ -13,9 +13,9 @@ import io.mobula.trigger.files.Listing;
 import io.mobula.trigger.files.RenamedFiles;
 import io.mobula.trigger.files.S3Listing;
 import io.mobula.trigger.log.PendingCause;
+import io.mobula.trigger.log.Position;
 import io.mobula.trigger.log.Source;
 import io.mobula.trigger.log.StoredTrigger;
-import io.mobula.trigger.log.TriggerState;
 import io.mobula.trigger.log.TriggerStore;
 import io.mobula.workflow.Cause;
 import java.io.IOException;
@@ -96,15 +96,15 @@ public final class ChangedFiles implements CauseFinder {
         long dueMillis = listedMillis + Math.max(source.interval().toMillis(), askedPauseMillis);
         if (now >= listedMillis && now < dueMillis) {
             Wake nextListing = Wake.NEVER.orAt(dueMillis);
-            if (trigger.state().position() != TriggerState.LISTED) return Optional.of(nextListing);
+            if (!trigger.state().position().isListed()) return Optional.of(nextListing);
             return takeRenamed() ? Optional.empty() : Optional.of(nextListing.orOn(renamed.arrival()));
         }
         askedPauseMillis = 0;
         try {
-            long position = trigger.state().position();
+            Position position = trigger.state().position();
             // The first listing finds the old files. One that was moved in since the trigger was made is new.
             Listing listing = listOnPlatformThread(
-                    position == TriggerState.LISTED ? OptionalLong.empty() : OptionalLong.of(position));
+                    position.isListed() ? OptionalLong.empty() : OptionalLong.of(position.handledMillis()));
             look(trigger, known, listing.files());
             renamed.watch(listing);
             problem = listing.problem().orElse("");
@@ -143,7 +143,7 @@ public final class ChangedFiles implements CauseFinder {
     private void look(StoredTrigger trigger, KnownFiles known, List<ListedFile> files) {
         Set<Long> before = existing;
         existing = files.stream().map(ListedFile::fingerprint).collect(Collectors.toCollection(HashSet::new));
-        if (trigger.state().position() == TriggerState.LISTED)
+        if (trigger.state().position().isListed())
             files.stream()
                     .filter(file -> before.contains(file.fingerprint()) && !known.contains(file.fingerprint()))
                     .sorted(Comparator.comparing(ListedFile::address))
@@ -154,15 +154,15 @@ public final class ChangedFiles implements CauseFinder {
     /** Marks the files from before the trigger as handled. S3 gives times in whole seconds. */
     private void ignoreOld(StoredTrigger trigger, KnownFiles known, List<ListedFile> files) {
         long createdMillis = source.isInS3()
-                ? trigger.state().position() / 1_000 * 1_000
-                : trigger.state().position() - FILE_CLOCK_LAG_MILLIS;
+                ? trigger.state().position().handledMillis() / 1_000 * 1_000
+                : trigger.state().position().handledMillis() - FILE_CLOCK_LAG_MILLIS;
         List<Long> old = files.stream()
                 .filter(file -> file.changedMillis() < createdMillis)
                 .map(ListedFile::fingerprint)
                 .toList();
         new TriggerStore(client.journal())
                 .commit(trigger.write(
-                        known.replace(trigger, old), trigger.state().at(TriggerState.LISTED)));
+                        known.replace(trigger, old), trigger.state().at(Position.LISTED)));
     }
 
     private void offerReady(StoredTrigger trigger, KnownFiles known) {

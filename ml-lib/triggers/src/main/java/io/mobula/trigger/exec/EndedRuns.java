@@ -11,6 +11,7 @@ import io.mobula.run.log.StoredCause;
 import io.mobula.run.view.Words;
 import io.mobula.trigger.Firing;
 import io.mobula.trigger.log.PendingCause;
+import io.mobula.trigger.log.Position;
 import io.mobula.trigger.log.Source;
 import io.mobula.trigger.log.StoredTrigger;
 import java.util.ArrayDeque;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Follows the feed for the ends of another workflow's runs. The trigger's position is the cursor. */
+/** Follows the feed for the ends of another workflow's runs.  */
 final class EndedRuns implements CauseFinder {
     private static final Logger LOG = LoggerFactory.getLogger(EndedRuns.class);
 
@@ -40,7 +41,7 @@ final class EndedRuns implements CauseFinder {
 
     @Override
     public Optional<Wake> next(StoredTrigger trigger) {
-        long position = trigger.state().position();
+        long position = trigger.state().position().feedCursor();
         while (!found.isEmpty() && found.getFirst().transaction() <= position) found.removeFirst();
         if (found.isEmpty()) search(trigger);
         if (found.isEmpty()) return Optional.of(Wake.NEVER.orOnRunsOf(source.workflow()));
@@ -49,7 +50,7 @@ final class EndedRuns implements CauseFinder {
     }
 
     private void search(StoredTrigger trigger) {
-        long after = Math.max(trigger.state().position(), searchedUpTo);
+        long after = Math.max(trigger.state().position().feedCursor(), searchedUpTo);
         RunFeed.Page page = feed.after(after, Optional.of(source.workflow()));
         if (page.mayLackEnds(after, this::isWanted))
             LOG.warn(
@@ -79,7 +80,7 @@ final class EndedRuns implements CauseFinder {
                         .orElse(summary.identity().startedMillis()),
                 Optional.empty(),
                 cause);
-        var offer = new Starter.Offer(trigger, pending, trigger.state().at(end.transaction()));
+        var offer = new Starter.Offer(trigger, pending, trigger.state().at(Position.inFeed(end.transaction())));
         if (obstacle.isPresent()) starter.record(offer, Firing.Outcome.SKIPPED, "");
         else starter.offer(offer);
     }

@@ -15,6 +15,7 @@ import io.mobula.trigger.core.Cron;
 import io.mobula.trigger.core.DueTime;
 import io.mobula.trigger.core.Schedule;
 import io.mobula.trigger.log.PendingCause;
+import io.mobula.trigger.log.Position;
 import io.mobula.trigger.log.Source;
 import io.mobula.trigger.log.StoredTrigger;
 import io.mobula.trigger.log.TriggerDefinition;
@@ -58,14 +59,14 @@ public record MissedDeadlines(RunClient client, Starter starter, Source.Deadline
         long since = triggers.scheduledSinceMillis(source.schedule())
                 .filter(time -> time <= client.now())
                 .orElse(0L);
-        long handled = Math.max(trigger.state().position(), since);
+        long handled = Math.max(trigger.state().position().handledMillis(), since);
         long withinMillis = source.within().toMillis();
         switch (DueTime.of(schedule, Missed.ALL, handled, Math.clamp(handled, now - withinMillis, now))) {
             case DueTime.Wait(long time) -> {
                 return Optional.of(recheck.orAt(time + withinMillis));
             }
-            case DueTime.Rewind() -> triggers.update(trigger, trigger.state().at(now));
-            case DueTime.Skip skip -> triggers.update(trigger, trigger.state().at(skip.timeMillis()));
+            case DueTime.Rewind() -> triggers.update(trigger, trigger.state().at(Position.time(now)));
+            case DueTime.Skip skip -> triggers.update(trigger, trigger.state().at(Position.time(skip.timeMillis())));
             case DueTime.Fire due -> judge(trigger, watched.get().workflow(), schedule, due);
         }
         return Optional.empty();
@@ -100,7 +101,7 @@ public record MissedDeadlines(RunClient client, Starter starter, Source.Deadline
                 + (due.missed() > 0 ? "; too many earlier times were due to check them" : "");
         var pending =
                 new PendingCause(TriggerStore.key(trigger.name(), time), description, time, Optional.empty(), cause);
-        var offer = new Starter.Offer(trigger, pending, trigger.state().at(time));
+        var offer = new Starter.Offer(trigger, pending, trigger.state().at(Position.time(time)));
         if (inTime.isPresent()) starter.record(offer, Firing.Outcome.NOT_NEEDED, "");
         else starter.offer(offer);
     }

@@ -10,6 +10,7 @@ import io.mobula.run.log.StoredCause;
 import io.mobula.trigger.Firing;
 import io.mobula.trigger.core.DueTime;
 import io.mobula.trigger.log.PendingCause;
+import io.mobula.trigger.log.Position;
 import io.mobula.trigger.log.Source;
 import io.mobula.trigger.log.StoredTrigger;
 import io.mobula.trigger.log.TriggerStore;
@@ -31,11 +32,12 @@ record ScheduledTimes(RunClient client, Starter starter, Source.Times source, lo
     @Override
     public Optional<Wake> next(StoredTrigger trigger) {
         long now = client.now();
-        switch (DueTime.of(source.schedule(), source.missed(), trigger.state().position(), now)) {
+        switch (DueTime.of(
+                source.schedule(), source.missed(), trigger.state().position().handledMillis(), now)) {
             case DueTime.Wait(long untilMillis) -> {
                 return Optional.of(Wake.NEVER.orAt(untilMillis));
             }
-            case DueTime.Rewind() -> triggers().update(trigger, trigger.state().at(now));
+            case DueTime.Rewind() -> triggers().update(trigger, trigger.state().at(Position.time(now)));
             case DueTime.Skip(long time, int missed) ->
                 starter.record(offer(trigger, time, missed), Firing.Outcome.SKIPPED, "");
             case DueTime.Fire(long time, int missed) -> {
@@ -62,7 +64,7 @@ record ScheduledTimes(RunClient client, Starter starter, Source.Times source, lo
         return new Starter.Offer(
                 trigger,
                 new PendingCause(key, description, timeMillis, Optional.empty(), cause),
-                trigger.state().at(timeMillis));
+                trigger.state().at(Position.time(timeMillis)));
     }
 
     private boolean hasArrived(Source.Arrival expected, long timeMillis) {

@@ -4,6 +4,7 @@ import io.mobula.run.RunClient;
 import io.mobula.run.duty.Wake;
 import io.mobula.run.log.StoredCause;
 import io.mobula.trigger.log.PendingCause;
+import io.mobula.trigger.log.Position;
 import io.mobula.trigger.log.Source;
 import io.mobula.trigger.log.StoredTrigger;
 import io.mobula.trigger.log.TriggerStore;
@@ -18,7 +19,7 @@ record SingleTime(RunClient client, Starter starter, Source.Once source) impleme
     @Override
     public Optional<Wake> next(StoredTrigger trigger) {
         long timeMillis = source.time().toEpochMilli();
-        if (trigger.state().position() >= timeMillis) return Optional.of(Wake.NEVER);
+        if (trigger.state().position().handledMillis() >= timeMillis) return Optional.of(Wake.NEVER);
         if (client.now() < timeMillis) return Optional.of(Wake.NEVER.orAt(timeMillis));
         var pending = new PendingCause(
                 TriggerStore.key(trigger.name(), timeMillis),
@@ -26,7 +27,7 @@ record SingleTime(RunClient client, Starter starter, Source.Once source) impleme
                 timeMillis,
                 Optional.empty(),
                 new StoredCause(Cause.Kind.SCHEDULE.name(), trigger.name(), List.of(), Map.of()));
-        starter.offer(new Starter.Offer(trigger, pending, trigger.state().at(timeMillis)));
+        starter.offer(new Starter.Offer(trigger, pending, trigger.state().at(Position.time(timeMillis))));
         return Optional.empty();
     }
 }

@@ -9,6 +9,7 @@ import io.mobula.run.refresh.RefreshProgress;
 import io.mobula.run.refresh.RefreshRequest;
 import io.mobula.run.refresh.RefreshStore;
 import io.mobula.trigger.Firing;
+import io.mobula.trigger.log.Position;
 import io.mobula.trigger.log.Source;
 import io.mobula.trigger.log.StoredTrigger;
 import io.mobula.trigger.log.TriggerState;
@@ -55,7 +56,7 @@ final class StaleAsset implements CauseFinder {
     private boolean triesToStart(StoredTrigger trigger) {
         Optional<RefreshStore.Stored> last = refreshes.find(trigger.state().lastRun());
         if (last.isPresent() && !last.get().hasEnded()) return false;
-        boolean isRecent = client.now() - trigger.state().position() < RETRY_PAUSE.toMillis();
+        boolean isRecent = client.now() - trigger.state().position().handledMillis() < RETRY_PAUSE.toMillis();
         String remedy = ". It tries again within %d minutes, or at once with `mobula triggers fire %s`"
                 .formatted(RETRY_PAUSE.toMinutes(), trigger.name());
         if (isRecent
@@ -98,8 +99,8 @@ final class StaleAsset implements CauseFinder {
     private Optional<Firing> start(
             StoredTrigger trigger, RefreshRequest request, RefreshPlan plan, Set<String> leftOut) {
         RefreshStore.checkStartable(client, plan);
-        TriggerState state =
-                (leftOut.isEmpty() ? trigger.state().at(client.now()) : trigger.state()).causedAt(client.now());
+        TriggerState state = (leftOut.isEmpty() ? trigger.state().at(Position.time(client.now())) : trigger.state())
+                .causedAt(client.now());
         var change = new Transaction();
         String id = refreshes.add(change, request, plan, leftOut);
         Firing firing = firing(id + " of " + source.asset(), Firing.Outcome.STARTED);

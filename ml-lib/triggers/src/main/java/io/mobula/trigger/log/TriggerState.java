@@ -8,23 +8,21 @@ import java.util.stream.Stream;
 /**
  * The progress of a trigger.
  *
- * @param position for a schedule, its deadline or a single time, the scheduled time up to which all is handled; for the ends of runs, the cursor in the feed; for
- *     files, the time before which they count as old, until the first listing sets it to {@link #LISTED}; for a stale
- *     asset, the start of the latest refresh that has left out no failed job
  * @param lastCauseMillis 0 if it has had none
  * @param lastRun the id of the run or refresh that it has started last; may be empty
  * @param history the newest first
  */
 public record TriggerState(
         @Field(1) boolean paused,
-        @Field(2) long position,
+        @Field(2) Position position,
         @Field(3) long lastCauseMillis,
         @Field(4) String lastRun,
         @Field(5) Waiting waiting,
         @Field(6) String problem,
         @Field(value = 7, as = StoredFiring.class) List<Firing> history) {
-    public static final long LISTED = 0;
-    public static final TriggerState NEW = new TriggerState(false, 0, 0, "", new Waiting(0, 0), "", List.of());
+
+    public static final TriggerState NEW =
+            new TriggerState(false, Position.time(0), 0, "", new Waiting(0, 0), "", List.of());
 
     public static final int MOST_HISTORY = 10;
 
@@ -39,7 +37,7 @@ public record TriggerState(
         return new TriggerState(value, position, lastCauseMillis, lastRun, waiting, problem, history);
     }
 
-    public TriggerState at(long value) {
+    public TriggerState at(Position value) {
         return new TriggerState(paused, value, lastCauseMillis, lastRun, waiting, problem, history);
     }
 

@@ -169,9 +169,11 @@ public record TriggerStore(RecordJournal journal) {
         return source instanceof Source.Webhook || (source instanceof Source.NewFiles files && !files.isInS3());
     }
 
-    private long present(Source source, long nowMillis) {
-        if (source instanceof Source.Once(Instant time)) return time.toEpochMilli() - 1;
-        return source instanceof Source.RunEnds ? new RunFeed(journal).present() : nowMillis;
+    private Position present(Source source, long nowMillis) {
+        if (source instanceof Source.Once(Instant time)) return Position.time(time.toEpochMilli() - 1);
+        return source instanceof Source.RunEnds
+                ? Position.inFeed(new RunFeed(journal).present())
+                : Position.time(nowMillis);
     }
 
     /** Removes a trigger with its waiting causes, and returns whether it existed. */

@@ -29,7 +29,7 @@ class TriggerFormatsTest {
     private static final Duration SHORT = Duration.ofMillis(3);
     private static final TriggerState STATE = new TriggerState(
             true,
-            5,
+            Position.time(5),
             6,
             "r",
             new TriggerState.Waiting(7, 8),
@@ -37,10 +37,14 @@ class TriggerFormatsTest {
             List.of(new Firing(Instant.ofEpochMilli(9), "c", Firing.Outcome.NOT_NEEDED, "")));
 
     private static void assertSource(String hex, Source source) {
+        assertTrigger(hex, source, "05", Position.time(5));
+    }
+
+    private static void assertTrigger(String hex, Source source, String positionHex, Position position) {
         var definition = new TriggerDefinition("t", source, Overlap.ALLOW, "w", Optional.of("1"));
         assertTranslates(
-                "01 0174" + hex + "03 0177 01 0131  01 05 06 0172 07 08 0170 01 09 0163 04 00",
-                new TriggerHeader(definition, STATE));
+                "01 0174" + hex + "03 0177 01 0131  01" + positionHex + "06 0172 07 08 0170 01 09 0163 04 00",
+                new TriggerHeader(definition, STATE.at(position)));
     }
 
     @Test
@@ -57,10 +61,11 @@ class TriggerFormatsTest {
     @Test
     void triggersByEventKeepTheirBytes() {
         assertSource("02 0161", new Source.Webhook("a"));
-        assertSource(
-                "03 0161 0162 03 0163 0164 0165 0166",
-                new Source.NewFiles("a", "b", SHORT, new S3Access("c", "d", "e", "f")));
-        assertSource("04 0161 01 04", new Source.RunEnds("a", List.of(RunSummary.State.FAILED)));
+        var files = new Source.NewFiles("a", "b", SHORT, new S3Access("c", "d", "e", "f"));
+        assertSource("03 0161 0162 03 0163 0164 0165 0166", files);
+        assertTrigger("03 0161 0162 03 0163 0164 0165 0166", files, "00", Position.LISTED);
+        assertTrigger(
+                "04 0161 01 04", new Source.RunEnds("a", List.of(RunSummary.State.FAILED)), "05", Position.inFeed(5));
         assertSource("05 0161 b817", new Source.Stale("a", Duration.ofSeconds(3)));
         assertSource("06 02 0161 0162 03", new Source.Changed(List.of("a", "b"), SHORT));
     }
