@@ -4,13 +4,12 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.spi.Transaction;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duties;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.run.refresh.RefreshPlan;
+import io.mobula.run.refresh.RefreshSource;
 import io.mobula.run.refresh.RefreshStore;
-import io.mobula.run.refresh.RefreshWorker;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,10 +86,9 @@ public final class Refreshes {
     public String start(Refresh refresh) {
         RefreshPlan plan = plan(refresh);
         RefreshStore.checkStartable(client, plan);
-        Optional<String> id = Optional.empty();
-        while (id.isEmpty()) id = store.tryAdd(refresh.request, plan, Set.of(), _ -> new Transaction());
-        Duties.startIfEmbedded(client, RefreshWorker.DUTY);
-        return id.get();
+        String id = store.journal().transact(change -> store.add(change, refresh.request, plan, Set.of()));
+        Duties.startIfEmbedded(client, RefreshSource.DUTY);
+        return id;
     }
 
     public RefreshStatus status(String id) {
@@ -109,7 +107,7 @@ public final class Refreshes {
      */
     @CanIgnoreReturnValue
     public RefreshStatus await(String id, Consumer<RefreshStatus> progress) throws InterruptedException {
-        Duties.startIfEmbedded(client, RefreshWorker.DUTY);
+        Duties.startIfEmbedded(client, RefreshSource.DUTY);
         for (long reported = Journal.ABSENT; ; ) {
             RefreshStore.Stored refresh = require(id);
             if (refresh.version() != reported) progress.accept(RefreshStatus.of(refresh));

@@ -14,7 +14,7 @@ record BackfillView(@JsonUnwrapped BackfillStatus status, Optional<CronTimes> ti
     record CronTimes(String cron, String zone, String range, boolean newestFirst) {}
 
     static BackfillView of(BackfillStatus status, BackfillStore store) {
-        return new BackfillView(status, store.findPlan(status.id()).flatMap(plan -> switch (plan.items()) {
+        return new BackfillView(status, store.plan(status.id()).flatMap(plan -> switch (plan.items()) {
             case BackfillItems.Times times -> cronTimes(times, false);
             case BackfillItems.NewestFirst(BackfillItems.Times times) -> cronTimes(times, true);
             case BackfillItems.Partitions _ -> Optional.empty();
