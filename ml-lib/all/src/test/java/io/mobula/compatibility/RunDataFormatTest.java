@@ -17,7 +17,7 @@ import io.mobula.run.log.Value;
 import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 import io.mobula.train.saved.TrainEntry;
 import io.mobula.tune.TrialStatus;
 import io.mobula.tune.state.HostSlot;
@@ -109,7 +109,7 @@ class RunDataFormatTest {
     void anEntryOfAnUnknownKindIsRefused() {
         for (String hex : List.of("01 63", "02 61 9a06 00"))
             assertThrows(
-                    UnreadableRecordException.class, () -> RecordCodec.read(EarlierBytes.of(hex), SweepEntry.class));
+                    UnreadableRecord.class, () -> RecordCodec.read(EarlierBytes.of(hex), SweepEntry.class));
     }
 
     @Test

@@ -8,7 +8,7 @@ import io.mobula.run.log.Values;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.StoredRecord;
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -71,7 +71,7 @@ public interface SharedCache {
                 return Optional.empty();
             try {
                 return Optional.of(RecordCodec.read(record, Entry.class));
-            } catch (UnreadableRecordException otherFormat) {
+            } catch (UnreadableRecord otherFormat) {
                 return Optional.empty();
             }
         }

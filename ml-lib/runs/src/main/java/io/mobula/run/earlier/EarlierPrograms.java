@@ -3,7 +3,7 @@ package io.mobula.run.earlier;
 import io.mobula.api.spi.ProjectJournal;
 import io.mobula.api.spi.RecordTranslator;
 import io.mobula.run.log.Streams;
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 import java.util.Optional;
 
 /** Translates the streams of the libraries. The runtime's own streams have other formats, which may begin with any byte. */
@@ -15,7 +15,7 @@ public final class EarlierPrograms implements RecordTranslator {
         if (!isOfLibraries(stream)) return record;
         try {
             return translator.toEarlier(record);
-        } catch (UnreadableRecordException newer) {
+        } catch (UnreadableRecord newer) {
             return record; // the program then fails with the advice to use the newer release
         }
     }

@@ -12,7 +12,7 @@ import static io.mobula.run.earlier.ValueForms.FAILURE;
 import static io.mobula.run.earlier.ValueForms.FILE;
 import static io.mobula.run.earlier.ValueForms.VALUE;
 
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 import io.mobula.run.record.WireReader;
 import io.mobula.run.record.WireWriter;
 import java.util.List;
@@ -76,7 +76,7 @@ final class EventLayout {
         Fields usage = first.message(USAGE);
         if (!usage.text(PATH).endsWith(TIME_MARK)) return first;
         Fields next = read(in);
-        if (!next.has(PRINTED)) throw new UnreadableRecordException("it has a time without output");
+        if (!next.has(PRINTED)) throw new UnreadableRecord("it has a time without output");
         return new Fields().add(PRINTED, next.message(PRINTED).add(PRINTED_AT, usage.number(USAGE_CPU)));
     }
 
@@ -84,7 +84,7 @@ final class EventLayout {
         String path = in.text();
         int kind = in.smallVarint();
         if (kind < 1 || kind > KINDS.size())
-            throw new UnreadableRecordException("it has an event of the unknown kind " + kind);
+            throw new UnreadableRecord("it has an event of the unknown kind " + kind);
         return new Fields().add(kind, KINDS.get(kind - 1).read(in).add(PATH, path));
     }
 

@@ -3,7 +3,7 @@ package io.mobula.run.earlier;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.CanIgnoreReturnValue;
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 import io.mobula.run.record.WireReader;
 import io.mobula.run.record.WireType;
 import io.mobula.run.record.WireWriter;
@@ -29,7 +29,7 @@ final class Fields {
                 case WireType.VARINT -> fields.add(number, in.varint());
                 case WireType.EIGHT_BYTES -> fields.addValue(number, Double.longBitsToDouble(in.eightBytes()));
                 case WireType.WITH_LENGTH -> fields.addValue(number, in.withLength());
-                default -> throw new UnreadableRecordException("its field " + number + " has an unknown type");
+                default -> throw new UnreadableRecord("its field " + number + " has an unknown type");
             }
         }
         return fields;

@@ -1,6 +1,6 @@
 package io.mobula.run.earlier;
 
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 import io.mobula.run.record.WireReader;
 import io.mobula.run.record.WireWriter;
 import java.util.function.Function;
@@ -20,7 +20,7 @@ record Format(Function<byte[], Fields> reader, Function<Fields, byte[]> writer) 
                 bytes -> {
                     var in = new WireReader(bytes);
                     long format = in.varint();
-                    if (format != POSITIONAL) throw new UnreadableRecordException("it is in format " + format);
+                    if (format != POSITIONAL) throw new UnreadableRecord("it is in format " + format);
                     return layout.read(in);
                 },
                 fields -> {

@@ -1,6 +1,6 @@
 package io.mobula.run.earlier;
 
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -135,7 +135,7 @@ final class HiddenMetadata {
     /** The last part may contain the separator. */
     private static List<String> split(String text, String separator, int count) {
         List<String> parts = List.of(text.split(separator, count));
-        if (parts.size() < count) throw new UnreadableRecordException("its hidden metadata is incomplete");
+        if (parts.size() < count) throw new UnreadableRecord("its hidden metadata is incomplete");
         return parts;
     }
 

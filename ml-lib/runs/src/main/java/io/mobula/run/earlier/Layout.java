@@ -1,6 +1,6 @@
 package io.mobula.run.earlier;
 
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 import io.mobula.run.record.WireReader;
 import io.mobula.run.record.WireWriter;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ record Layout(List<Integer> fields, BiConsumer<WireReader, Fields> reader, BiCon
                     Variant found = Stream.of(variants)
                             .filter(variant -> variant.mark == mark)
                             .findFirst()
-                            .orElseThrow(() -> new UnreadableRecordException("it is of the unknown kind " + mark));
+                            .orElseThrow(() -> new UnreadableRecord("it is of the unknown kind " + mark));
                     fields.addValue(found.field, found.form.read(in));
                 },
                 (fields, out) -> {
@@ -99,7 +99,7 @@ record Layout(List<Integer> fields, BiConsumer<WireReader, Fields> reader, BiCon
                             .filter(variant -> fields.has(variant.field))
                             .findFirst()
                             .orElseThrow(
-                                    () -> new UnreadableRecordException("it is of a kind that earlier releases lack"));
+                                    () -> new UnreadableRecord("it is of a kind that earlier releases lack"));
                     out.varint(found.mark);
                     found.form.write(fields.value(found.field), out);
                 });

@@ -18,7 +18,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.run.earlier.Layout.Variant;
 import io.mobula.run.record.EarlierRecords;
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 import io.mobula.run.record.WireReader;
 import io.mobula.run.record.WireWriter;
 import java.util.List;
@@ -91,14 +91,14 @@ final class LibraryFormats {
 
     private static long readStatus(WireReader in) {
         String name = in.text();
-        if (!TRIAL_STATUSES.contains(name)) throw new UnreadableRecordException("it has the unknown status " + name);
+        if (!TRIAL_STATUSES.contains(name)) throw new UnreadableRecord("it has the unknown status " + name);
         return TRIAL_STATUSES.indexOf(name);
     }
 
     private static void writeStatus(@Nullable Object status, WireWriter out) {
         long number = Fields.numberOf(status);
         if (number >= TRIAL_STATUSES.size())
-            throw new UnreadableRecordException("it has a status that earlier releases lack");
+            throw new UnreadableRecord("it has a status that earlier releases lack");
         out.withLength(TRIAL_STATUSES.get((int) number).getBytes(UTF_8));
     }
 }

@@ -2,7 +2,7 @@ package io.mobula.run.earlier;
 
 import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 import io.mobula.run.record.WireReader;
 import io.mobula.run.record.WireWriter;
 import java.util.Map;
@@ -20,7 +20,7 @@ public final class Translator implements EarlierRecords {
     @Override
     public byte[] toCurrent(int kind, byte[] earlier) {
         Format format = FORMATS.get(kind);
-        if (format == null) throw new UnreadableRecordException("it is in an unknown format");
+        if (format == null) throw new UnreadableRecord("it is in an unknown format");
         var out = new WireWriter();
         out.varint(RecordCodec.FORMAT);
         out.varint(kind);

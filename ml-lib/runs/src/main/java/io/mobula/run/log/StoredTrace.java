@@ -3,7 +3,7 @@ package io.mobula.run.log;
 import io.mobula.api.spi.TraceContext;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.StandIn;
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 
 /** The stored form of a span: the two headers of W3C Trace Context. */
 record StoredTrace(@Field(1) String traceparent, @Field(2) String tracestate) implements StandIn<TraceContext> {
@@ -14,6 +14,6 @@ record StoredTrace(@Field(1) String traceparent, @Field(2) String tracestate) im
     @Override
     public TraceContext original() {
         return TraceContext.parse(traceparent, tracestate)
-                .orElseThrow(() -> new UnreadableRecordException("its trace is not valid"));
+                .orElseThrow(() -> new UnreadableRecord("its trace is not valid"));
     }
 }

@@ -2,7 +2,7 @@ package io.mobula.run.progress;
 
 import io.mobula.run.record.Field;
 import io.mobula.run.record.StandIn;
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -23,6 +23,6 @@ public record StoredPlainValue(
     public Object original() {
         if (whole.isPresent()) return whole.getAsLong();
         if (real.isPresent()) return real.getAsDouble();
-        return text.orElseThrow(() -> new UnreadableRecordException("it has a value of an unknown kind"));
+        return text.orElseThrow(() -> new UnreadableRecord("it has a value of an unknown kind"));
     }
 }

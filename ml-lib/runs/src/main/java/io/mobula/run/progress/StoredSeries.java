@@ -2,7 +2,7 @@ package io.mobula.run.progress;
 
 import io.mobula.run.record.Field;
 import io.mobula.run.record.StandIn;
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 
 /**
  * The stored form of a {@link Series}. Two arrays take less space than a list of points.
@@ -18,7 +18,7 @@ public record StoredSeries(@Field(1) long[] steps, @Field(2) double[] values) im
     @Override
     public Series original() {
         if (steps.length != values.length)
-            throw new UnreadableRecordException("it has " + values.length + " values for " + steps.length + " steps");
+            throw new UnreadableRecord("it has " + values.length + " values for " + steps.length + " steps");
         var series = new Series();
         for (int i = 0; i < steps.length; i++) series.add(steps[i], values[i]);
         return series;

@@ -23,7 +23,7 @@ public interface EarlierRecords {
     }
 
     /**
-     * The record in today's format. Failure: {@link UnreadableRecordException}.
+     * The record in today's format. Failure: {@link UnreadableRecord}.
      *
      * @param kind the number of its {@link StoredRecord}
      */

@@ -72,7 +72,7 @@ record FieldType(int number, String name, Holder holder, ValueType type) {
     @Nullable
     Object readOne(int tag, WireReader in) {
         if (WireType.of(tag) != type.wireType())
-            throw new UnreadableRecordException("its field " + name + " has another type");
+            throw new UnreadableRecord("its field " + name + " has another type");
         return type.read(in);
     }
 
@@ -96,7 +96,7 @@ record FieldType(int number, String name, Holder holder, ValueType type) {
     }
 
     private Object known(@Nullable Object value) {
-        if (value == null) throw new UnreadableRecordException("its field " + name + " is of an unknown kind");
+        if (value == null) throw new UnreadableRecord("its field " + name + " is of an unknown kind");
         return value;
     }
 

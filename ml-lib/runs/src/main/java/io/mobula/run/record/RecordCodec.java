@@ -37,7 +37,7 @@ public final class RecordCodec {
     /**
      * Reads a record of this or any earlier release.
      *
-     * <p>Failure: {@link UnreadableRecordException}.
+     * <p>Failure: {@link UnreadableRecord}.
      *
      * @param type a stored record, or one variant of it
      */
@@ -56,8 +56,8 @@ public final class RecordCodec {
         return Optional.ofNullable(type.cast(record));
     }
 
-    private static UnreadableRecordException notOf(Class<?> type) {
-        return new UnreadableRecordException("it is no known kind of " + type.getSimpleName());
+    private static UnreadableRecord notOf(Class<?> type) {
+        return new UnreadableRecord("it is no known kind of " + type.getSimpleName());
     }
 
     /** Whether the bytes are in today's format. */

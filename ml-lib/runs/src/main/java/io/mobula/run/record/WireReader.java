@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
 
-/** Reads the numbers and bytes of Protobuf's wire format. Failure: {@link UnreadableRecordException}. */
+/** Reads the numbers and bytes of Protobuf's wire format. Failure: {@link UnreadableRecord}. */
 public final class WireReader {
     private final byte[] bytes;
     private final int end;
@@ -31,12 +31,12 @@ public final class WireReader {
             value |= (next & 0x7fL) << shift;
             if (next >= 0) return value;
         }
-        throw new UnreadableRecordException("it has a number of more than 64 bits");
+        throw new UnreadableRecord("it has a number of more than 64 bits");
     }
 
     public int smallVarint() {
         long value = varint();
-        if (value != (int) value) throw new UnreadableRecordException("it has the unknown number " + value);
+        if (value != (int) value) throw new UnreadableRecord("it has the unknown number " + value);
         return (int) value;
     }
 
@@ -69,13 +69,13 @@ public final class WireReader {
             case WireType.EIGHT_BYTES -> advance(Long.BYTES);
             case WireType.WITH_LENGTH -> advance(smallVarint());
             case WireType.FOUR_BYTES -> advance(Integer.BYTES);
-            default -> throw new UnreadableRecordException("it has a field of the unknown wire type " + wireType);
+            default -> throw new UnreadableRecord("it has a field of the unknown wire type " + wireType);
         };
     }
 
     /** Moves past these many bytes, and returns the position of the first. */
     private int advance(int count) {
-        if (count < 0 || count > end - position) throw new UnreadableRecordException("it ends too early");
+        if (count < 0 || count > end - position) throw new UnreadableRecord("it ends too early");
         position += count;
         return position - count;
     }

@@ -19,7 +19,7 @@ import io.mobula.run.log.StepArguments;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
 import io.mobula.run.record.RecordCodec;
-import io.mobula.run.record.UnreadableRecordException;
+import io.mobula.run.record.UnreadableRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -170,6 +170,6 @@ class RunFormatsTest {
     @Test
     void otherBytesAreRefused() {
         for (byte[] record : List.of(new byte[] {2}, bytes("09"), bytes("05 04"), bytes("03 7f61"), bytes("01")))
-            assertThrows(UnreadableRecordException.class, () -> RecordCodec.read(record, RunCommand.class));
+            assertThrows(UnreadableRecord.class, () -> RecordCodec.read(record, RunCommand.class));
     }
 }

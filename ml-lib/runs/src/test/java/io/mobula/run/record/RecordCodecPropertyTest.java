@@ -122,7 +122,7 @@ class RecordCodecPropertyTest {
             try {
                 byte[] again = RecordCodec.bytes(RecordCodec.read(cut, Sample.class));
                 assertArrayEquals(cut, Arrays.copyOf(again, cut.length), "seed " + seed);
-            } catch (UnreadableRecordException refused) {
+            } catch (UnreadableRecord refused) {
                 assertTrue(
                         refused.getMessage().matches(".*(ends too early|tree is of an unknown kind).*"),
                         refused.getMessage());

@@ -142,7 +142,7 @@ class RecordGrowthTest {
     }
 
     private static void assertUnreadable(String why, Class<?> type, Object record) {
-        String message = assertThrows(UnreadableRecordException.class, () -> readAs(type, record))
+        String message = assertThrows(UnreadableRecord.class, () -> readAs(type, record))
                 .getMessage();
         assertTrue(message.contains(why), message);
     }
