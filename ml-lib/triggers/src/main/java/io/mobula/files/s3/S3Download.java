@@ -42,7 +42,7 @@ final class S3Download extends InputStream {
             if (refusal.status == 412 || refusal.isMissingFile()) return false;
             throw refusal;
         }
-        body = answer.body();
+        body = new TimedBody(answer.body(), S3Http.TIME_LIMIT);
         if (position > 0 && answer.statusCode() != 206) {
             body.close();
             throw new IOException("the server has sent the whole file. It must support the header Range");
@@ -62,7 +62,7 @@ final class S3Download extends InputStream {
         return S3FileSystem.explained("read " + file, () -> {
             for (int attempt = 1; ; attempt++) {
                 try {
-                    int count = S3Http.within(S3Http.TIME_LIMIT, body, () -> body.read(bytes, from, length));
+                    int count = body.read(bytes, from, length);
                     hasEnded = count < 0;
                     position += Math.max(0, count);
                     return count;

@@ -21,10 +21,8 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 
 /** Sends requests to a server, and repeats them after failures that may pass. */
 record S3Http(S3Server server) {
@@ -128,8 +126,8 @@ record S3Http(S3Server server) {
     }
 
     private static byte[] bytes(HttpResponse<InputStream> answer, Duration limit) throws IOException {
-        try (InputStream body = answer.body()) {
-            return within(limit, body, () -> body.readNBytes(MAX_XML_BYTES));
+        try (InputStream body = new TimedBody(answer.body(), limit)) {
+            return body.readNBytes(MAX_XML_BYTES);
         }
     }
 
@@ -139,30 +137,6 @@ record S3Http(S3Server server) {
             return S3Page.parse(bytes(answer, TIME_LIMIT));
         } catch (IOException other) {
             return new S3Page(List.of(), Map.of());
-        }
-    }
-
-    /** The JDK's client has no time limit for reading a body. Closing the body ends a read that waits. */
-    static <T> T within(Duration limit, InputStream body, Read<T> read) throws IOException {
-        var inTime = new CompletableFuture<Boolean>().completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS);
-        var _ = inTime.thenAccept(isInTime -> {
-            try {
-                if (!isInTime) body.close();
-            } catch (IOException unclosed) {
-                throw new UncheckedIOException(unclosed);
-            }
-        });
-        try {
-            return read.run();
-        } catch (IOException broken) {
-            throw new IOException(
-                    (inTime.isDone()
-                                    ? "the answer has not come within " + limit.toSeconds() + " s"
-                                    : "the answer has broken off")
-                            + ". Check the network",
-                    broken);
-        } finally {
-            inTime.complete(true);
         }
     }
 

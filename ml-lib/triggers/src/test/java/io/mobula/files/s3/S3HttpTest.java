@@ -212,7 +212,7 @@ class S3HttpTest {
         try (InputStream body = new S3Http(access.server(name -> name, 1))
                 .open(S3Request.of("GET", FILE, Map.of()))
                 .body()) {
-            var failure = assertThrows(IOException.class, () -> S3Http.within(Duration.ofMillis(50), body, body::read));
+            var failure = assertThrows(IOException.class, () -> new TimedBody(body, Duration.ofMillis(50)).read());
             assertTrue(failure.toString().contains("has not come within"), failure::toString);
         } finally {
             hasFailed.complete(true);
