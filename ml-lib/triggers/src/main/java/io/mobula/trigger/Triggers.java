@@ -2,7 +2,6 @@ package io.mobula.trigger;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.Journal;
 import io.mobula.json.JsonRules;
 import io.mobula.run.LostRuns;
 import io.mobula.run.RegisteredWorkflows;
@@ -338,7 +337,7 @@ public final class Triggers {
     }
 
     private String unknownWorkflow(String name) {
-        boolean hasHadRuns = client.store().version(Streams.NUMBER.of(name)) != Journal.ABSENT;
+        boolean hasHadRuns = client.journal().find(Streams.NUMBER.of(name)).isPresent();
         return hasHadRuns || registered.find(name).isPresent()
                 ? ""
                 : "It watches the workflow " + name + ", which is not registered and has never run";

@@ -119,7 +119,7 @@ class NotificationWorkerTest {
             RunStore.setSummary(change, run);
             change.append(Streams.COMMANDS.of(run.id()), RecordCodec.bytes(RunCommand.Control.RESUME));
         }
-        client.store().commit(change);
+        client.journal().commit(change);
     }
 
     private void fail(int from, int to) {
@@ -134,7 +134,7 @@ class NotificationWorkerTest {
 
     private void log(Transaction change, String run, RunEvent... events) {
         byte[] record = RecordCodec.bytes(EventBatch.of(events));
-        client.store().commit(change.append(Streams.EVENTS.of(run), record));
+        client.journal().commit(change.append(Streams.EVENTS.of(run), record));
     }
 
     private RunEvent.Began waits(String path, int generation) {
@@ -200,7 +200,7 @@ class NotificationWorkerTest {
 
     @Test
     void endsThatAnEarlierReleaseHasWrittenCountFromTheRuleOn() {
-        IntConsumer failWithoutEntry = number -> client.store()
+        IntConsumer failWithoutEntry = number -> client.journal()
                 .commit(new Transaction()
                         .setHeader(
                                 Streams.RUN.of("job-" + number),
