@@ -35,7 +35,7 @@ class RecordSchemasTest {
     @Test
     void fieldsAreOnlyAdded() throws Exception {
         List<Class<?>> records = storedRecords();
-        assertTrue(records.size() >= 9, "found only " + records);
+        assertTrue(records.size() >= 50, "found only " + records);
         var schema = new ProtoSchema(records);
         assertNotNull(schema.descriptorOf(records.getFirst()));
         var now = new ArrayList<>(HEAD);

@@ -16,8 +16,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.mobula.api.spi.RestartBackoff;
 import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Step;
 import io.mobula.api.spi.Transitions;
+import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.file.WorkflowFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -240,6 +243,41 @@ class LibraryArchitectureTest {
                         "software.amazon.awssdk.identity.spi..",
                         "software.amazon.awssdk.utils.builder..")
                 .because("the rest of the SDK finds the credentials of a node, which a trigger must not get")
+                .check(all);
+    }
+
+    @Test
+    void theEarlierFormatsStandApartFromTodaysRecords() {
+        String earlier = "io.mobula.run.earlier";
+        atLeast(10, earlier);
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(earlier)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(earlier)
+                .check(all);
+        classes()
+                .that()
+                .resideInAPackage(earlier)
+                .should()
+                .onlyDependOnClassesThat(resideInAnyPackage(
+                                earlier, "io.mobula.run.record", "io.mobula.api..", "java..", "org.jspecify..")
+                        .or(belongToAnyOf(Streams.class)))
+                .because("they must stay as they are when records change")
+                .check(all);
+    }
+
+    @Test
+    void onlyRecordJournalTakesTheJournalFromItsStorage() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(RecordJournal.class)
+                .should()
+                .callMethod(RunStorage.class, "journal")
+                .orShould()
+                .callMethod(RunStorage.class, "wholeJournal")
+                .because("it keeps new formats from the nodes of an earlier release")
                 .check(all);
     }
 

@@ -50,7 +50,10 @@ class EveryKindTest {
         var workflow = WorkflowFile.load(FOLDER.resolve("every-kind.yaml"));
         assertLinesMatch(
                 Files.readAllLines(FOLDER.resolve("fingerprint.txt")),
-                workflow.fingerprint().toText().lines().toList());
+                workflow.fingerprint().stored().facts().stream()
+                        .map(fact -> String.join(
+                                "\t", fact.step(), fact.name(), fact.isCode() ? "code" : "graph", fact.text()))
+                        .toList());
 
         List<String> recorded = Files.readAllLines(FOLDER.resolve("steps.txt"));
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(home))) {

@@ -56,7 +56,7 @@ class RunLeaseTest {
         RunLease old = runs.claim(NAME).orElseThrow();
         var pause = new Transaction();
         AttachedRuns.release(pause, runs.find(NAME).orElseThrow().summary(), RunSummary.State.PAUSED, "");
-        runs.store().commit(pause);
+        runs.store().journal().commit(pause);
         RunLease next = runs.claim(NAME).orElseThrow();
         assertFalse(old.write(new Transaction()));
         old.release(RunSummary.State.FAILED, "late");

@@ -2,7 +2,7 @@ package io.mobula.serve;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.workflow.Models;
 import io.mobula.yaml.YamlNode;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Hashes the parts of one entry of a file of deployments. The folder in which the file lies does not count. */
 final class EntryHash {
-    private final RecordWriter parts = new RecordWriter();
+    private final HashInput parts = new HashInput();
     private final Mobula mobula;
 
     EntryHash(Mobula mobula) {

@@ -189,7 +189,7 @@ class ProgressWriterTest {
 
     @Test
     void aRunWhoseProgramIsGoneFailsOnceAtItsLastReport() {
-        store.commit(recorded(new Transaction(), run, "gone", 5_000));
+        store.journal().commit(recorded(new Transaction(), run, "gone", 5_000));
         assertEquals(RunStatus.State.FAILED, status().state());
         assertEquals(5_000, status().since().toEpochMilli());
         for (int i = 0; i < 2; i++) LostRuns.endThoseOf(run.workflow(), storage);
@@ -200,7 +200,7 @@ class ProgressWriterTest {
 
     @Test
     void aSilentProgramKeepsItsRun() {
-        store.commit(recorded(new Transaction(), run, storage.process(), 5_000));
+        store.journal().commit(recorded(new Transaction(), run, storage.process(), 5_000));
         LostRuns.endThoseOf(run.workflow(), storage);
         assertEquals(List.of(), ends());
         assertEquals(RunStatus.State.RUNNING, status().state());
@@ -208,10 +208,10 @@ class ProgressWriterTest {
 
     @Test
     void aSilentRunOfAnEarlierReleaseOnlyShowsAsFailed() {
-        store.commit(recorded(new Transaction(), run, "gone", System.currentTimeMillis() - 61_000));
+        store.journal().commit(recorded(new Transaction(), run, "gone", System.currentTimeMillis() - 61_000));
         var change = new Transaction();
         RunStore.setSummary(change, UnsavedRuns.running(run, "").ownedBy("attached.unsaved." + run.id()));
-        store.commit(change);
+        store.journal().commit(change);
         LostRuns.endThoseOf(run.workflow(), storage);
         assertEquals(List.of(), ends());
         assertEquals(RunStatus.State.FAILED, status().state());
@@ -240,7 +240,7 @@ class ProgressWriterTest {
         String id = runs.claim(name).orElseThrow().data().id();
         var change = new Transaction();
         RunStore.setSummary(change, store.find(id).orElseThrow().summary().ownedBy("attached.gone"));
-        store.commit(change);
+        store.journal().commit(change);
         if (isNoticed) LostRuns.endThoseOf("train.line", storage);
         assertEquals(
                 RunStatus.State.PAUSED,
@@ -266,7 +266,7 @@ class ProgressWriterTest {
         var change = new Transaction();
         for (int age = 1; age <= 203; age++)
             recorded(change, new RunSummary.Identity("sweep.s", age, "", 0), "gone", now - age * 3_600_000L);
-        store.commit(change);
+        store.journal().commit(change);
         UnsavedRuns.deleteOld(store, now);
         assertEquals(200, store.list().size());
         assertTrue(store.find("sweep.s-200").isPresent());

@@ -4,7 +4,7 @@ import io.mobula.api.CheckReturnValue;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.Place;
 import io.mobula.run.asset.StoredVersion;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.workflow.catalog.CatalogFile;
 import io.mobula.workflow.catalog.CatalogPaths;
 import io.mobula.workflow.catalog.LocatedData;
@@ -126,7 +126,7 @@ public final class Catalog {
                 .map(match -> new Place(
                         Place.Kind.ENTRY,
                         CatalogPaths.resolve(root, match.pathOfAll()),
-                        StoredVersion.digest(new RecordWriter().text(LocatedData.reading(match.entry())))))
+                        StoredVersion.digest(new HashInput().text(LocatedData.reading(match.entry())))))
                 .orElseGet(this::placeOfOthers);
     }
 

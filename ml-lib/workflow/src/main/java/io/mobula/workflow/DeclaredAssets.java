@@ -11,7 +11,7 @@ import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.TaskAssets;
 import io.mobula.run.exec.TaskCode;
 import io.mobula.run.exec.TaskStep;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.Value;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
@@ -149,7 +149,7 @@ record DeclaredAssets(
 
     /** The words and files of a command are its code, although they are captured values. So are mappings and zones. */
     private String codeHash(Body body) {
-        var code = new RecordWriter().number(CodeHash.of(body));
+        var code = new HashInput().number(CodeHash.of(body));
         for (Object captured : body.captured()) {
             Object call = captured instanceof Command.WithSecrets secret ? secret.command() : captured;
             if (call instanceof ModelCommand model) call = model.command();
@@ -157,7 +157,7 @@ record DeclaredAssets(
             else if (!(call instanceof Command)) addCapturedCode(call, code, MAX_HOLDERS);
             if (call instanceof Command command) CommandOptions.image(command).ifPresent(code::text);
             if (call instanceof Command command)
-                code.list(command.words(), RecordWriter::text)
+                code.list(command.words(), HashInput::text)
                         .map(
                                 new TreeMap<>(command.files()),
                                 (out, file) -> out.text(HexFormat.of().formatHex(file)));
@@ -170,7 +170,7 @@ record DeclaredAssets(
     }
 
     /** The texts beside captured code count too, because they name the part of it that runs. */
-    private static void addCapturedCode(@Nullable Object value, RecordWriter code, int depth) {
+    private static void addCapturedCode(@Nullable Object value, HashInput code, int depth) {
         if (value instanceof CapturedCode captured) code.text(captured.codeVersion());
         else if (value instanceof Record holder && depth > 0) {
             Collection<Object> parts = ValueText.parts(holder).values();

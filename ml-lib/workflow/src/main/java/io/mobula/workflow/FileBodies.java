@@ -7,7 +7,7 @@ import io.mobula.run.core.AttemptId;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.ArtifactUse;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.record.RecordJournal;
@@ -70,12 +70,12 @@ final class FileBodies {
             var others = new TreeMap<String, FolderSnapshot>();
             for (String other : reads)
                 folder(assets, other, versions.get(other)).ifPresent(files -> others.put(other, files));
-            String recipe = new RecordWriter()
+            String recipe = new HashInput()
                     .text(code)
                     .text(cacheKey)
                     .text(partitions.toString())
                     .text(input.store().toAddress())
-                    .map(versions, RecordWriter::text)
+                    .map(versions, HashInput::text)
                     .sha256();
 
             var glob = new FileGlob(partitions.glob());

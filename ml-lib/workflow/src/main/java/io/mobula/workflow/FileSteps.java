@@ -12,7 +12,7 @@ import io.mobula.run.exec.TaskCode;
 import io.mobula.run.exec.TaskStep;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.Failure;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.StepArguments;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
@@ -37,10 +37,10 @@ record FileSteps(String path, Policy policy, TaskStep.Call call, Partitions.ByFi
         TaskAssets declared = policy.assets();
         TaskAssets.Output output = declared.produces().getFirst();
         StepArguments values = call.identity().arguments().orElseThrow();
-        String code = new RecordWriter()
+        String code = new HashInput()
                 .text(output.code())
                 .number(values.recipe())
-                .list(values.values(), RecordWriter::number)
+                .list(values.values(), HashInput::number)
                 .sha256();
 
         Value plan = own(

@@ -9,7 +9,7 @@ import io.mobula.run.cache.SharedCache;
 import io.mobula.run.exec.AssetPlaces;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.CodeKey;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.workflow.catalog.CacheFiles;
 import io.mobula.workflow.catalog.LocatedBody;
@@ -83,7 +83,7 @@ record RunCatalog(Catalog catalog, RunStorage storage) implements AssetPlaces {
     }
 
     @Override
-    public void addTo(RecordWriter cacheKey, List<Use> uses) {
+    public void addTo(HashInput cacheKey, List<Use> uses) {
         cacheKey.text(catalog.placeOfOthers().address());
         for (StepLocations.Part part : parts(uses))
             cacheKey.optional(part.location(), (out, at) -> out.text(at.path()).text(LocatedData.reading(at)));

@@ -79,7 +79,7 @@ record RunUpgrade(
 
     Comparison apply() {
         for (int checks = 0; checks < MAX_CHECKS; checks++) {
-            long eventsVersion = client.store().version(Streams.EVENTS.of(id));
+            long eventsVersion = client.journal().version(Streams.EVENTS.of(id));
             RunStore.Stored run = stored(client, id);
             checkState(run.summary());
             Comparison comparison = check.get();

@@ -6,8 +6,8 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.StoredWorkflow;
 import io.mobula.run.exec.LoadedDefinition;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.Metadata;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
@@ -75,10 +75,10 @@ record VersionContents(
 
     /** Identifies these contents of the workflow in every process. */
     String hash(Workflow<?, ?> workflow, Values values) {
-        var all = new RecordWriter()
+        var all = new HashInput()
                 .text(fingerprint.hash())
-                .map(files, RecordWriter::bytes)
-                .optional(program, RecordWriter::text);
+                .map(files, HashInput::bytes)
+                .optional(program, HashInput::text);
         metadata.addTo(all);
         // The fingerprint knows some captured objects only by their classes.
         if (files.isEmpty())

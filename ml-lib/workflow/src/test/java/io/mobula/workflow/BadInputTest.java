@@ -160,7 +160,7 @@ class BadInputTest {
         String id = waiting(Workflows.on(mobula)).id();
         close();
         connect();
-        new RunStore(RecordJournal.of(RunStorage.of(mobula)))
+        RecordJournal.of(RunStorage.of(mobula))
                 .commit(new Transaction().append(Streams.EVENTS.of(id), new byte[] {99}));
         assertFails(
                 "it is in format 99. If a newer release",

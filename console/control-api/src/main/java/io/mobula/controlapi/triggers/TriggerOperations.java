@@ -166,9 +166,7 @@ public final class TriggerOperations implements Operations {
     }
 
     private BackfillView view(BackfillStatus status) {
-        return BackfillView.of(
-                status,
-                new BackfillStore(RunClient.of(backend.session()).storage().journal()));
+        return BackfillView.of(status, new BackfillStore(backend.journal()));
     }
 
     private Triggers triggers() {

@@ -51,7 +51,7 @@ class EndIndexTest {
         RunStore.setSummary(change, run);
         var start = new RunCommand.Start(Value.NOTHING, scheduled * HOUR, "", Optional.empty(), Value.NOTHING);
         RunStore.appendCommands(change, run.id(), List.of(start));
-        store.commit(change);
+        store.journal().commit(change);
     }
 
     private void delete(int number) {

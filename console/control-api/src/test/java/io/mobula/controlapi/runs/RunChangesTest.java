@@ -81,7 +81,7 @@ class RunChangesTest {
         var change = new Transaction();
         var run = new RunSummary.Identity(workflow, 1, "", 0);
         RunStore.setSummary(change, new RunSummary(run, program, RunSummary.State.RUNNING, 0, ""));
-        store.commit(change);
+        store.journal().commit(change);
     }
 
     private static Transaction heartbeat(long rewrites, long nowMillis) {
@@ -96,7 +96,7 @@ class RunChangesTest {
         assertEquals("[a-1] []", changesDuring(() -> startRun("a", program)));
         assertEquals(NOTHING, changes(0));
         var step = new Transaction().append(Streams.EVENTS.of("a-1"), new byte[1]);
-        assertEquals("[] [a-1]", changesDuring(() -> store.commit(step)));
+        assertEquals("[] [a-1]", changesDuring(() -> store.journal().commit(step)));
         assertEquals(NOTHING, changes(0));
         store.delete(store.find("a-1").orElseThrow());
         assertEquals("[a-1] []", changes(0));
@@ -104,17 +104,17 @@ class RunChangesTest {
 
     @Test
     void aHeartbeatIsNoProgress() {
-        store.commit(heartbeat(1, 0));
+        store.journal().commit(heartbeat(1, 0));
         assertEquals("[] [sweep.s-1]", changes(0));
-        store.commit(heartbeat(1, 5_000));
+        store.journal().commit(heartbeat(1, 5_000));
         assertEquals(NOTHING, changes(0));
-        store.commit(heartbeat(1, 6_000).append(Streams.PROGRESS.of("sweep.s-1"), new byte[1]));
-        store.commit(heartbeat(1, 11_000));
+        store.journal().commit(heartbeat(1, 6_000).append(Streams.PROGRESS.of("sweep.s-1"), new byte[1]));
+        store.journal().commit(heartbeat(1, 11_000));
         String before = cursor;
         assertEquals("[] [sweep.s-1]", changes(0));
         cursor = before; // another follower
         assertEquals("[] [sweep.s-1]", changes(0));
-        store.commit(heartbeat(2, 12_000));
+        store.journal().commit(heartbeat(2, 12_000));
         assertEquals("[] [sweep.s-1]", changes(0));
     }
 
@@ -141,7 +141,7 @@ class RunChangesTest {
     void tooManyChangesAndACursorOfAnotherJournalConcernAll() {
         var steps = new Transaction();
         for (int run = 0; run <= 1_000; run++) steps.append(Streams.EVENTS.of("a-" + run), new byte[1]);
-        store.commit(steps);
+        store.journal().commit(steps);
         assertEquals("all", changes(0));
         cursor = "999" + cursor;
         assertEquals("all", changes(0));

@@ -43,7 +43,7 @@ class RunIndexTest {
                     if (random.nextInt(4) == 0) change.delete(Streams.RUN.of(run.id()));
                     else RunStore.setSummary(change, run);
                 }
-                store.commit(change);
+                store.journal().commit(change);
                 List<RunSummary> stored = store.list().stream()
                         .map(RunStore.Stored::summary)
                         .sorted(Comparator.comparingLong(run -> -run.identity().number()))
@@ -51,7 +51,7 @@ class RunIndexTest {
                 assertEquals(stored, listed(index));
             }
             List<RunIndex.Row> before = index.current();
-            store.commit(new Transaction().append("events/job-1", new byte[1]));
+            store.journal().commit(new Transaction().append("events/job-1", new byte[1]));
             assertSame(before, index.current());
         }
     }
@@ -63,9 +63,9 @@ class RunIndexTest {
             var index = new RunIndex(store.journal(), 2);
             var change = new Transaction();
             for (int number = 8; number <= 11; number++) RunStore.setSummary(change, run(number, State.FAILED));
-            store.commit(change);
+            store.journal().commit(change);
             assertEquals(List.of(run(11, State.FAILED), run(10, State.FAILED)), listed(index));
-            store.commit(new Transaction().delete("run/job-8").delete("run/job-11"));
+            store.journal().commit(new Transaction().delete("run/job-8").delete("run/job-11"));
             assertEquals(List.of(run(10, State.FAILED)), listed(index));
         }
     }

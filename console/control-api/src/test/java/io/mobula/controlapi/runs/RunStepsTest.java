@@ -52,7 +52,7 @@ class RunStepsTest {
 
     private void write(RunEvent... events) {
         byte[] record = RecordCodec.bytes(EventBatch.of(events));
-        store.commit(new Transaction().append(EVENTS, record));
+        store.journal().commit(new Transaction().append(EVENTS, record));
     }
 
     private static RunEvent began(String path, int retry, int attempt, long at) {
@@ -103,7 +103,7 @@ class RunStepsTest {
         assertEquals(List.of("a queued"), states());
         write(succeeded("a", 1), began("b", 0, 1, 1));
         assertEquals(List.of("a succeeded", "b queued"), states());
-        store.commit(new Transaction().delete(EVENTS));
+        store.journal().commit(new Transaction().delete(EVENTS));
         for (String path : List.of("w", "x", "y", "z")) write(began(path, 0, 1, 2));
         assertEquals(List.of("w queued", "x queued", "y queued", "z queued"), states());
     }
@@ -118,8 +118,9 @@ class RunStepsTest {
         assertEquals(
                 "retry 170", wait.awaited() + " " + wait.dueAt().orElseThrow().toEpochMilli());
         write(began("b", 0, 2, 170), failed("b", OptionalLong.empty(), 180));
-        store.commit(new Transaction()
-                .append("commands/job-1", RecordCodec.bytes(new RunCommand.Restart(List.of("b"), List.of()))));
+        store.journal()
+                .commit(new Transaction()
+                        .append("commands/job-1", RecordCodec.bytes(new RunCommand.Restart(List.of("b"), List.of()))));
         assertEquals(List.of("a succeeded"), states());
         write(began("b", 1, 1, 9_000));
         assertEquals(List.of("a succeeded", "b queued"), states());

@@ -124,9 +124,8 @@ class SweepOperationsTest {
         var run = new RunSummary.Identity("train.lost", 1, "", 0);
         var change = new Transaction();
         RunStore.setSummary(change, new RunSummary(run, "attached.unsaved.@gone", RunSummary.State.RUNNING, 0, ""));
-        long started = new RunStore(RecordJournal.of(RunStorage.of(api.session())))
-                .commit(change)
-                .orElseThrow();
+        long started =
+                RecordJournal.of(RunStorage.of(api.session())).commit(change).orElseThrow();
         assertEquals(List.of("failed"), column(api.get(events + started).ok().get("events"), "/state"));
         JsonNode log = api.get("/api/v1/runs/train.lost-1/logs").ok();
         assertTrue(log.at("/entries/0/text").asString().contains("its program is gone"), log::toString);

@@ -2,7 +2,7 @@ package io.mobula.python.project;
 
 import io.mobula.python.PythonException;
 import io.mobula.run.host.ProcessGroup;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ public record Environment(String python, Optional<String> lock) implements Seria
         String local = lock.text().contains("\ndirectory = {") ? code : "";
         return new Environment(
                 lock.python(),
-                Optional.of(new RecordWriter().text(lock.text()).text(local).sha256()));
+                Optional.of(new HashInput().text(lock.text()).text(local).sha256()));
     }
 
     /** Returns the interpreter, and builds the environment if this machine lacks it. */
@@ -51,7 +51,7 @@ public record Environment(String python, Optional<String> lock) implements Seria
                             null));
         String platform = System.getProperty("os.name") + " " + System.getProperty("os.arch");
         String key =
-                new RecordWriter().text(lock.get()).text(python).text(platform).sha256();
+                new HashInput().text(lock.get()).text(python).text(platform).sha256();
         return cache.get("environment", key, "bin/python", folder -> {
             cache.progress()
                     .accept("Building the environment for Python " + python + " with uv in " + folder

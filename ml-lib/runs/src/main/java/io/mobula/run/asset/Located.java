@@ -1,6 +1,6 @@
 package io.mobula.run.asset;
 
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.record.Field;
 
 /**
@@ -31,7 +31,7 @@ public record Located(
                 .withLocation(this);
         return report.version().isEmpty()
                 ? located.withVersion(StoredVersion.digest(
-                        new RecordWriter().text(path).text(contents).text(reading(format, optionsJson))))
+                        new HashInput().text(path).text(contents).text(reading(format, optionsJson))))
                 : located;
     }
 }

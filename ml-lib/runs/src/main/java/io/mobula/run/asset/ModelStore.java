@@ -1,7 +1,7 @@
 package io.mobula.run.asset;
 
 import io.mobula.api.spi.Transaction;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordJournal;
@@ -57,7 +57,7 @@ public record ModelStore(RecordJournal journal) {
 
     /** A prune keeps each snapshot whose id is in the journal, so the stream of numbers has only a digest of it. */
     private static String key(StoredVersion made) {
-        return StoredVersion.digest(new RecordWriter().text(made.version()));
+        return StoredVersion.digest(new HashInput().text(made.version()));
     }
 
     /** The names of all models, sorted. */

@@ -1,6 +1,6 @@
 package io.mobula.run.asset;
 
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.record.Field;
 import java.util.Optional;
 
@@ -24,8 +24,7 @@ public record Place(
     }
 
     public String code() {
-        return StoredVersion.digest(
-                new RecordWriter().constant(kind).text(address).text(reading));
+        return StoredVersion.digest(new HashInput().constant(kind).text(address).text(reading));
     }
 
     /**

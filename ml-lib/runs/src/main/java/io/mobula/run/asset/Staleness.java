@@ -1,7 +1,7 @@
 package io.mobula.run.asset;
 
 import io.mobula.run.log.CodeKey;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.StoredPartition;
 import java.util.ArrayDeque;
@@ -160,7 +160,7 @@ public final class Staleness {
                 .toList();
         if (made.isEmpty()) return Optional.empty();
         if (isOneToOne(addresses, reader)) return Optional.of(made.getFirst().version());
-        return Optional.of(StoredVersion.digest(new RecordWriter()
-                .list(made, (out, one) -> out.text(one.address()).text(one.version()))));
+        return Optional.of(StoredVersion.digest(
+                new HashInput().list(made, (out, one) -> out.text(one.address()).text(one.version()))));
     }
 }

@@ -1,6 +1,6 @@
 package io.mobula.run.asset;
 
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.run.record.Field;
@@ -44,13 +44,13 @@ public record StoredVersion(
     }
 
     /** A version that is the same for equal records. */
-    public static String digest(RecordWriter contents) {
+    public static String digest(HashInput contents) {
         return contents.sha256().substring(0, VERSION_DIGITS);
     }
 
     /** A version that no other record has. */
     public static String uniqueVersion() {
-        return digest(new RecordWriter().text(UUID.randomUUID().toString()));
+        return digest(new HashInput().text(UUID.randomUUID().toString()));
     }
 
     public String version() {

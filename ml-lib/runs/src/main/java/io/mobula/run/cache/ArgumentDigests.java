@@ -1,6 +1,6 @@
 package io.mobula.run.cache;
 
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import java.util.Map;
@@ -40,7 +40,7 @@ public final class ArgumentDigests {
 
     private static Known digest(Value value, Values values) {
         var contents = new Contents();
-        var digest = new RecordWriter();
+        var digest = new HashInput();
         if (value.isList()) {
             for (Value item : values.items(value)) {
                 Known part = digest(item, values);

@@ -4,7 +4,7 @@ import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.UsedCode;
 import io.mobula.api.spi.UsedCode.Extent;
 import io.mobula.api.spi.UsedCode.StaticField;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.StepCache;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
@@ -36,7 +36,7 @@ public final class CacheKey {
     private final Values values;
     private final Contents contents = new Contents();
     private final Map<StaticField, StaticValues.Digest> statics = new LinkedHashMap<>();
-    private final RecordWriter hash = new RecordWriter();
+    private final HashInput hash = new HashInput();
     private final UsedCode code;
     private final String files;
 
@@ -86,8 +86,8 @@ public final class CacheKey {
     }
 
     private void addNamed(List<String> names, Map<String, String> all) {
-        if (names.contains(UsedCode.ANY)) hash.map(new TreeMap<>(all), RecordWriter::text);
-        else hash.list(names, (out, name) -> out.optional(Optional.ofNullable(all.get(name)), RecordWriter::text));
+        if (names.contains(UsedCode.ANY)) hash.map(new TreeMap<>(all), HashInput::text);
+        else hash.list(names, (out, name) -> out.optional(Optional.ofNullable(all.get(name)), HashInput::text));
     }
 
     /** The hashes under which a result may be stored: without the order of sets and maps, and with it if there are any. */
@@ -96,9 +96,9 @@ public final class CacheKey {
         if (contents.orders.isEmpty()) return List.of(plain);
         return List.of(
                 plain,
-                new RecordWriter()
+                new HashInput()
                         .text(plain)
-                        .list(contents.orders, RecordWriter::text)
+                        .list(contents.orders, HashInput::text)
                         .sha256());
     }
 

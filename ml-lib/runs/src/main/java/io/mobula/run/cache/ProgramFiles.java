@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.mobula.api.spi.UsedCode;
 import io.mobula.api.spi.UsedCode.Extent;
 import io.mobula.run.log.Digests;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.Values;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,8 +46,6 @@ final class ProgramFiles {
     private static final Pattern CLASS_NAME = Pattern.compile("(?:[a-z][\\w$]*+[./])*+[A-Z][\\w$]*+");
     private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;");
 
-    private static final RecordWriter EMPTY = new RecordWriter();
-
     /** The resources of one jar, and the names of classes in them. */
     private record Resources(String hash, Set<String> names) {}
 
@@ -55,7 +53,7 @@ final class ProgramFiles {
     private static final Map<List<Object>, Optional<Resources>> JARS = new ConcurrentHashMap<>();
 
     private final Values values;
-    private final RecordWriter hash = new RecordWriter();
+    private final HashInput hash = new HashInput();
     /** The texts in the hashed files that may name classes. */
     final SortedSet<String> classNames = new TreeSet<>();
 
@@ -82,7 +80,7 @@ final class ProgramFiles {
 
     /** The empty text if the body reads no file, as most do. */
     String hash() {
-        return hash.size() == EMPTY.size() ? "" : hash.sha256();
+        return hash.isEmpty() ? "" : hash.sha256();
     }
 
     private static boolean isCode(String name) {
@@ -176,8 +174,8 @@ final class ProgramFiles {
                     addNames(in.readAllBytes(), names);
                 }
             }
-            return Optional.of(new Resources(
-                    new RecordWriter().list(lines, RecordWriter::text).sha256(), names));
+            return Optional.of(
+                    new Resources(new HashInput().list(lines, HashInput::text).sha256(), names));
         }
     }
 

@@ -5,7 +5,7 @@ import io.mobula.run.asset.AssetReader;
 import io.mobula.run.asset.Staleness;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.log.Failure;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;
@@ -66,9 +66,9 @@ final class AssetInputs {
     }
 
     /** The body may read the newest version of a declared input itself, so a cached result depends on that too. */
-    void addTo(RecordWriter cacheKey) {
-        cacheKey.map(versions, RecordWriter::text);
-        if (!newer.isEmpty()) cacheKey.map(newer, RecordWriter::text);
+    void addTo(HashInput cacheKey) {
+        cacheKey.map(versions, HashInput::text);
+        if (!newer.isEmpty()) cacheKey.map(newer, HashInput::text);
     }
 
     /** The mappings of the inputs that do not have the default one. */

@@ -12,7 +12,7 @@ import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.asset.VersionReport;
 import io.mobula.run.host.StepReports;
 import io.mobula.run.log.Failure;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
@@ -52,7 +52,7 @@ final class AssetOutputs {
     }
 
     /** Adds the assets to the key of a cached result. The key of a task without assets or a partition stays as it is. */
-    void addTo(RecordWriter cacheKey) {
+    void addTo(HashInput cacheKey) {
         inputs.partition().ifPresent(own -> own.addTo(cacheKey));
         if (declared.isEmpty()) return;
         inputs.addTo(cacheKey);
@@ -60,7 +60,7 @@ final class AssetOutputs {
                 declared.produces(),
                 (out, asset) -> out.text(asset.name())
                         .text(asset.code())
-                        .optional(asset.maxAge().map(Duration::toMillis), RecordWriter::number));
+                        .optional(asset.maxAge().map(Duration::toMillis), HashInput::number));
     }
 
     /**
@@ -137,7 +137,7 @@ final class AssetOutputs {
         if (report.version().isEmpty()) {
             boolean isNew = output.isNewEachTime() || reports.isResultEmpty() || result.equals(Value.NOTHING);
             String version =
-                    isNew ? StoredVersion.uniqueVersion() : StoredVersion.digest(new RecordWriter().value(result));
+                    isNew ? StoredVersion.uniqueVersion() : StoredVersion.digest(new HashInput().value(result));
             report = report.with(version, report.metadata());
         }
         if (scope.places.isPresent()) {

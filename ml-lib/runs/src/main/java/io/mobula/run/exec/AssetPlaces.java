@@ -6,7 +6,7 @@ import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.asset.VersionReport;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.host.StepBody;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.StepPaths;
 import java.io.IOException;
 import java.util.List;
@@ -58,7 +58,7 @@ public interface AssetPlaces {
     Optional<Boolean> holds(StoredVersion made);
 
     /** Adds the locations and the store to the key of a cached result. */
-    void addTo(RecordWriter cacheKey, List<Use> uses);
+    void addTo(HashInput cacheKey, List<Use> uses);
 
     /** A body that knows these locations, and that reports the data at those of its outputs. */
     StepBody around(StepBody body, List<Use> inputs, List<Use> outputs);

@@ -1,7 +1,7 @@
 package io.mobula.run.exec;
 
 import io.mobula.run.cache.CacheKey;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -28,6 +28,6 @@ public record KeyDigests(String whole, String declared) {
     }
 
     private static String digest(String hash, List<String> texts) {
-        return new RecordWriter().text(hash).list(texts, RecordWriter::text).sha256();
+        return new HashInput().text(hash).list(texts, HashInput::text).sha256();
     }
 }

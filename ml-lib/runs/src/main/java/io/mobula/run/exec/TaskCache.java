@@ -4,7 +4,7 @@ import io.mobula.run.cache.ArgumentDigests;
 import io.mobula.run.cache.CacheKey;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.log.ArtifactUse;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepCache;
 import io.mobula.run.log.StepPaths;
@@ -146,9 +146,9 @@ final class TaskCache {
     }
 
     private String text(String hash) {
-        var all = new RecordWriter()
+        var all = new HashInput()
                 .text(hash)
-                .list(scope.options.cache().orElseThrow().keys(), RecordWriter::text);
+                .list(scope.options.cache().orElseThrow().keys(), HashInput::text);
         outputs.addTo(all);
         places.addTo(all);
         return all.sha256();

@@ -10,7 +10,7 @@ import io.mobula.run.asset.VersionReport;
 import io.mobula.run.exec.AssetPlaces.Use;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.Failure;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.StoredPartition;
 import java.io.IOException;
@@ -45,7 +45,7 @@ final class TaskPlaces {
             for (String asset : declared.reads()) observe(asset, reader);
             Optional<Failure> refusal = inputs.resolve();
             if (refusal.isEmpty()) {
-                addTo(new RecordWriter()); // throws if an asset can have no location
+                addTo(new HashInput()); // throws if an asset can have no location
                 read().forEach(this::checkMade);
             }
             isResolved = true;
@@ -152,7 +152,7 @@ final class TaskPlaces {
                 .orElse(body);
     }
 
-    void addTo(RecordWriter cacheKey) {
+    void addTo(HashInput cacheKey) {
         if (scope.places.isEmpty()) return;
         scope.places
                 .get()

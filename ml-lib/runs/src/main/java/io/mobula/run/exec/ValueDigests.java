@@ -8,7 +8,7 @@ import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.spi.ValueDigest;
 import io.mobula.run.cache.ArgumentDigests;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
@@ -127,7 +127,7 @@ final class ValueDigests {
     private Digest compute(Value value, boolean isDerived, Values values) {
         if (value.isList()) {
             List<Value> items = values.items(value);
-            return Digest.of(shorten(new RecordWriter()
+            return Digest.of(shorten(new HashInput()
                     .list(
                             items,
                             (out, item) ->
@@ -143,7 +143,7 @@ final class ValueDigests {
     }
 
     private static Digest ofBytes(Value value) {
-        return Digest.of(shorten(new RecordWriter().value(value).sha256()));
+        return Digest.of(shorten(new HashInput().value(value).sha256()));
     }
 
     private static long shorten(String sha256) {

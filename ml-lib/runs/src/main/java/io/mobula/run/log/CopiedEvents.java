@@ -4,7 +4,7 @@ import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
-import io.mobula.run.record.GrowingRecord;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Gives a new run the events of an ended one. They may exceed a transaction, so the transaction that starts the run only names
@@ -38,16 +38,18 @@ public record CopiedEvents(RunStore store, RunStorage storage) {
 
     public Saved save(String run) {
         var saved = new Saved(new ArrayList<>(), new LinkedHashSet<>());
-        var record = new AtomicReference<>(new GrowingRecord<>(EventBatch.class));
+        var events = new ArrayList<RunEvent>();
+        var sizeBytes = new AtomicLong();
         Runnable flush = () -> {
-            byte[] full =
-                    record.getAndSet(new GrowingRecord<>(EventBatch.class)).toBytes();
-            saved.records()
-                    .add(new Value(storage.save(store.journal().readableByAll(full), "the steps of " + run), false));
+            byte[] record = RecordCodec.bytesToSave(new EventBatch(events), storage);
+            saved.records().add(new Value(storage.save(record, "the steps of " + run), false));
+            events.clear();
+            sizeBytes.set(0);
         };
         store.events(run, 0, event -> {
-            if (record.get().sizeBytes() >= RECORD_BYTES) flush.run();
-            record.get().add(EventBatch.of(event));
+            if (sizeBytes.get() >= RECORD_BYTES) flush.run();
+            events.add(event);
+            sizeBytes.addAndGet(RecordCodec.bytes(EventBatch.of(event)).length);
             saved.files().addAll(event.files());
         });
         flush.run();

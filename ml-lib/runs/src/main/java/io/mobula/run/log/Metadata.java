@@ -81,10 +81,8 @@ public record Metadata(
     }
 
     /** Adds these texts to the input of a hash. The identity of a workflow's version depends on the exact bytes. */
-    public void addTo(RecordWriter hash) {
-        hash.optional(description, RecordWriter::text)
-                .map(labels, RecordWriter::text)
-                .list(owners, RecordWriter::text);
+    public void addTo(HashInput hash) {
+        hash.optional(description, HashInput::text).map(labels, HashInput::text).list(owners, HashInput::text);
     }
 
     private static String checkKey(String key) {

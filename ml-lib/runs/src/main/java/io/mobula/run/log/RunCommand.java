@@ -90,7 +90,7 @@ public sealed interface RunCommand {
 
         /** Names the code for people. Workflow files share their program, and differ only in their definitions. */
         public String build(String program) {
-            return program + "." + new RecordWriter().value(definition).sha256().substring(0, 8);
+            return program + "." + new HashInput().value(definition).sha256().substring(0, 8);
         }
 
         public Define withChecks(Value saved) {

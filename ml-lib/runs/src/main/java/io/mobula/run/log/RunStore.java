@@ -169,30 +169,10 @@ public record RunStore(RecordJournal journal) {
         }
     }
 
-    /** Writes a transaction and waits for the answer of {@link Journal#write}. */
-    @CanIgnoreReturnValue
-    public OptionalLong commit(Transaction change) {
-        return journal.commit(change);
-    }
-
     /** Throws {@code ObjectStoreFullException} if the journal refuses to grow. Changes nothing. */
     public void checkRoom() {
         String never = Streams.SETTING.of("never");
         journal.commit(new Transaction().expect(never, Long.MAX_VALUE).setHeader(never, new byte[0]));
-    }
-
-    public long version(String stream) {
-        return journal.version(stream);
-    }
-
-    public void forEach(String prefix, Consumer<Journal.Stream> each) {
-        journal.forEach(prefix, each);
-    }
-
-    /** Reads a stream from this record on, and returns the index of the next record. */
-    @CanIgnoreReturnValue
-    public long read(String stream, long from, Consumer<byte[]> each) {
-        return journal.readBytes(stream, from, each);
     }
 
     public static Stored stored(Journal.Stream stream) {

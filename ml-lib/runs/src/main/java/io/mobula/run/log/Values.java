@@ -10,7 +10,6 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.api.spi.ValueDigest;
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.StoredRecord;
@@ -92,13 +91,9 @@ public record Values(RunStorage storage, ClassLoader classes, Duration patience)
         return RecordCodec.read(bytes, Gathered.class).items();
     }
 
-    /**
-     * The bytes for a stored record inside a saved value. A cluster accepts programs of release {@code f9ca2fbd}, and its nodes
-     * cannot translate a saved value for them. So it gets that release's format.
-     */
+    /** See {@link RecordCodec#bytesToSave}. */
     public byte[] bytesToSave(Object record) {
-        byte[] bytes = RecordCodec.bytes(record);
-        return storage.isEmbedded() ? bytes : EarlierRecords.get().toEarlier(bytes);
+        return RecordCodec.bytesToSave(record, storage);
     }
 
     public @Nullable Object load(Value value) {

@@ -1,6 +1,6 @@
 package io.mobula.run.partition;
 
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.record.Field;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +55,7 @@ public record InputMapping(@Field(1) Kind kind, @Field(2) int count) {
     }
 
     /** Adds this mapping to the input of a hash. The version of a step's code depends on the exact bytes. */
-    public void addTo(RecordWriter hash) {
+    public void addTo(HashInput hash) {
         hash.constant(kind).number(count);
     }
 }

@@ -1,6 +1,6 @@
 package io.mobula.run.partition;
 
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.record.Field;
 import java.util.Optional;
 
@@ -32,7 +32,7 @@ public record StoredPartition(
     }
 
     /** Adds this partition to the input of a hash. Cache keys depend on the exact bytes. */
-    public void addTo(RecordWriter hash) {
+    public void addTo(HashInput hash) {
         hash.text(key)
                 .optional(
                         span,

@@ -176,11 +176,6 @@ public final class RecordJournal implements Journal {
         return bytes.write(allReadSchemas() ? change : inEarlierFormat(change));
     }
 
-    /** A record in the format that all nodes read. Needed only for one that does not pass {@link #write}, such as one in a file. */
-    public byte[] readableByAll(byte[] record) {
-        return allReadSchemas() ? record : EarlierRecords.get().toEarlier(record);
-    }
-
     private boolean allReadSchemas() {
         return cluster == null || cluster.hasProtocol(EarlierRecords.SCHEMAS_SINCE_PROTOCOL);
     }

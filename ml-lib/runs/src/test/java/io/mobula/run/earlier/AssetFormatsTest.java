@@ -22,8 +22,8 @@ import io.mobula.run.asset.StoredPreview.Row;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.asset.VersionReport;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.Metadata;
-import io.mobula.run.log.RecordWriter;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
@@ -208,8 +208,8 @@ class AssetFormatsTest {
         assertEquals("2b8c68fb6282c655", digest(metadata::addTo));
     }
 
-    private static String digest(Consumer<RecordWriter> input) {
-        var hash = new RecordWriter();
+    private static String digest(Consumer<HashInput> input) {
+        var hash = new HashInput();
         input.accept(hash);
         return StoredVersion.digest(hash);
     }

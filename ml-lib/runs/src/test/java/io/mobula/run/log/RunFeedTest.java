@@ -49,7 +49,7 @@ class RunFeedTest {
     private RunFeed.Event write(RunSummary run) {
         var change = new Transaction();
         RunStore.setSummary(change, run);
-        return new RunFeed.Event(store.commit(change).orElseThrow(), run, false);
+        return new RunFeed.Event(store.journal().commit(change).orElseThrow(), run, false);
     }
 
     private List<String> after(long cursor) {
@@ -93,7 +93,8 @@ class RunFeedTest {
     @Test
     void anEndWithoutAnEntryIsReadFromItsSummary() {
         write(run("job", 1, State.FAILED));
-        store.commit(new Transaction().setHeader("run/job-2", RecordCodec.bytes(run("job", 2, State.FAILED))));
+        store.journal()
+                .commit(new Transaction().setHeader("run/job-2", RecordCodec.bytes(run("job", 2, State.FAILED))));
         write(run("job-b", 1, State.FAILED));
         write(run("job", 1, State.RUNNING));
         assertEquals(List.of("job-1 FAILED", "job-2 FAILED", "job-1 RUNNING"), after(0));
@@ -105,7 +106,7 @@ class RunFeedTest {
         RunSummary run = write(run("job", 1, State.SUCCEEDED)).run();
         var start = new Transaction();
         RunStore.addCommands(start, run, List.of(new RunCommand.Start(Value.NOTHING, 77)));
-        store.commit(start);
+        store.journal().commit(start);
         store.delete(store.find("job-1").orElseThrow());
         assertEquals(List.of("job-1 SUCCEEDED", "job-1 deleted"), after(0));
         assertEquals(Optional.of(State.SUCCEEDED), feed.lastEnd("job-1"));
@@ -137,7 +138,7 @@ class RunFeedTest {
         feed.keep(500);
         var ends = new Transaction();
         for (int number = 1; number <= 600; number++) RunFeed.addEnd(ends, run("job", number, State.SUCCEEDED));
-        store.commit(ends);
+        store.journal().commit(ends);
 
         new RunFeed(RecordJournal.ofPrivate(journal)).trim();
 

@@ -65,8 +65,9 @@ public final class ProtoSchema {
             String type = field.hasTypeName()
                     ? field.getTypeName()
                     : lower(field.getType().name().substring("TYPE_".length()));
-            lines.add(
-                    "  %s %s %s = %d;".formatted(hasVariants ? " " : label, type, field.getName(), field.getNumber()));
+            String options = field.getOptions().getPacked() ? " [packed = true]" : "";
+            lines.add("  %s %s %s = %d%s;"
+                    .formatted(hasVariants ? " " : label, type, field.getName(), field.getNumber(), options));
         }
         if (hasVariants) lines.add("  }");
         lines.add("}");
@@ -100,11 +101,14 @@ public final class ProtoSchema {
 
     private void setType(FieldDescriptorProto.Builder field, ValueType type, String entryName) {
         switch (type) {
-            case ValueType.Scalar scalar ->
-                field.setType(
-                        scalar == ValueType.Scalar.ZONE
-                                ? FieldDescriptorProto.Type.TYPE_STRING
-                                : FieldDescriptorProto.Type.valueOf("TYPE_" + scalar));
+            case ValueType.Scalar scalar -> {
+                String name = scalar == ValueType.Scalar.ZONE
+                        ? "STRING"
+                        : scalar.name().replace("PACKED_", "");
+                field.setType(FieldDescriptorProto.Type.valueOf("TYPE_" + name));
+                if (scalar.name().startsWith("PACKED_"))
+                    field.setLabel(Label.LABEL_REPEATED).getOptionsBuilder().setPacked(true);
+            }
             case ValueType.Constants constants ->
                 field.setType(FieldDescriptorProto.Type.TYPE_ENUM).setTypeName(add(constants));
             case ValueType.Replaced replaced -> setType(field, replaced.standIn(), entryName);

@@ -60,7 +60,7 @@ class ContinuedRunsTest extends FileTests {
         var store = RunClient.of(mobula).store();
         String events = Streams.EVENTS.of("job-1");
         while (true) {
-            long version = store.version(events);
+            long version = store.journal().version(events);
             if (store.stepsInOrder("job-1").stream()
                     .anyMatch(step -> step.path().equals("main/approve"))) return;
             store.journal().changed(events, version).get(1, TimeUnit.MINUTES);

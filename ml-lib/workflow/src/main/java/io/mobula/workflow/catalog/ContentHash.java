@@ -5,7 +5,7 @@ import io.mobula.files.FileEntry;
 import io.mobula.files.FileSystem;
 import io.mobula.files.Location;
 import io.mobula.run.asset.StoredVersion;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.workflow.spi.Glob;
 import io.mobula.workflow.spi.StorageModule;
 import java.io.IOException;
@@ -38,7 +38,7 @@ public final class ContentHash {
         var contents = new TreeMap<String, String>();
         if (single.isPresent()) contents.put("", contents(single.get(), storage));
         else for (FileEntry file : files) contents.put(file.location().relativeTo(folder), contents(file, storage));
-        return Optional.of(StoredVersion.digest(new RecordWriter().map(contents, RecordWriter::text)));
+        return Optional.of(StoredVersion.digest(new HashInput().map(contents, HashInput::text)));
     }
 
     private static String contents(FileEntry file, RunStorage storage) throws IOException {

@@ -1,7 +1,7 @@
 package io.mobula.notification.lineage.exec;
 
 import io.mobula.run.asset.AssetStore;
-import io.mobula.run.log.RecordWriter;
+import io.mobula.run.log.HashInput;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepPaths;
 import java.time.Instant;
@@ -57,7 +57,7 @@ final class EventJson {
     /** The id follows from the event alone, so every process gives the same one. */
     private void identify(ObjectNode json, LineageEvent event, Optional<LineageEvent.Attempt> step) {
         RunSummary.Identity run = event.run().identity();
-        var id = new RecordWriter().text(namespace).text(run.id()).number(run.startedMillis());
+        var id = new HashInput().text(namespace).text(run.id()).number(run.startedMillis());
         id.number(event.generation())
                 .optional(step, (out, attempt) -> out.text(attempt.path()).number(attempt.number()));
         json.putObject("run").put("runId", UUID.nameUUIDFromBytes(id.toBytes()).toString());
