@@ -44,6 +44,9 @@ use_jdk() {
   java=$JAVA_HOME/bin/java
 }
 
+# Runs Maven on the JDK that use_jdk has found. Tests find that JDK on their PATH, too.
+maven() { PATH=$JAVA_HOME/bin:$PATH MAVEN_OPTS=${MAVEN_OPTS:--XX:+UseParallelGC} "$root/mvnw" -B -f "$root/pom.xml" "$@"; }
+
 # Builds Mobula in a clone. An archive made by bin/package has all jars and no build script.
 build_if_checkout() { [[ ! -x $root/bin/build-dist ]] || "$root/bin/build-dist" "$@"; }
 
@@ -53,7 +56,7 @@ build_with_libraries() {
   begun=$(now_ms)
   say "Building $1 (once, until a source changes) ..."
   mkdir -p "${log%/*}"
-  if ! "$root/mvnw" -B -f "$root/pom.xml" -Pmodels -pl "$2" -am -Dmaven.test.skip=true \
+  if ! maven -Pmodels -pl "$2" -am -Dmaven.test.skip=true \
     package dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=target/libraries.txt >"$log" 2>&1; then
     grep -E '^\[(ERROR\]|WARNING\] .*\.java:)' "$log" | head -n 20 >&2 || tail -n 20 "$log" >&2
     fail "The build failed. The complete log is in $log"
