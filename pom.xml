@@ -77,6 +77,9 @@
     <!-- The number of JVMs that run a module's tests in parallel. Cluster tests mostly wait. -->
     <surefire.forks>1</surefire.forks>
     <surefire.timeout>1200</surefire.timeout>
+    <!-- A link to the virtual environment of the tests, and the lists of its packages in ml-lib/python/src/test. -->
+    <python.environment>${maven.multiModuleProjectDirectory}/target/python</python.environment>
+    <python.packages>tools</python.packages>
     <!-- A module whose test classes are used by other modules sets this to `package`. -->
     <test-jar.phase>none</test-jar.phase>
     <!-- Turns off the checks for libraries that Mobula does not use. They take a twentieth of the compile time. -->
@@ -384,10 +387,11 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <!-- The newest release series that runs on Maven 3.8. -->
-          <version>3.10.3</version>
+          <!-- Version 3 resolves the test jars of other modules, which do not exist yet in `mvn compile`. -->
+          <version>5.1.12</version>
           <configuration>
-            <protocVersion>${version.protoc}</protocVersion>
+            <protoc>${version.protoc}</protoc>
+            <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
           </configuration>
         </plugin>
         <plugin>
@@ -460,7 +464,7 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <!-- A bare mvn on an older Java still compiles and tests on a JDK 25. -->
+        <!-- Maven on an older Java still compiles and tests on a JDK 25. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.2.0</version>
@@ -570,10 +574,53 @@
       </build>
     </profile>
     <profile>
+      <!-- Tests find the Python environment that ml-lib/python makes first on their PATH. -->
+      <id>python-tools</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <PATH>${python.environment}/bin${path.separator}${env.PATH}</PATH>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- The checks that `./mobula verify` adds to a plain build: formatting, Error Prone and NullAway. -->
       <id>checks</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.7.0</version>
+            <executions>
+              <execution>
+                <id>java-of-maven</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[25,)</version>
+                      <message>The formatter and Error Prone run inside Maven, which runs on Java ${java.version}. Set JAVA_HOME to a JDK 25 or newer; bin/find-jdk prints one.</message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>

@@ -65,6 +65,7 @@ class LibraryArchitectureTest {
 
     private final JavaClasses all = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages(
                     "io.mobula.tune",
                     "io.mobula.train",

@@ -35,6 +35,7 @@ class OneOfEachTest {
         settings.setResolveMissingDependenciesFromClassPath(false); // the rules need only names
         return new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .withImportOption(location -> !location.contains("-tests.jar"))
                 .withImportOption(OneOfEachTest::mayConcernARule)
                 .importPackages("io.mobula");
     });

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Moves three control nodes to the {@link NextRelease} under load. This JVM stays a driver of the old release. */
 @EnabledIfSystemProperty(named = "tests.long", matches = "true")
-@EnabledIfSystemProperty(named = "tests.product", matches = ".+")
+@EnabledIfSystemProperty(named = "tests.product", matches = ".+", disabledReason = "Run it with: mobula verify --long")
 class UpgradeProcessIT {
     private static final String OLD = TestCluster.CLASS_PATH;
     private static final String[] UPGRADE = {"cluster", "upgrade", "--deadline", "5m"};

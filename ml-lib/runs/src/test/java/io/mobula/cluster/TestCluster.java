@@ -113,7 +113,7 @@ public final class TestCluster implements AutoCloseable {
 
     private static String withoutThisLibrary() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !entry.contains("ml-lib") && !entry.contains("test-classes"))
+                .filter(entry -> !entry.contains("ml-lib") && !entry.matches(".*(test-classes/?|-tests\\.jar)"))
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
