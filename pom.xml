@@ -392,6 +392,15 @@
           <configuration>
             <protoc>${version.protoc}</protoc>
             <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
+            <!-- An IDE generates sources before any module is compiled. So a module names the .proto files of others in importPaths. -->
+            <ignoreProjectDependencies>true</ignoreProjectDependencies>
+            <importDependencies>
+              <importDependency>
+                <groupId>com.google.protobuf</groupId>
+                <artifactId>protobuf-java</artifactId>
+                <version>${version.protoc}</version>
+              </importDependency>
+            </importDependencies>
           </configuration>
         </plugin>
         <plugin>
@@ -617,6 +626,34 @@
                       <message>The formatter and Error Prone run inside Maven, which runs on Java ${java.version}. Set JAVA_HOME to a JDK 25 or newer; bin/find-jdk prints one.</message>
                     </requireJavaVersion>
                   </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Error Prone checks only what is compiled, and Maven would keep classes that were compiled without it. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**</include>
+                        <include>test-classes/**</include>
+                        <include>maven-status/**</include>
+                        <include>protobuf-maven-plugin/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
                 </configuration>
               </execution>
             </executions>

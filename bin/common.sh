@@ -2,9 +2,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # Variables are shared with those scripts.
 
 dist=$root/dist
-# The Maven modules whose jars are part of the product.
-modules=(api cluster-config runtime/{bytecode,core,sim,wire,store,control,session,cli,cluster,kryo}
-  ml-lib/{json,yaml,runs,workflow,triggers,tune,train,serve,python,workflow-files,workflow-ml,all} console/control-api examples)
 # The modules that programs bring with them. `mobula --with` adds their jars, which are then in `module_jars`.
 optional_modules=(data s3 xgboost onnx djl)
 module_jars=()
@@ -46,6 +43,12 @@ use_jdk() {
 
 # Runs Maven on the JDK that use_jdk has found. Tests find that JDK on their PATH, too.
 maven() { PATH=$JAVA_HOME/bin:$PATH MAVEN_OPTS=${MAVEN_OPTS:--XX:+UseParallelGC} "$root/mvnw" -B -f "$root/pom.xml" "$@"; }
+
+# Runs Maven so that it prints only warnings, errors, and the lines of the compiler and of the tests.
+maven_briefly() {
+  local logger=-Dorg.slf4j.simpleLogger
+  maven "$logger.defaultLogLevel=warn" "$logger".log.org.apache.maven.plugin.{compiler,surefire}=info "$@"
+}
 
 # Builds Mobula in a clone. An archive made by bin/package has all jars and no build script.
 build_if_checkout() { [[ ! -x $root/bin/build-dist ]] || "$root/bin/build-dist" "$@"; }

@@ -37,8 +37,11 @@
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <configuration>
-            <!-- Other modules import these .proto files. -->
             <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
+            <importPaths>
+              <importPath>${project.basedir}/../wire/src/main/protobuf</importPath>
+              <importPath>${project.basedir}/../control/src/main/protobuf</importPath>
+            </importPaths>
           </configuration>
           <executions>
             <execution>
@@ -54,7 +57,8 @@
 
   <profiles>
     <profile>
-      <id>checks</id>
+      <!-- Moves the simulations and the search for races into an execution of their own. -->
+      <id>searches</id>
       <build>
         <plugins>
           <plugin>

@@ -84,7 +84,10 @@ class CodedExceptionTest {
 
     @Test
     @Tag("drill")
-    @EnabledIfSystemProperty(named = "tests.release", matches = ".+", disabledReason = "Run it with: mobula verify --drills")
+    @EnabledIfSystemProperty(
+            named = "tests.release",
+            matches = ".+",
+            disabledReason = "Run it with: mobula verify --drills")
     void theLastReleaseAndThisOneReadEachOthersExceptions() throws Exception {
         var jars = new ArrayList<URL>();
         for (String jar : System.getProperty("tests.release").split(File.pathSeparator, -1))
