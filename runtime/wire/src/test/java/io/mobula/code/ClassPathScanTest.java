@@ -131,7 +131,7 @@ class ClassPathScanTest {
                 .getCodeSource()
                 .getLocation()
                 .toURI());
-        Path apiJar = Sources.jar(api, dir.resolve("api.jar"), Map.of());
+        Path apiJar = Files.isDirectory(api) ? Sources.jar(api, dir.resolve("api.jar"), Map.of()) : api;
         Path jdk = Path.of(System.getProperty("java.home"), "lib");
         assertEquals(List.of(), scan(api, runtime, apiJar, jdk));
     }
