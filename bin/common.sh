@@ -42,7 +42,11 @@ use_jdk() {
 }
 
 # Runs Maven on the JDK that use_jdk has found. Tests find that JDK on their PATH, too.
-maven() { PATH=$JAVA_HOME/bin:$PATH MAVEN_OPTS=${MAVEN_OPTS:--XX:+UseParallelGC} "$root/mvnw" -B -f "$root/pom.xml" "$@"; }
+maven() {
+  # In a parallel build, Maven would warn for each module that the plugin which selects the JDK is not marked as thread-safe.
+  local quiet=-Dorg.slf4j.simpleLogger.log.org.apache.maven.lifecycle.internal.builder.BuilderCommon=error
+  PATH=$JAVA_HOME/bin:$PATH MAVEN_OPTS=${MAVEN_OPTS:--XX:+UseParallelGC} "$root/mvnw" -B "$quiet" -f "$root/pom.xml" "$@"
+}
 
 # Runs Maven so that it prints only warnings, errors, and the lines of the compiler and of the tests.
 maven_briefly() {

@@ -39,6 +39,9 @@ public final class CommandOutcome {
     private Optional<String> run = Optional.empty();
     private Optional<String> code = Optional.empty();
 
+    /** Begins an outcome without any facts. */
+    public CommandOutcome() {}
+
     public void setRun(String id) {
         run = Optional.of(id);
     }
