@@ -42,6 +42,7 @@
     <version.postgresql>42.7.15</version.postgresql>
     <version.errorprone>2.52.0</version.errorprone>
     <version.jackson>3.1.7</version.jackson>
+    <version.jacoco>0.8.16</version.jacoco>
     <version.japicmp>0.26.1</version.japicmp>
     <version.jetty>12.1.16</version.jetty>
     <version.jmh>1.37</version.jmh>
@@ -77,6 +78,8 @@
     <!-- The number of JVMs that run a module's tests in parallel. Cluster tests mostly wait. -->
     <surefire.forks>1</surefire.forks>
     <surefire.timeout>1200</surefire.timeout>
+    <!-- Comes before the name of a tool of the JDK that the Exec plugin runs. It would otherwise take the tool from the PATH. -->
+    <jdk.tools>${java.home}/bin/</jdk.tools>
     <!-- A link to the virtual environment of the tests, and the lists of its packages in ml-lib/python/src/test. -->
     <python.environment>${maven.multiModuleProjectDirectory}/target/python</python.environment>
     <python.packages>tools</python.packages>
@@ -716,6 +719,115 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Measures which code the tests reach. They run on a JDK with JaCoCo's agent built in, so every JVM that they start has it too. -->
+      <id>coverage</id>
+      <modules>
+        <module>build/coverage</module>
+      </modules>
+      <properties>
+        <coverage.folder>${maven.multiModuleProjectDirectory}/target/coverage</coverage.folder>
+        <!-- All that Mobula and its tests use. A JDK without the folder jmods cannot copy all its modules. -->
+        <coverage.modules>java.se,jdk.attach,jdk.charsets,jdk.compiler,jdk.httpserver,jdk.jartool,jdk.jcmd,jdk.jdeps,jdk.jfr,jdk.jshell,jdk.localedata,jdk.management,jdk.management.agent,jdk.naming.dns,jdk.net,jdk.nio.mapmode,jdk.security.auth,jdk.unsupported,jdk.zipfs</coverage.modules>
+        <python.packages>tools coverage</python.packages>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>earlier-coverage</id>
+                <inherited>false</inherited>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${coverage.folder}</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>coverage-agent</id>
+                <inherited>false</inherited>
+                <phase>generate-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.jacoco</groupId>
+                      <artifactId>org.jacoco.agent</artifactId>
+                      <version>${version.jacoco}</version>
+                      <classifier>runtime</classifier>
+                      <destFileName>agent.jar</destFileName>
+                    </artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${coverage.folder}</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>coverage-jdk</id>
+                <inherited>false</inherited>
+                <phase>generate-test-resources</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${jdk.tools}jlink</executable>
+                  <arguments>
+                    <argument>--add-modules=${coverage.modules}</argument>
+                    <argument>--add-options=-javaagent:${coverage.folder}/agent.jar=destfile=${coverage.folder}/jacoco.exec,includes=io.mobula.*</argument>
+                    <argument>--output=${coverage.folder}/jdk</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <jvm>${coverage.folder}/jdk/bin/java</jvm>
+              <environmentVariables>
+                <COVERAGE_PROCESS_START>${maven.multiModuleProjectDirectory}/pyproject.toml</COVERAGE_PROCESS_START>
+                <COVERAGE_FILE>${coverage.folder}/python.data</COVERAGE_FILE>
+                <PYTHONPATH>${maven.multiModuleProjectDirectory}/ml-lib/python/src/test/coverage</PYTHONPATH>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The Exec plugin then finds the tools in the JDK 25 that the Toolchains plugin has selected. -->
+      <id>older-java</id>
+      <activation>
+        <jdk>(,25)</jdk>
+      </activation>
+      <properties>
+        <jdk.tools />
+      </properties>
     </profile>
     <profile>
       <id>linux-aarch64</id>
