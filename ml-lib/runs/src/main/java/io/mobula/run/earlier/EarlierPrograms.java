@@ -8,6 +8,11 @@ import java.util.Optional;
 
 /** Translates the streams of the libraries. The runtime's own streams have other formats, which may begin with any byte. */
 public final class EarlierPrograms implements RecordTranslator {
+    /** The streams of the control API, which {@code mobula ui} of an earlier release reads. */
+    private static final String HISTORY = ProjectJournal.CLUSTER_FOLDER + "history/";
+
+    private static final String UPLOADS = "ray/packages/";
+
     private final Translator translator = new Translator();
 
     @Override
@@ -21,10 +26,11 @@ public final class EarlierPrograms implements RecordTranslator {
     }
 
     private static boolean isOfLibraries(String stream) {
+        if (stream.startsWith(HISTORY)) return true;
         Optional<String> project = ProjectJournal.ownerOf(stream).map(ProjectJournal::prefix);
         if (project.isEmpty()) return false;
         for (Streams kind : Streams.values())
             if (stream.startsWith(kind.of(), project.get().length())) return true;
-        return false;
+        return stream.startsWith(UPLOADS, project.get().length());
     }
 }

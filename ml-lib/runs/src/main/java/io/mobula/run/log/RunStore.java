@@ -58,7 +58,9 @@ public record RunStore(RecordJournal journal) {
     }
 
     public List<RunCommand> commands(String id, long from) {
-        return journal.records(Streams.COMMANDS.of(id), from, RunCommand.class);
+        var commands = new ArrayList<RunCommand>();
+        journal.readBytes(Streams.COMMANDS.of(id), from, record -> commands.add(SharedDefinitions.read(record)));
+        return commands;
     }
 
     /** Reads the events from this record on, and returns the index of the next record. */

@@ -173,11 +173,8 @@ public final class RecordJournal implements Journal {
 
     @Override
     public CompletableFuture<OptionalLong> write(Transaction change) {
-        return bytes.write(allReadSchemas() ? change : inEarlierFormat(change));
-    }
-
-    private boolean allReadSchemas() {
-        return cluster == null || cluster.hasProtocol(EarlierRecords.SCHEMAS_SINCE_PROTOCOL);
+        boolean allReadSchemas = cluster == null || ClusterProtocol.allReadSchemas(cluster);
+        return bytes.write(allReadSchemas ? change : inEarlierFormat(change));
     }
 
     private static Transaction inEarlierFormat(Transaction change) {
