@@ -108,8 +108,7 @@ class RunDataFormatTest {
     @Test
     void anEntryOfAnUnknownKindIsRefused() {
         for (String hex : List.of("01 63", "02 61 9a06 00"))
-            assertThrows(
-                    UnreadableRecord.class, () -> RecordCodec.read(EarlierBytes.of(hex), SweepEntry.class));
+            assertThrows(UnreadableRecord.class, () -> RecordCodec.read(EarlierBytes.of(hex), SweepEntry.class));
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.mobula.run;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.SessionException;

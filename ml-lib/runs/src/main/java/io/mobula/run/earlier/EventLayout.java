@@ -83,8 +83,7 @@ final class EventLayout {
     private static Fields read(WireReader in) {
         String path = in.text();
         int kind = in.smallVarint();
-        if (kind < 1 || kind > KINDS.size())
-            throw new UnreadableRecord("it has an event of the unknown kind " + kind);
+        if (kind < 1 || kind > KINDS.size()) throw new UnreadableRecord("it has an event of the unknown kind " + kind);
         return new Fields().add(kind, KINDS.get(kind - 1).read(in).add(PATH, path));
     }
 

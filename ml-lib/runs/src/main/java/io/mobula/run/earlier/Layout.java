@@ -98,8 +98,7 @@ record Layout(List<Integer> fields, BiConsumer<WireReader, Fields> reader, BiCon
                     Variant found = Stream.of(variants)
                             .filter(variant -> fields.has(variant.field))
                             .findFirst()
-                            .orElseThrow(
-                                    () -> new UnreadableRecord("it is of a kind that earlier releases lack"));
+                            .orElseThrow(() -> new UnreadableRecord("it is of a kind that earlier releases lack"));
                     out.varint(found.mark);
                     found.form.write(fields.value(found.field), out);
                 });

@@ -97,8 +97,7 @@ final class LibraryFormats {
 
     private static void writeStatus(@Nullable Object status, WireWriter out) {
         long number = Fields.numberOf(status);
-        if (number >= TRIAL_STATUSES.size())
-            throw new UnreadableRecord("it has a status that earlier releases lack");
+        if (number >= TRIAL_STATUSES.size()) throw new UnreadableRecord("it has a status that earlier releases lack");
         out.withLength(TRIAL_STATUSES.get((int) number).getBytes(UTF_8));
     }
 }

@@ -71,8 +71,7 @@ record FieldType(int number, String name, Holder holder, ValueType type) {
 
     @Nullable
     Object readOne(int tag, WireReader in) {
-        if (WireType.of(tag) != type.wireType())
-            throw new UnreadableRecord("its field " + name + " has another type");
+        if (WireType.of(tag) != type.wireType()) throw new UnreadableRecord("its field " + name + " has another type");
         return type.read(in);
     }
 

@@ -87,8 +87,7 @@ sealed interface ValueType permits ValueType.Scalar, ValueType.Constants, ValueT
         public Object read(WireReader in) {
             int number = in.smallVarint();
             if (number < 0 || number >= all.size())
-                throw new UnreadableRecord(
-                        "it has the unknown constant " + number + " of " + type.getSimpleName());
+                throw new UnreadableRecord("it has the unknown constant " + number + " of " + type.getSimpleName());
             return all.get(number);
         }
     }

@@ -142,8 +142,8 @@ class RecordGrowthTest {
     }
 
     private static void assertUnreadable(String why, Class<?> type, Object record) {
-        String message = assertThrows(UnreadableRecord.class, () -> readAs(type, record))
-                .getMessage();
+        String message =
+                assertThrows(UnreadableRecord.class, () -> readAs(type, record)).getMessage();
         assertTrue(message.contains(why), message);
     }
 

@@ -1,11 +1,11 @@
 package io.mobula.workflow.file;
 
 import io.mobula.workflow.file.reading.Problems;
-import java.util.stream.Collectors;
-import java.util.Objects;
 import io.mobula.yaml.Mistake;
 import java.io.Serializable;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown for a workflow file with mistakes. Its message has one line for each, which begins with {@code file:line:column}. */
@@ -28,8 +28,18 @@ public final class WorkflowFileException extends IllegalArgumentException {
         String more = found.hasMoreThanShown() ? "\nThe file may have more mistakes. Fix these first." : "";
         return new WorkflowFileException(
                 shown.stream().map(Mistake::getMessage).collect(Collectors.joining("\n", "", more)),
-                shown.stream().map(one -> new Problem(one.place().file(), one.place().line(), one.place().column(), one.problem())).toList(),
-                shown.stream().map(Mistake::getCause).filter(Objects::nonNull).findFirst().orElse(null));
+                shown.stream()
+                        .map(one -> new Problem(
+                                one.place().file(),
+                                one.place().line(),
+                                one.place().column(),
+                                one.problem()))
+                        .toList(),
+                shown.stream()
+                        .map(Mistake::getCause)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null));
     }
 
     /** The mistakes that the message lists. Empty if the failure has no place in a file. */

@@ -15,7 +15,6 @@ import io.mobula.workflow.file.body.ValueType;
 import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import io.mobula.yaml.Place;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
