@@ -1,10 +1,11 @@
 package io.mobula.autoscale;
 
-import io.mobula.attach.DirectoryListing;
-import io.mobula.attach.NodeStatus;
-import io.mobula.attach.OperationClient;
-import io.mobula.attach.StatusAnswers;
-import io.mobula.attach.StatusClient;
+import io.mobula.attach.client.ListingClient;
+import io.mobula.attach.client.OperationClient;
+import io.mobula.attach.client.StatusAnswers;
+import io.mobula.attach.client.StatusClient;
+import io.mobula.attach.message.DirectoryListing;
+import io.mobula.attach.message.NodeStatus;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
 import io.mobula.core.control.ClusterView;
@@ -49,7 +50,7 @@ public record RemoteCluster(Supplier<Address> nodes, Access access) implements S
         List<String> keepers = OperationClient.operate(node, access, new Operation.Report(), TIMEOUT).keepers().stream()
                 .map(OperationAnswer.Keeper::node)
                 .toList();
-        return load(StatusClient.status(node, access, TIMEOUT), DirectoryListing.list(node, access, TIMEOUT), keepers);
+        return load(StatusClient.status(node, access, TIMEOUT), ListingClient.list(node, access, TIMEOUT), keepers);
     }
 
     @Override

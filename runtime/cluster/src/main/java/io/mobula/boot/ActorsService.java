@@ -1,7 +1,7 @@
 package io.mobula.boot;
 
 import io.mobula.api.Mobula;
-import io.mobula.attach.DirectoryListing;
+import io.mobula.attach.message.DirectoryListing;
 import io.mobula.cli.job.ActorKiller;
 import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.job.Target;

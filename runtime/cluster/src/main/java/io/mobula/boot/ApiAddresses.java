@@ -1,7 +1,7 @@
 package io.mobula.boot;
 
-import io.mobula.attach.StatusAnswers.Report;
-import io.mobula.attach.StatusClient;
+import io.mobula.attach.client.StatusAnswers.Report;
+import io.mobula.attach.client.StatusClient;
 import io.mobula.cli.job.Target;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.mobula.boot;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.ProjectName;
-import io.mobula.attach.Listening;
+import io.mobula.attach.message.Listening;
 import io.mobula.core.message.JobShare;
 import io.mobula.driver.ClusterDriver;
 import io.mobula.driver.ConnectTarget;

@@ -1,10 +1,10 @@
 package io.mobula.boot;
 
-import io.mobula.attach.DirectoryListing;
-import io.mobula.attach.NodeStatus;
-import io.mobula.attach.StatusAnswers;
-import io.mobula.attach.StatusAnswers.Report;
-import io.mobula.attach.StatusClient;
+import io.mobula.attach.client.StatusAnswers;
+import io.mobula.attach.client.StatusAnswers.Report;
+import io.mobula.attach.client.StatusClient;
+import io.mobula.attach.message.DirectoryListing;
+import io.mobula.attach.message.NodeStatus;
 import io.mobula.cli.job.Target;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.directory.ActorRecord;

@@ -1,6 +1,6 @@
 package io.mobula.boot;
 
-import io.mobula.attach.OperationClient;
+import io.mobula.attach.client.OperationClient;
 import io.mobula.cli.control.ControlReport;
 import io.mobula.cli.control.ControlSource;
 import io.mobula.cli.job.Target;

@@ -2,7 +2,7 @@ package io.mobula.boot;
 
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
-import io.mobula.attach.WatchClient;
+import io.mobula.attach.client.WatchClient;
 import io.mobula.call.Access;
 import io.mobula.core.control.ClusterView;
 import io.mobula.watch.WatchAnswer;

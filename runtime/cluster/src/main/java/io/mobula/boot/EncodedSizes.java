@@ -1,7 +1,7 @@
 package io.mobula.boot;
 
 import io.mobula.api.spi.BodyCode;
-import io.mobula.attach.AttachMessageSizes;
+import io.mobula.attach.message.AttachMessageSizes;
 import io.mobula.control.ControlMessageSizes;
 import io.mobula.control.codec.EntryCodec;
 import io.mobula.core.control.ControlEntry;

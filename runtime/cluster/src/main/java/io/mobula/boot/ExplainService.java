@@ -1,6 +1,6 @@
 package io.mobula.boot;
 
-import io.mobula.attach.DirectoryListing;
+import io.mobula.attach.message.DirectoryListing;
 import io.mobula.cli.job.ExplainSource;
 import io.mobula.cli.job.Target;
 import io.mobula.report.ClusterStatus;

@@ -1,6 +1,6 @@
 package io.mobula.boot;
 
-import io.mobula.attach.NodeStatus.HomeDriver;
+import io.mobula.attach.message.NodeStatus.HomeDriver;
 import io.mobula.core.control.ClusterView;
 import io.mobula.report.Job;
 import io.mobula.submit.SubmitAnswer.Listed;

@@ -1,6 +1,6 @@
 package io.mobula.boot;
 
-import io.mobula.attach.MemoryClient;
+import io.mobula.attach.client.MemoryClient;
 import io.mobula.cli.MemorySource;
 import io.mobula.cli.job.Target;
 import io.mobula.report.ClusterMemory;

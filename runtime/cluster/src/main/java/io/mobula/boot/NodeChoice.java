@@ -3,7 +3,7 @@ package io.mobula.boot;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.WaitInterruptedException;
-import io.mobula.attach.StatusClient;
+import io.mobula.attach.client.StatusClient;
 import io.mobula.call.Address;
 import io.mobula.cli.job.Target;
 import io.mobula.driver.ConnectTarget;

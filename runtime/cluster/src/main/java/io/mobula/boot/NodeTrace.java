@@ -1,6 +1,6 @@
 package io.mobula.boot;
 
-import io.mobula.attach.WatchClient;
+import io.mobula.attach.client.WatchClient;
 import io.mobula.cli.watch.WatchSource.NodeSpans;
 import io.mobula.watch.WatchAnswer;
 import io.mobula.watch.WatchAsk;

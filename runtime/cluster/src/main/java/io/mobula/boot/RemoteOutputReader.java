@@ -1,6 +1,6 @@
 package io.mobula.boot;
 
-import io.mobula.attach.SubmitClient;
+import io.mobula.attach.client.SubmitClient;
 import io.mobula.cli.job.JobService;
 import io.mobula.output.Chunk;
 import io.mobula.output.JobOutputId;

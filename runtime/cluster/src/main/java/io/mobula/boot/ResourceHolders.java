@@ -1,6 +1,6 @@
 package io.mobula.boot;
 
-import io.mobula.attach.DirectoryListing;
+import io.mobula.attach.message.DirectoryListing;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.host.HostResourceUsers;

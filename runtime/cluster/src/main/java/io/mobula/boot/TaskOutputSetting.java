@@ -3,7 +3,7 @@ package io.mobula.boot;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
-import io.mobula.attach.Listening.Mode;
+import io.mobula.attach.message.Listening.Mode;
 import java.util.Map;
 
 /** Decides whether a driver shows the output of its tasks and actors, from the options or else the environment. */

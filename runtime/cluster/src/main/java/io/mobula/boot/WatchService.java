@@ -3,9 +3,10 @@ package io.mobula.boot;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
-import io.mobula.attach.DirectoryListing;
-import io.mobula.attach.StatusClient;
-import io.mobula.attach.WatchClient;
+import io.mobula.attach.client.ListingClient;
+import io.mobula.attach.client.StatusClient;
+import io.mobula.attach.client.WatchClient;
+import io.mobula.attach.message.DirectoryListing;
 import io.mobula.call.Access;
 import io.mobula.cli.job.Target;
 import io.mobula.cli.watch.WatchSource;
@@ -47,7 +48,7 @@ public final class WatchService implements WatchSource {
     }
 
     static DirectoryListing directory(Target target) {
-        return DirectoryListing.list(NodeChoice.of(target), Accesses.of(target), TIMEOUT);
+        return ListingClient.list(NodeChoice.of(target), Accesses.of(target), TIMEOUT);
     }
 
     private static EachNode nodes(Target target, Optional<String> node) {

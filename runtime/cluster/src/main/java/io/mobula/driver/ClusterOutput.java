@@ -1,7 +1,7 @@
 package io.mobula.driver;
 
-import io.mobula.attach.Attachment;
-import io.mobula.attach.Listening;
+import io.mobula.attach.client.Attachment;
+import io.mobula.attach.message.Listening;
 import io.mobula.output.Printed;
 import io.mobula.system.LazyLogger;
 import java.time.Duration;

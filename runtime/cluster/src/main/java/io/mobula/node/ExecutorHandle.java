@@ -1,7 +1,7 @@
 package io.mobula.node;
 
-import io.mobula.attach.Attached;
-import io.mobula.attach.LoanNotifier;
+import io.mobula.attach.message.LoanNotifier;
+import io.mobula.attach.server.Attached;
 import io.mobula.control.ControlClient;
 import io.mobula.core.directory.DirectoryRequest.BundleReserved;
 import io.mobula.core.id.ProcessId;

@@ -1,6 +1,6 @@
 package io.mobula.node;
 
-import io.mobula.attach.LoanNotifier;
+import io.mobula.attach.message.LoanNotifier;
 import io.mobula.control.ControlClient;
 import io.mobula.core.directory.DirectoryRequest.BundleReserved;
 import io.mobula.core.host.HostEvent;

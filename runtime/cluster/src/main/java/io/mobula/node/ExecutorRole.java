@@ -1,8 +1,8 @@
 package io.mobula.node;
 
 import io.mobula.api.Isolation;
-import io.mobula.attach.ExecutorControl;
-import io.mobula.attach.ExecutorRegistration;
+import io.mobula.attach.client.ExecutorControl;
+import io.mobula.attach.message.ExecutorRegistration;
 import io.mobula.control.ControlClient;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.directory.ActorRecord;

@@ -2,7 +2,7 @@ package io.mobula.node;
 
 import io.mobula.access.Confinement.Rights;
 import io.mobula.api.spi.Account;
-import io.mobula.attach.ExecutorRegistration;
+import io.mobula.attach.message.ExecutorRegistration;
 import io.mobula.call.Address;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.NodeDescription;

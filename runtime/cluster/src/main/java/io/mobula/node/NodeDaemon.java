@@ -6,7 +6,7 @@ import io.mobula.api.error.StartException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.Account;
 import io.mobula.api.spi.ProjectName;
-import io.mobula.attach.PrintedSenders;
+import io.mobula.attach.client.PrintedSenders;
 import io.mobula.code.CodeStore;
 import io.mobula.config.MobulaConfig;
 import io.mobula.control.ControlClient;

@@ -1,7 +1,7 @@
 package io.mobula.node;
 
 import io.mobula.api.spi.ProjectName;
-import io.mobula.attach.NodeStatus.HomeDriver;
+import io.mobula.attach.message.NodeStatus.HomeDriver;
 import io.mobula.config.MobulaConfig;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.id.ProcessId;

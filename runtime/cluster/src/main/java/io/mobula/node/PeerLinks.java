@@ -1,11 +1,11 @@
 package io.mobula.node;
 
 import com.google.protobuf.ByteString;
-import io.mobula.attach.CapacityQuestions;
-import io.mobula.attach.ClusterSecrets;
-import io.mobula.attach.DriverCalls;
-import io.mobula.attach.DriverNeed;
-import io.mobula.attach.ExecutorControl;
+import io.mobula.attach.client.CapacityQuestions;
+import io.mobula.attach.client.ClusterSecrets;
+import io.mobula.attach.client.DriverCalls;
+import io.mobula.attach.client.ExecutorControl;
+import io.mobula.attach.message.DriverNeed;
 import io.mobula.call.Access;
 import io.mobula.call.CallBacks;
 import io.mobula.call.Dialer;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
-import io.mobula.attach.StatusClient;
+import io.mobula.attach.client.StatusClient;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
 import io.mobula.call.ConfiguredSockets;

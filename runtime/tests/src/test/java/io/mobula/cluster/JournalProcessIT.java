@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
-import io.mobula.attach.Capabilities;
+import io.mobula.attach.server.Capabilities;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
 import io.mobula.call.Dialer;

@@ -2,9 +2,9 @@ package io.mobula.cluster;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.attach.Attachment;
-import io.mobula.attach.JobRequest;
-import io.mobula.attach.StatusClient;
+import io.mobula.attach.client.Attachment;
+import io.mobula.attach.client.StatusClient;
+import io.mobula.attach.message.JobRequest;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
 import io.mobula.call.Identity;

@@ -9,7 +9,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
-import io.mobula.attach.DirectoryListing;
+import io.mobula.attach.client.ListingClient;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ class ManyJobsClusterIT {
             own.call(Keeper::keep).get(LocalCluster.LIMIT);
             assertEquals(
                     1,
-                    DirectoryListing.list(cluster.address(3), cluster.access, LocalCluster.LIMIT)
+                    ListingClient.list(cluster.address(3), cluster.access, LocalCluster.LIMIT)
                             .actors()
                             .size());
             Until.holds(

@@ -11,7 +11,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
-import io.mobula.attach.DirectoryListing;
+import io.mobula.attach.client.ListingClient;
 import io.mobula.backup.BackupArchive;
 import io.mobula.backup.LiveBackup;
 import io.mobula.call.Access;
@@ -217,7 +217,7 @@ class BackupProcessIT {
                 NodeDaemon.start(MobulaConfig.load(ConfigSources.none().withFile(settings)))) {
             // A program would bring the same code, so the actor must have started before one connects.
             while (true) {
-                var actor = DirectoryListing.list(
+                var actor = ListingClient.list(
                                 Address.parse(restored.address()), Access.of(Token.of(TOKEN)), Duration.ofMinutes(1))
                         .actors()
                         .getFirst();

@@ -2,7 +2,7 @@ package io.mobula.controlapi.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.attach.StatusClient;
+import io.mobula.attach.client.StatusClient;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
 import io.mobula.call.Token;

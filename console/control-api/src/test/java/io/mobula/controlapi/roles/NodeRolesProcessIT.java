@@ -13,9 +13,10 @@ import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
-import io.mobula.attach.Attachment;
-import io.mobula.attach.DirectoryListing;
-import io.mobula.attach.JobRequest;
+import io.mobula.attach.client.Attachment;
+import io.mobula.attach.client.ListingClient;
+import io.mobula.attach.message.DirectoryListing;
+import io.mobula.attach.message.JobRequest;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
 import io.mobula.call.Dialer;
@@ -168,7 +169,7 @@ class NodeRolesProcessIT {
         assertEquals(1, counter.call(AtomicInteger::incrementAndGet).get());
         Address node = Address.parse(teams.node.address());
         Duration limit = Duration.ofMinutes(1);
-        DirectoryListing all = DirectoryListing.list(node, Access.of(Token.of(runner)), limit);
+        DirectoryListing all = ListingClient.list(node, Access.of(Token.of(runner)), limit);
         ActorId id = all.actors().stream()
                 .filter(actor -> actor.spec().name().equals("counter"))
                 .findFirst()

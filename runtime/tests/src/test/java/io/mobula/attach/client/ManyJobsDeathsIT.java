@@ -1,0 +1,142 @@
+package io.mobula.attach.client;
+
+import static io.mobula.attach.client.AttachNodes.until;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.mobula.attach.message.AttachTiming;
+import io.mobula.attach.message.ToNode;
+import io.mobula.call.ClusterGate;
+import io.mobula.call.Dialer;
+import io.mobula.call.Identity;
+import io.mobula.call.VersionRange;
+import io.mobula.cluster.ManyJobsCluster;
+import io.mobula.code.ClassVersion;
+import io.mobula.code.Manifest;
+import io.mobula.core.control.ControlEvent;
+import io.mobula.core.control.ControlEvent.Died;
+import io.mobula.core.control.DeathSelection;
+import io.mobula.core.control.PublishedState;
+import io.mobula.core.control.StateUpdate;
+import io.mobula.core.id.ProcessId;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The deaths that drivers hear in a cluster of many jobs, over real Pekko, Ratis and sockets (CTL-22). */
+@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+class ManyJobsDeathsIT {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    @TempDir
+    private Path place;
+
+    private ManyJobsCluster cluster;
+    private final List<Died> heard = new CopyOnWriteArrayList<>();
+    private final AtomicLong settled = new AtomicLong();
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = new ManyJobsCluster(place, "shared");
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private Attachment listener(int home) {
+        Attachment driver = cluster.attach(home);
+        driver.subscribe(event -> {
+            if (event instanceof Died died) heard.add(died);
+            if (event instanceof ControlEvent.Settled(long index)) settled.set(index);
+        });
+        return driver;
+    }
+
+    private ProcessId comeAndGo(int home) {
+        try (Attachment driver = cluster.attach(home)) {
+            return driver.driver();
+        }
+    }
+
+    private List<ProcessId> dead() {
+        return heard.stream().map(Died::process).toList();
+    }
+
+    @Test
+    void deathsSettleWithoutANodeHearingOfThemUntilItAsks() {
+        try (Attachment listener = listener(3)) {
+            ProcessId first = comeAndGo(2);
+            for (int i = 0; i < 4; i++) comeAndGo(2);
+            until("five deaths are settled", () -> settled.get() == 5);
+            assertEquals(List.of(), heard);
+
+            assertFalse(listener.follow(first));
+
+            until("the answer has come", () -> !heard.isEmpty());
+            assertEquals(List.of(new Died(1, first, ControlEvent.Cause.LEFT, "it said goodbye")), heard);
+        }
+    }
+
+    @Test
+    void aDriverHearsOfThoseThatItFollowsThroughItsNextHome() {
+        try (Attachment listener = listener(3)) {
+            Attachment followed = cluster.attach(1);
+            until("it follows the other driver", () -> listener.follow(followed.driver()));
+            ProcessId home = listener.home();
+
+            cluster.stop(3);
+            followed.close();
+
+            until("both deaths are settled", () -> settled.get() == 2);
+            assertEquals(Set.of(home, followed.driver()), Set.copyOf(dead()));
+        }
+    }
+
+    @Test
+    void aProgramOfAnEarlierReleaseGetsAllDeathsFromAHomeThatHadLeftSomeOut() {
+        var known = new AtomicReference<>(PublishedState.NOTHING);
+        try (Attachment _ = listener(3)) {
+            ProcessId before = comeAndGo(2);
+            until("the first death is settled", () -> settled.get() == 1);
+
+            try (Link old = oldLink(3, update -> {
+                assertEquals(DeathSelection.NONE, update.selection());
+                known.updateAndGet(state -> state.learn(update));
+            })) {
+                old.ask(new ToNode.StartJob("old", new Manifest(List.of()), ClassVersion.NONE), LIMIT);
+                until("it has the view", () -> !known.get().progress().isNew());
+                ProcessId after = comeAndGo(2);
+
+                until("it has both deaths", () -> known.get().deaths().last() == 2);
+                assertTrue(known.get().deaths().contains(before));
+                assertTrue(known.get().deaths().contains(after));
+            }
+        }
+    }
+
+    private Link oldLink(int node, Consumer<StateUpdate> updates) {
+        var identity = new Identity(
+                ClusterGate.ANY,
+                cluster.access.token(),
+                Optional.empty(),
+                ByteString.EMPTY,
+                Identity.Host.here("test"));
+        var versions = new VersionRange(2, DeathSelection.SINCE_PROTOCOL - 1);
+        return Link.open(new Dialer(versions, identity), cluster.address(node), LIMIT, AttachTiming.DEFAULT, updates);
+    }
+}
