@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,7 +126,7 @@ class RunDataFormatTest {
     }
 
     @Test
-    void aLargeEntryHasTheEarlierFormatInItsFileUntilTheClusterIsUpgraded(@TempDir Path folder) {
+    void aLargeEntryHasTheEarlierFormatInItsFileOnACluster(@TempDir Path folder) {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
             var data = new RunData(withEarlierNodes(RunStorage.of(mobula)), "r");
             var entry = new SweepEntry.Begun(Map.of("a", "x".repeat(600_000)), 1, false);
@@ -146,8 +147,9 @@ class RunDataFormatTest {
         return (RunStorage) Proxy.newProxyInstance(
                 RunStorage.class.getClassLoader(),
                 new Class<?>[] {RunStorage.class},
-                (_, method, arguments) ->
-                        method.getName().equals("hasProtocol") ? false : method.invoke(storage, arguments));
+                (_, method, arguments) -> Set.of("hasProtocol", "isEmbedded").contains(method.getName())
+                        ? false
+                        : method.invoke(storage, arguments));
     }
 
     /** Returns the record as the journal has it. */

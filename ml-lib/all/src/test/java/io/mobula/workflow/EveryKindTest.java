@@ -48,6 +48,7 @@ class EveryKindTest {
     @Test
     void theFileAndItsStepsKeepTheirIdentities(@TempDir Path home) throws IOException, InterruptedException {
         var workflow = WorkflowFile.load(FOLDER.resolve("every-kind.yaml"));
+        // The line of the catalog is a pattern, because its hash covers the path of this folder.
         assertLinesMatch(
                 Files.readAllLines(FOLDER.resolve("fingerprint.txt")),
                 workflow.fingerprint().stored().facts().stream()
