@@ -5,21 +5,21 @@ import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.UnreadableRecord;
 import io.mobula.run.record.WireReader;
 import io.mobula.run.record.WireWriter;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Translates each record with the {@link Format} of its kind. Thread safety: any thread. */
 public final class Translator implements EarlierRecords {
-    /** By the number of the kind. */
-    private static final Map<Integer, Format> FORMATS = Stream.of(
-                    RunFormats.ALL, DefinitionFormats.ALL, AssetFormats.ALL, DutyFormats.ALL, LibraryFormats.ALL)
-            .flatMap(formats -> formats.entrySet().stream())
-            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+    /** Null for a kind that earlier releases lack. Each group of formats is loaded only if one of its kinds occurs. */
+    private static @Nullable Format formatOf(int kind) {
+        if (kind < 20) return RunFormats.ALL.get(kind);
+        if (kind < 40) return DefinitionFormats.ALL.get(kind);
+        if (kind < 60) return AssetFormats.ALL.get(kind);
+        return kind < 90 ? DutyFormats.ALL.get(kind) : LibraryFormats.ALL.get(kind);
+    }
 
     @Override
     public byte[] toCurrent(int kind, byte[] earlier) {
-        Format format = FORMATS.get(kind);
+        Format format = formatOf(kind);
         if (format == null) throw new UnreadableRecord("it is in an unknown format");
         var out = new WireWriter();
         out.varint(RecordCodec.FORMAT);
@@ -33,7 +33,7 @@ public final class Translator implements EarlierRecords {
         if (!RecordCodec.hasSchema(current)) return current;
         var in = new WireReader(current);
         var _ = in.varint();
-        Format format = FORMATS.get(in.smallVarint());
+        Format format = formatOf(in.smallVarint());
         return format == null ? current : format.writer().apply(Fields.read(in));
     }
 }

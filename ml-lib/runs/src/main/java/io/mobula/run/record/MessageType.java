@@ -1,7 +1,5 @@
 package io.mobula.run.record;
 
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,52 +76,43 @@ abstract sealed class MessageType implements ValueType {
     /** A Java record, with a field for each component. */
     static final class OfRecord extends MessageType {
         final Class<?> type;
-        private final RecordComponent[] components;
-        private final Method[] accessors;
-        private final Constructor<?> constructor;
+        private volatile @Nullable RecordAccess access;
 
-        OfRecord(Class<?> type) throws NoSuchMethodException {
+        OfRecord(Class<?> type) {
             this.type = type;
-            this.components = type.getRecordComponents();
-            this.accessors = new Method[components.length];
-            var parameters = new Class<?>[components.length];
-            for (int i = 0; i < components.length; i++) {
-                accessors[i] = components[i].getAccessor();
-                accessors[i].setAccessible(true);
-                parameters[i] = components[i].getType();
+        }
+
+        /** Made at the first use, because a program uses few of the variants of a sealed interface. */
+        private RecordAccess access() {
+            RecordAccess known = access;
+            if (known == null) {
+                known = new RecordAccess(type);
+                access = known;
             }
-            this.constructor = type.getDeclaredConstructor(parameters);
-            constructor.setAccessible(true);
+            return known;
         }
 
         @Override
         List<FieldType> findFields() {
             var fields = new ArrayList<FieldType>();
-            for (RecordComponent component : components) fields.add(Schemas.field(component));
+            for (RecordComponent component : access().components) fields.add(Schemas.field(component));
             return Schemas.withDistinctNumbers(type, fields);
         }
 
         @Override
         void writeFields(Object message, WireWriter out) {
             List<FieldType> fields = fields();
-            try {
-                for (int i = 0; i < accessors.length; i++) fields.get(i).write(accessors[i].invoke(message), out);
-            } catch (ReflectiveOperationException failure) {
-                throw Schemas.unchecked(failure);
-            }
+            RecordAccess record = access();
+            for (int i = 0; i < fields.size(); i++) fields.get(i).write(record.component(message, i), out);
         }
 
         @Override
         Object build(List<@Nullable List<@Nullable Object>> found) {
             List<FieldType> fields = fields();
-            var arguments = new Object[fields.size()];
-            for (int i = 0; i < arguments.length; i++)
-                arguments[i] = fields.get(i).gather(found.get(i));
-            try {
-                return constructor.newInstance(arguments);
-            } catch (ReflectiveOperationException failure) {
-                throw Schemas.unchecked(failure);
-            }
+            var components = new Object[fields.size()];
+            for (int i = 0; i < components.length; i++)
+                components[i] = fields.get(i).gather(found.get(i));
+            return access().make(components);
         }
     }
 

@@ -97,11 +97,7 @@ final class Schemas {
         if (type.isSealed()) return new MessageType.OfVariants(type);
         if (!type.isRecord())
             throw new IllegalArgumentException(type.getName() + " cannot be stored. Give it a StandIn");
-        try {
-            return new MessageType.OfRecord(type);
-        } catch (NoSuchMethodException impossible) {
-            throw unchecked(impossible);
-        }
+        return new MessageType.OfRecord(type);
     }
 
     static FieldType field(RecordComponent component) {
@@ -162,7 +158,7 @@ final class Schemas {
                 .formatted(component.getDeclaringRecord().getName(), component.getName()));
     }
 
-    /** The exception that a constructor or an accessor has thrown. */
+    /** The exception that a constructor or a stand-in has thrown. */
     static RuntimeException unchecked(ReflectiveOperationException failure) {
         if (failure instanceof InvocationTargetException && failure.getCause() instanceof Error error) throw error;
         return failure.getCause() instanceof RuntimeException own ? own : new IllegalStateException(failure);
