@@ -21,7 +21,6 @@ import io.mobula.attach.message.ToNode;
 import io.mobula.attach.server.LeaseTable.LeasedDriver;
 import io.mobula.call.Hello;
 import io.mobula.call.Identity;
-import io.mobula.code.ClassVersion;
 import io.mobula.control.JobSpec;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.PublishedState.Progress;
@@ -269,7 +268,9 @@ final class ServedConnection {
 
     private ToDriver.Answer start(ToNode.StartJob ask) throws AttachProtocolException {
         requireNewcomer();
-        if (!ask.newest().runsOn(ClassVersion.highestOfThisJvm())) return tooNew(ask);
+        Optional<ToDriver.Failed> tooNew =
+                JavaVersionCheck.refusal(ask, services.control().self());
+        if (tooNew.isPresent()) return tooNew.get();
         ProjectName project = ask.project().orElse(chosen);
         if (!caller.isMember() && peerProtocol < Projects.PROTOCOL)
             return new ToDriver.Failed(
@@ -346,19 +347,6 @@ final class ServedConnection {
         } catch (ExecutionException | TimeoutException e) {
             return failed("The process of a job (" + who + ") was not accepted", Failures.cause(e));
         }
-    }
-
-    /**
-     * Refuses a job whose classes are too new for this node's Java. Checked before the job enters the log, because its
-     * first task would fail for this reason. The release that the code was compiled for decides, not the driver's Java.
-     */
-    private ToDriver.Failed tooNew(ToNode.StartJob ask) {
-        int here = Runtime.version().feature();
-        String text =
-                "Job %s cannot run on %s: its code has class %s, and this node runs Java %d. Compile with --release %d or run the nodes on a newer Java."
-                        .formatted(ask.name(), services.control().self(), ask.newest(), here, here);
-        LOG.warn("{}", text);
-        return new ToDriver.Failed(ErrorCode.CLASS_TOO_NEW.name(), text);
     }
 
     /**
