@@ -3,6 +3,7 @@ package io.mobula.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.spi.AddedField;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
@@ -17,26 +18,50 @@ import org.junit.jupiter.api.Test;
  * The nodes' engine reads the values and runs the bodies that earlier releases have stored, or send to a decider or a
  * step host during an upgrade (ADR 60). {@code classes.txt} lists them, without the prefix {@code io.mobula}.
  *
- * <p>A record may gain components at its end if it keeps a constructor for the listed ones. An enum may gain constants.
+ * <p>A class may gain fields that are marked as {@link AddedField}. A record gains them at its end, and keeps a constructor
+ * for the components of each of its lines, which the nodes of earlier releases call. An enum may gain constants.
  * The compiler derives a lambda's name from the signature of its method and from the variables that it captures.
  */
 class StoredClassesTest {
+    private static final Path LIST = Path.of("src/test/stored/classes.txt");
+
     @Test
     void everyStoredClassAndBodyKeepsItsForm() throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("src/test/stored/classes.txt"));
+        List<String> lines = Files.readAllLines(LIST);
         assertTrue(lines.size() > 200, "the list has only " + lines.size() + " lines");
         assertEquals(List.of(), lines.stream().filter(line -> !holds(line)).toList(), "These are gone or have changed");
+    }
+
+    @Test
+    void aRecordGainsOnlyComponentsThatAreMarkedAsAdded() throws Exception {
+        List<String> lines = Files.readAllLines(LIST);
+        for (String line : lines) {
+            String[] words = line.split(" ", -1);
+            if (!words[0].equals("record")) continue;
+            String today = ("record " + words[1] + " " + String.join(" ", releasedFields(load(words[1])))).strip();
+            assertTrue(lines.contains(today), "Mark the new components with @AddedField: " + today);
+        }
+    }
+
+    private static Class<?> load(String name) throws ClassNotFoundException {
+        return Class.forName("io.mobula." + name, false, StoredClassesTest.class.getClassLoader());
+    }
+
+    private static List<String> releasedFields(Class<?> type) {
+        return fields(type)
+                .filter(field -> !field.isAnnotationPresent(AddedField.class))
+                .map(StoredClassesTest::describe)
+                .toList();
     }
 
     private static boolean holds(String line) {
         List<String> words = List.of(line.split(" "));
         List<String> listed = words.subList(2, words.size());
         try {
-            Class<?> type = Class.forName("io.mobula." + words.get(1), false, StoredClassesTest.class.getClassLoader());
+            Class<?> type = load(words.get(1));
             return switch (words.getFirst()) {
                 case "actor", "interface" -> true;
-                case "class" ->
-                    fields(type).map(StoredClassesTest::describe).toList().equals(listed);
+                case "class" -> releasedFields(type).equals(listed);
                 case "record" -> isRecordWith(type, listed);
                 case "enum" ->
                     Stream.of(type.getFields()).map(Field::getName).toList().containsAll(listed);

@@ -89,11 +89,14 @@ final class Decoder {
         Class<?> type = loader.at(source);
         int fingerprint = source.i32();
         if (!(Form.of(type) instanceof FieldsForm current)) throw loader.versionMismatch(type);
-        FieldsForm form = current.fingerprint == fingerprint
-                ? current
-                : forms.earlier(current, fingerprint).orElseThrow(() -> loader.versionMismatch(type));
+        FieldsForm form = current.fingerprint == fingerprint ? current : otherVersion(current, fingerprint);
         shapes.add(form.expect(tag));
         return form;
+    }
+
+    private FieldsForm otherVersion(FieldsForm current, int fingerprint) {
+        if (fingerprint == Shape.LIST_FOLLOWS) return current.reading(source.utf8());
+        return forms.earlier(current, fingerprint).orElseThrow(() -> loader.versionMismatch(current.type));
     }
 
     /** Reads the class of an ordinary object, and returns the form that reads its fields. */

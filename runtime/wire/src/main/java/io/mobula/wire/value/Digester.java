@@ -25,7 +25,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -185,10 +184,9 @@ final class Digester {
     /** Leaves out the fields that have no value, so that a class may get more fields. */
     void fields(Encoder out, Object value, List<FieldAccessor> accessors) {
         for (FieldAccessor field : accessors) {
-            Object part = field.value(value);
-            if (part == null || Objects.equals(field.emptyValue(), part)) continue;
+            if (!field.isSet(value)) continue;
             out.name(field.name());
-            part(out, part);
+            part(out, field.value(value));
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a stored object whose class has other fields by now.
+ * Reads an object that another version of its class has written.
  *
  * <p>Fields are matched by name. A removed field is dropped. An added field is null, 0, false or an empty {@code
  * Optional}, unless a record has a constructor that takes the other components in their order. A field of another type
@@ -66,7 +66,8 @@ final class EarlierForm extends FieldsForm {
         var firstRemovable = new ArrayList<>(List.of(0));
         for (int i = 0; i < selections.size(); i++) {
             List<FieldAccessor> fields = selections.get(i);
-            if (fingerprint(fields) == fingerprint) return Optional.of(new EarlierForm(current, listed(fields)));
+            if (Shape.fingerprint(fields) == fingerprint)
+                return Optional.of(new EarlierForm(current, Shape.listed(fields)));
             for (int left = firstRemovable.get(i); left < fields.size() && selections.size() < MAX_TRIES; left++) {
                 var fewer = new ArrayList<>(fields);
                 fewer.remove(left);

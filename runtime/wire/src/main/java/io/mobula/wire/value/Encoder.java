@@ -134,7 +134,7 @@ final class Encoder {
     }
 
     /** Writes the class of a record or bean: its description the first time, and its number afterwards. */
-    void writeShape(FieldsForm shape, byte[] description) {
+    void writeShape(Shape shape, byte[] description) {
         if (shapes == null) shapes = new IdentityNumbers();
         int number = shapes.numberOrAdd(shape);
         sink.count(number + 1);

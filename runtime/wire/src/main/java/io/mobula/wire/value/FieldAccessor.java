@@ -1,5 +1,6 @@
 package io.mobula.wire.value;
 
+import io.mobula.api.spi.AddedField;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -7,6 +8,7 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Type;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +61,16 @@ final class FieldAccessor {
     @Nullable
     Object emptyValue() {
         return emptyValue;
+    }
+
+    boolean isSet(Object of) {
+        Object value = value(of);
+        return value != null && !Objects.equals(emptyValue, value);
+    }
+
+    /** Reading annotations is slow in a new JVM, so those of the user's classes are left alone. */
+    boolean isAdded() {
+        return owner.getName().startsWith("io.mobula.") && field.isAnnotationPresent(AddedField.class);
     }
 
     Class<?> type() {

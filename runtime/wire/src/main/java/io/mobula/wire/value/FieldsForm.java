@@ -1,58 +1,43 @@
 package io.mobula.wire.value;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Base of the forms that encode a user's class field by field. */
+/** Base of the forms that encode a class field by field. */
 abstract class FieldsForm extends Form {
     final Class<?> type;
     final FieldAccessor[] accessors;
 
-    /** Hash of the fields' names and types, which detects bytes written by another version of the class. */
+    /** The {@link Shape#fingerprint} of all fields. */
     final int fingerprint;
 
-    private final byte[] description;
     private final int tag;
-    private @Nullable FieldList fieldList;
+
+    /** The fields that are marked as {@link io.mobula.api.spi.AddedField}. */
+    private final FieldAccessor[] added;
+
+    private final Shape withoutAdded;
+    private final Shape withAdded;
+    private volatile @Nullable FieldsForm readerWithoutAdded;
 
     FieldsForm(Class<?> type, FieldAccessor[] accessors, int tag) {
         this.type = type;
         this.accessors = accessors;
         this.tag = tag;
-        fingerprint = fingerprint(Arrays.asList(accessors));
-        ByteSink sink = new ByteSink();
-        sink.bytes(type.getName().getBytes(StandardCharsets.UTF_8));
-        sink.i32(fingerprint);
-        description = sink.toBytes();
-    }
-
-    static int fingerprint(List<FieldAccessor> fields) {
-        var text = new StringBuilder();
-        for (FieldAccessor field : fields) text.append(field.description());
-        return text.toString().hashCode();
-    }
-
-    static String listed(List<FieldAccessor> fields) {
-        return fields.stream().map(FieldAccessor::listed).collect(Collectors.joining("\n"));
+        var first = new ArrayList<FieldAccessor>();
+        var later = new ArrayList<FieldAccessor>();
+        for (FieldAccessor field : accessors) (field.isAdded() ? later : first).add(field);
+        added = later.toArray(new FieldAccessor[0]);
+        withoutAdded = Shape.byFingerprint(type, first);
+        withAdded = later.isEmpty() ? withoutAdded : Shape.byNames(type, List.of(accessors));
+        fingerprint = withAdded.fingerprint();
     }
 
     @Override
     final boolean isReplaceable() {
         return true;
-    }
-
-    /** Made at its first use, because only saved values need it. Threads that race make equal lists. */
-    final FieldList fieldList() {
-        FieldList list = fieldList;
-        if (list == null) {
-            list = new FieldList(FieldList.key(type.getName(), fingerprint), listed(Arrays.asList(accessors)));
-            fieldList = list;
-        }
-        return list;
     }
 
     final int tag() {
@@ -68,13 +53,26 @@ abstract class FieldsForm extends Form {
         return tag == found;
     }
 
+    /** The form that reads objects with these {@link FieldList#fields}. */
+    final FieldsForm reading(String fields) {
+        return fields.equals(withAdded.fieldList().fields()) ? this : new EarlierForm(this, fields);
+    }
+
     /** The form that reads values of an earlier version of this class, if the class can still be made from them. */
     Optional<FieldsForm> earlier(int earlierFingerprint) {
-        return Optional.empty();
+        if (earlierFingerprint != withoutAdded.fingerprint()) return Optional.empty();
+        FieldsForm reader = readerWithoutAdded;
+        if (reader == null)
+            readerWithoutAdded = reader = reading(withoutAdded.fieldList().fields());
+        return Optional.of(reader);
     }
 
     final void writeFields(Encoder out, Object value) {
-        out.writeShape(this, description);
-        for (FieldAccessor accessor : accessors) accessor.write(out, value);
+        shapeOf(value).write(out, value);
+    }
+
+    private Shape shapeOf(Object value) {
+        for (FieldAccessor field : added) if (field.isSet(value)) return withAdded;
+        return withoutAdded;
     }
 }

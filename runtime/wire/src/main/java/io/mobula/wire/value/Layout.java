@@ -36,7 +36,7 @@ public final class Layout {
 
     /** Visits the fields of each record and bean class within the value. */
     public void forEachFieldList(Consumer<FieldList> each) {
-        if (shapes != null) shapes.forEach(shape -> each.accept(((FieldsForm) shape).fieldList()));
+        if (shapes != null) shapes.forEach(shape -> each.accept(((Shape) shape).fieldList()));
     }
 
     /** Copies the encoded value into a target of {@link #sizeBytes} bytes. */

@@ -38,7 +38,7 @@ public final class OutlineReader {
     private static final int SERIALIZED_NAME_AT = 6;
 
     /** A class with its fields; {@code fields} is empty if they are unknown. */
-    private record Shape(String name, Optional<List<String>> fields) {}
+    private record Described(String name, Optional<List<String>> fields) {}
 
     /** An object to which later bytes may refer, with the number of items that it takes in the outline. */
     private record Shown(@Nullable Object data, int items, int depth) {}
@@ -49,7 +49,7 @@ public final class OutlineReader {
     private final SecretMask mask;
     private final Function<String, Optional<String>> fieldLists;
     private final List<String> classes = new ArrayList<>();
-    private final List<Shape> shapes = new ArrayList<>();
+    private final List<Described> shapes = new ArrayList<>();
     private final Map<Integer, Shown> shown = new HashMap<>();
 
     private String type = "null";
@@ -231,7 +231,7 @@ public final class OutlineReader {
     }
 
     private Object fields() {
-        Shape shape = shape();
+        Described shape = shape();
         if (shape.fields().isEmpty()) return end(shape.name());
         named(shape.name());
         var fields = new LinkedHashMap<String, @Nullable Object>();
@@ -244,12 +244,15 @@ public final class OutlineReader {
         return fields;
     }
 
-    private Shape shape() {
+    private Described shape() {
         int number = source.count();
         if (number > 0) return Decoder.known(shapes, number);
         String name = source.utf8();
-        Optional<String> fields = fieldLists.apply(FieldList.key(name, source.i32()));
-        shapes.add(new Shape(
+        int fingerprint = source.i32();
+        Optional<String> fields = fingerprint == Shape.LIST_FOLLOWS
+                ? Optional.of(source.utf8())
+                : fieldLists.apply(FieldList.key(name, fingerprint));
+        shapes.add(new Described(
                 name,
                 fields.map(text -> text.lines().filter(line -> !line.isEmpty()).toList())));
         return shapes.getLast();

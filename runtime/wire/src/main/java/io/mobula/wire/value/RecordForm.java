@@ -59,6 +59,8 @@ final class RecordForm extends FieldsForm {
 
     @Override
     Optional<FieldsForm> earlier(int earlierFingerprint) {
+        Optional<FieldsForm> withoutAdded = super.earlier(earlierFingerprint);
+        if (withoutAdded.isPresent()) return withoutAdded;
         for (Constructor<?> constructor : type.getDeclaredConstructors()) {
             FieldAccessor[] taken = matchingComponents(constructor.getParameterTypes());
             if (taken.length == 0) continue;

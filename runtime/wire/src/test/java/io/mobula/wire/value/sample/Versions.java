@@ -1,5 +1,6 @@
 package io.mobula.wire.value.sample;
 
+import io.mobula.api.spi.AddedField;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -81,5 +82,18 @@ public final class Versions {
         public int hashCode() {
             return Objects.hashCode(name);
         }
+    }
+
+    public static final class Pool1 {
+        public String name = "gpu";
+        public Object self = this;
+    }
+
+    public static final class Pool2 {
+        public String name = "gpu";
+        public Object self = this;
+
+        @AddedField
+        public int queue;
     }
 }
