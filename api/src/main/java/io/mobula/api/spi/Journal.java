@@ -89,7 +89,7 @@ public interface Journal {
      * @param folder the beginning of names, up to and with their first slash
      */
     default CompletableFuture<Void> changedIn(String folder, long transaction) {
-        return changed(folder, ~transaction); // no stream has a negative version, so that stands for a folder
+        return changed(folder, ABSENT); // for the journal of a dry run, which nobody else changes
     }
 
     /**

@@ -140,6 +140,11 @@ public final class ProjectJournal implements Journal {
     }
 
     @Override
+    public CompletableFuture<Void> changedIn(String folder, long transaction) {
+        return whole.changedIn(stored(folder), transaction);
+    }
+
+    @Override
     public Journal monotonic() {
         return new ProjectJournal(whole.monotonic(), prefix);
     }

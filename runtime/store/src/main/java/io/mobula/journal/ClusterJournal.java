@@ -90,9 +90,18 @@ public final class ClusterJournal implements Journal, AutoCloseable {
 
     @Override
     public CompletableFuture<Void> changed(String name, long version) {
+        return watch(new Watch.OfStream(name, version));
+    }
+
+    @Override
+    public CompletableFuture<Void> changedIn(String folder, long transaction) {
+        return watch(new Watch.OfFolder(folder, transaction));
+    }
+
+    private CompletableFuture<Void> watch(Watch watch) {
         // The leader ends a watch after its longest wait. This limit is for times without a leader.
         return connection
-                .ask(Protocol.WATCH, encodeNameAndNumber(name, version))
+                .ask(Protocol.WATCH, watch::writeTo)
                 .orTimeout(2 * Watches.LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS)
                 .handle((_, _) -> null);
     }

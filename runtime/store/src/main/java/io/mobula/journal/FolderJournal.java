@@ -109,6 +109,11 @@ public final class FolderJournal implements Journal, AutoCloseable {
         return current().changed(name, version);
     }
 
+    @Override
+    public CompletableFuture<Void> changedIn(String folder, long transaction) {
+        return current().changedIn(folder, transaction);
+    }
+
     public long storedBytes(ProjectName project) {
         return current().storedBytes(project);
     }

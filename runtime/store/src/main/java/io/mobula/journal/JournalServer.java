@@ -120,10 +120,7 @@ public final class JournalServer implements AutoCloseable {
             }
             case Protocol.WRITE -> write(log, leading.orElseThrow(), Encoder.getBytes(in));
             case Protocol.WATCH ->
-                leading.orElseThrow()
-                        .store()
-                        .changed(Encoder.getText(in), in.getLong())
-                        .thenApply(_ -> new Ready(leading, NOTHING));
+                Watch.read(in).beginIn(leading.orElseThrow().store()).thenApply(_ -> new Ready(leading, NOTHING));
             case Protocol.FIND -> read(log, in.getLong(), find(Encoder.getText(in), client.view));
             case Protocol.LIST -> read(log, in.getLong(), list(Encoder.getText(in), Encoder.getText(in), client));
             case Protocol.CHANGES ->

@@ -392,9 +392,11 @@ final class SegmentStore implements Closeable {
         return index.keptFingerprint();
     }
 
-    /** @param version negative for {@link Journal#changedIn} */
+    synchronized CompletableFuture<Void> changedIn(String folder, long transaction) {
+        return closed ? CompletableFuture.completedFuture(null) : watches.addFolder(folder, transaction);
+    }
+
     synchronized CompletableFuture<Void> changed(String name, long version) {
-        if (version < 0 && !closed) return watches.addFolder(name, ~version);
         return closed || index.version(name) != version
                 ? CompletableFuture.completedFuture(null)
                 : watches.add(name, version);

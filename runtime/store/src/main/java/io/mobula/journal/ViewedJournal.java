@@ -40,6 +40,11 @@ public record ViewedJournal(Journal stored, RecordView view) implements Journal 
     }
 
     @Override
+    public CompletableFuture<Void> changedIn(String folder, long transaction) {
+        return stored.changedIn(folder, transaction);
+    }
+
+    @Override
     public Journal monotonic() {
         return new ViewedJournal(stored.monotonic(), view);
     }
