@@ -121,21 +121,21 @@ final class ResolvedCode {
     long reachedHash() {
         Long known = reachedHash;
         if (known != null) return known;
-        long found = Providers.analysis().hash(owner, code);
+        long found = InstalledAnalysis.get().hash(owner, code);
         if (!ClassFiles.ofJShell(code.owner())) reachedHash = found; // jshell changes the code of loaded classes
         return found;
     }
 
     long overridesHash(List<String> objectClasses) {
-        if (ClassFiles.ofJShell(code.owner())) return Providers.analysis().hashOverrides(owner, code, objectClasses);
+        if (ClassFiles.ofJShell(code.owner())) return InstalledAnalysis.get().hashOverrides(owner, code, objectClasses);
         return overridesHashes.computeIfAbsent(
-                objectClasses, names -> Providers.analysis().hashOverrides(owner, code, names));
+                objectClasses, names -> InstalledAnalysis.get().hashOverrides(owner, code, names));
     }
 
     SetUse setUse() {
         SetUse known = setUse;
         if (known != null) return known;
-        SetUse found = Providers.analysis().setUse(owner, code);
+        SetUse found = InstalledAnalysis.get().setUse(owner, code);
         setUse = found;
         return found;
     }
@@ -152,8 +152,8 @@ final class ResolvedCode {
     List<String> statics(Collection<Class<?>> around) {
         List<String> known = statics;
         if (known != null) return known;
-        boolean own = CaptureErrors.isOfALibrary(code) || owner.getPackage().equals(Bodies.class.getPackage());
-        List<String> found = own ? List.of() : Providers.analysis().staticUses(owner, code, around);
+        boolean own = CaptureErrors.isOfALibrary(code) || owner.getPackage().equals(Body.class.getPackage());
+        List<String> found = own ? List.of() : InstalledAnalysis.get().staticUses(owner, code, around);
         statics = found;
         return found;
     }

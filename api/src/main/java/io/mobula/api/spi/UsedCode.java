@@ -74,7 +74,7 @@ public record UsedCode(
         Map<Roots, UsedCode> known = KNOWN.computeIfAbsent(loader, _ -> new ConcurrentHashMap<>());
         UsedCode used = known.get(roots);
         if (used != null) return used;
-        used = Providers.analysis().usedCode(roots, loader);
+        used = InstalledAnalysis.get().usedCode(roots, loader);
         if (known.size() >= MAX_KNOWN) known.clear();
         // jshell changes the code of loaded classes.
         if (used.homes.stream().noneMatch(ClassFiles::ofJShell)) known.put(roots, used);
@@ -88,6 +88,6 @@ public record UsedCode(
 
     /** Whether objects of the class, given by its binary name, only write logs. */
     public static boolean isLogger(String name) {
-        return Providers.analysis().isLogger(name.replace('.', '/'));
+        return InstalledAnalysis.get().isLogger(name.replace('.', '/'));
     }
 }

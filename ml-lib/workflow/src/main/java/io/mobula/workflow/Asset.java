@@ -4,6 +4,7 @@ import io.mobula.api.CheckReturnValue;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.exec.TaskAssets;
 import io.mobula.run.partition.PartitionSet;
+import io.mobula.workflow.internal.Durations;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,7 +39,7 @@ public class Asset {
         this.codeVersion = codeVersion;
     }
 
-    /** A class of its own, because runs have stored assets with exactly the fields above. */
+    /** Releases read partitions in this form, and the digests of their steps contain its name (ADR 101). */
     private static final class Partitioned extends Asset {
         private final Partitions partitions;
 
@@ -60,7 +61,7 @@ public class Asset {
     /** The asset is stale when it was last made longer ago than this. Default: no limit. */
     public Asset maxAge(Duration age) {
         return withOwnPartitions(
-                new Asset(name, Policies.checkTime("The age of asset " + name, age), isNewEachTime, codeVersion));
+                new Asset(name, Durations.check("The age of asset " + name, age), isNewEachTime, codeVersion));
     }
 
     /** Each success makes a new version. Use it if the result, such as a row count, may stay the same when the data changes. */

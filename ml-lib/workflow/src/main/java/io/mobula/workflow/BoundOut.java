@@ -9,6 +9,7 @@ import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.workflow.internal.OutText;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,6 @@ final class BoundOut<T extends @Nullable Object> implements Out<T> {
 
     @Override
     public String toString() {
-        return ForgottenCalls.OUT_TEXT;
+        return OutText.TEXT;
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.workflow.internal.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.List;
  */
 public record Cache(Duration age, List<String> keys) {
     public Cache {
-        Policies.checkTime("The age of a cache", age);
+        Durations.check("The age of a cache", age);
         keys = List.copyOf(keys);
     }
 

@@ -7,6 +7,7 @@ import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.log.StepPaths;
 import io.mobula.workflow.container.Image;
 import io.mobula.workflow.internal.MapWithContents;
+import io.mobula.workflow.internal.OutText;
 import io.mobula.workflow.io.CommandOptions;
 import io.mobula.workflow.io.CommandRun;
 import java.io.IOException;
@@ -102,8 +103,8 @@ public record Command(
     public Command {
         if (words.isEmpty()) throw new IllegalArgumentException("A command needs at least the name of a program");
         words = List.copyOf(words);
-        words.forEach(word -> ForgottenCalls.checkText("A word of the command", word));
-        environment.values().forEach(value -> ForgottenCalls.checkText("A variable of the command", value));
+        words.forEach(word -> OutText.refuseIn("A word of the command", word));
+        environment.values().forEach(value -> OutText.refuseIn("A variable of the command", value));
         environment = Collections.unmodifiableMap(new TreeMap<>(environment));
         Map<String, Content> contents = MapWithContents.files(files);
         files = MapWithContents.of(
@@ -153,7 +154,7 @@ public record Command(
     }
 
     public Command file(String name, String text) {
-        ForgottenCalls.checkText("A file of the command", text);
+        OutText.refuseIn("A file of the command", text);
         return file(name, Content.of(text).bytes());
     }
 

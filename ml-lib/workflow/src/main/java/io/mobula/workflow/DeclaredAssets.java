@@ -155,7 +155,8 @@ record DeclaredAssets(
             if (call instanceof ModelCommand model) call = model.command();
             if (call instanceof LoadedBody loaded) code.text(new ValueText(WiredOut::node).of(loaded.recipe()));
             else if (!(call instanceof Command)) addCapturedCode(call, code, MAX_HOLDERS);
-            if (call instanceof Command command) CommandOptions.image(command).ifPresent(code::text);
+            if (call instanceof Command command)
+                CommandOptions.of(command).image().ifPresent(code::text);
             if (call instanceof Command command)
                 code.list(command.words(), HashInput::text)
                         .map(

@@ -2,6 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.log.StoredFingerprint;
+import io.mobula.workflow.internal.SettingText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.mobula.run.exec.Loops;
 import io.mobula.run.log.StepPaths;
 import io.mobula.workflow.graph.NodeOptions;
 import io.mobula.workflow.graph.Subgraph;
+import io.mobula.workflow.internal.Durations;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class GraphLoop<T extends @Nullable Object> extends GraphPolicies<G
 
     /** Waits this long between two rounds, without using a CPU. So a loop can wait for a condition. Default: no pause. */
     public GraphLoop<T> every(Duration time) {
-        return new GraphLoop<>(options, first, atMost, until, checkTime("The pause of a loop", time));
+        return new GraphLoop<>(options, first, atMost, until, Durations.check("The pause of a loop", time));
     }
 
     /** Runs the wired steps again and again on their own result. A skipped round carries on the value that it got. */

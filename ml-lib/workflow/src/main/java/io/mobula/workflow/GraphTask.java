@@ -14,6 +14,7 @@ import io.mobula.run.log.Value;
 import io.mobula.workflow.graph.AssetFlow;
 import io.mobula.workflow.graph.NodeOptions;
 import io.mobula.workflow.graph.Subgraph;
+import io.mobula.workflow.internal.Durations;
 import io.mobula.workflow.internal.SignalWait;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,7 +110,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
 
     /** Waits for this time, without using a CPU. A restart does not make the wait longer. */
     public Out<Void> sleep(Duration time) {
-        GraphBuilder.noteSetting(options, "sleep", checkTime("A sleep", time));
+        GraphBuilder.noteSetting(options, "sleep", Durations.check("A sleep", time));
         return add(Graph.Kind.SLEEP, List.of(), call -> {
             LocalSteps.sleep(call.scope(), call.scope().path(), time);
             return Value.NOTHING;
@@ -139,7 +140,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
 
     /** Waits for a signal. The result is empty if none comes within this time. */
     public <P> Out<Optional<P>> signal(Signal<P> signal, Duration atMost) {
-        var wait = new SignalWait<>(signal, Optional.of(checkTime("The wait for a signal", atMost)));
+        var wait = new SignalWait<>(signal, Optional.of(Durations.check("The wait for a signal", atMost)));
         boolean keepsDecimals = note(wait);
         return add(Graph.Kind.SIGNAL, List.of(), call -> {
             Scope scope = call.scope();

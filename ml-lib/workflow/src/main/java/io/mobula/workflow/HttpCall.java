@@ -9,6 +9,7 @@ import io.mobula.api.spi.RetryAfter;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.run.host.StepTimeout;
 import io.mobula.workflow.internal.MapWithContents;
+import io.mobula.workflow.internal.OutText;
 import io.mobula.workflow.io.HttpBody;
 import java.io.IOException;
 import java.io.InputStream;
@@ -109,8 +110,8 @@ public record HttpCall(String method, URI uri, Map<String, String> headers, Stri
     }
 
     public HttpCall {
-        ForgottenCalls.checkText("The body of the request", body);
-        headers.values().forEach(value -> ForgottenCalls.checkText("A header of the request", value));
+        OutText.refuseIn("The body of the request", body);
+        headers.values().forEach(value -> OutText.refuseIn("A header of the request", value));
         headers = Collections.unmodifiableMap(new TreeMap<>(headers));
     }
 

@@ -1,6 +1,5 @@
 package io.mobula.workflow;
 
-import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.CheckReturnValue;
 import io.mobula.api.Priority;
 import io.mobula.api.Retry;
@@ -8,6 +7,7 @@ import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.exec.TaskOptions;
+import io.mobula.workflow.internal.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
@@ -24,7 +24,6 @@ import java.util.function.UnaryOperator;
  */
 @CheckReturnValue
 public abstract sealed class Policies<S extends Policies<S>> permits GraphPolicies, CodeTask, CodeMap, CodeBlock {
-    private static final Duration LONGEST = Duration.ofDays(365_000);
 
     Policies() {}
 
@@ -40,12 +39,12 @@ public abstract sealed class Policies<S extends Policies<S>> permits GraphPolici
 
     /** The limit for each attempt. For a task it counts from the start of the body. Default: none. */
     public S timeout(Duration limit) {
-        return change(policy -> policy.withTimeout(checkTime("A timeout", limit)));
+        return change(policy -> policy.withTimeout(Durations.check("A timeout", limit)));
     }
 
     /** The limit for the whole step, with its waits and retries, from the moment at which it is due. Default: none. */
     public S deadline(Duration limit) {
-        return change(policy -> policy.withDeadline(checkTime("A deadline", limit)));
+        return change(policy -> policy.withDeadline(Durations.check("A deadline", limit)));
     }
 
     /** The step waits for a slot of the pool. {@link #priority} and then {@link #poolKey} decide which step gets the next one. */
@@ -110,12 +109,5 @@ public abstract sealed class Policies<S extends Policies<S>> permits GraphPolici
      */
     public S atMostOnce() {
         return change(policy -> policy.with(TaskOptions.AT_MOST_ONCE));
-    }
-
-    @CanIgnoreReturnValue
-    static Duration checkTime(String what, Duration time) {
-        if (time.isNegative() || time.compareTo(LONGEST) > 0)
-            throw new IllegalArgumentException(what + " is " + time + ": it must be between zero and 1,000 years");
-        return time;
     }
 }

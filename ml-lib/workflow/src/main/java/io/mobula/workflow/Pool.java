@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import io.mobula.run.exec.Pools;
 import io.mobula.run.log.PoolShares;
 import io.mobula.run.log.StepPaths;
+import io.mobula.workflow.internal.Durations;
 import java.time.Duration;
 import java.util.OptionalInt;
 
@@ -16,7 +17,7 @@ import java.util.OptionalInt;
 public record Pool(String name, int slots, Duration interval) {
     public Pool {
         StepPaths.checkName(name);
-        Policies.checkTime("The interval of pool " + name, interval);
+        Durations.check("The interval of pool " + name, interval);
         if (slots < 1)
             throw new IllegalArgumentException("Pool " + name + " has " + slots + " slots: it needs at least 1");
     }

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The user's function with options for the whole run. It is stored in place of the function, so that a workflow without
  * options keeps its stored form.
+ *
+ * <p>A new option is a component with {@link io.mobula.api.spi.AddedField}. The two nested records are the form in which
+ * released deciders read the catalog and the choice after a failure (ADR 101).
  */
 record RunOptions(
         Serializable function,
@@ -29,7 +32,7 @@ record RunOptions(
         @Nullable Integer slotsPerKey,
         @Nullable Priority priority)
         implements Serializable {
-    /** Stands for the function if the run has this choice. Stored options cannot get a further component. */
+    /** Stands for the function if the run has this choice. */
     record WithAfterFailure(Serializable function, AfterFailure choice) implements Serializable {}
 
     /** Stands for the function, or for its {@link WithAfterFailure}, if the workflow has a catalog. */

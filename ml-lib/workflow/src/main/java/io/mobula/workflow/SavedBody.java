@@ -12,6 +12,7 @@ import io.mobula.run.log.Ending;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.workflow.container.Image;
+import io.mobula.workflow.internal.OutText;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ record SavedBody(
         Body bound = inputs.isEmpty() ? body : bind(body, values);
         Object result = new StepContext(attempt, effectId)
                 .call(() -> bound.invoke(arguments.stream().map(values::load).toArray()));
-        ForgottenCalls.checkResult(result);
+        refuseForgottenCall(result);
         if (result instanceof Command.Result output && output.isEmpty())
             ArtifactTracker.find().ifPresent(ArtifactTracker::noteEmptyResult);
         if (result instanceof FolderSnapshot snapshot)
@@ -71,5 +72,19 @@ record SavedBody(
             when Body.isBody(inner) -> bind(Body.of(inner), values).as(Body.functionType(inner));
             case null, default -> held;
         });
+    }
+
+    /** A forgotten {@code get()} or {@code call()} compiles, and the step would succeed. */
+    private static void refuseForgottenCall(@Nullable Object result) {
+        if (result instanceof String text) OutText.refuseIn("The result of the body", text);
+        if (result instanceof Command
+                || result instanceof HttpCall
+                || result instanceof Command.WithSecrets
+                || result instanceof ModelCommand
+                || result instanceof HttpCall.WithSecrets
+                || result instanceof HttpCall.Upload
+                || result instanceof ActorStep)
+            throw new IllegalArgumentException(
+                    "The body returned its " + result.getClass().getSimpleName() + " and did not run it. Add .call()");
     }
 }

@@ -10,6 +10,7 @@ import io.mobula.run.exec.LocalSteps;
 import io.mobula.run.exec.Loops;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.log.Value;
+import io.mobula.workflow.internal.Durations;
 import io.mobula.workflow.internal.SignalWait;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,7 +99,7 @@ public final class Steps {
     /** Waits for this time, without using a CPU. A restart does not make the wait longer. */
     public void sleep(String name, Duration time) {
         CodeScope.step(name, (scope, path) -> {
-            LocalSteps.sleep(scope, path, Policies.checkTime("A sleep", time));
+            LocalSteps.sleep(scope, path, Durations.check("A sleep", time));
             return Value.NOTHING;
         });
     }
@@ -111,7 +112,7 @@ public final class Steps {
 
     /** Waits for a signal; empty if none comes within this time. */
     public <P> Optional<P> signal(Signal<P> signal, Duration atMost) {
-        return await(new SignalWait<>(signal, Optional.of(Policies.checkTime("The wait for a signal", atMost))));
+        return await(new SignalWait<>(signal, Optional.of(Durations.check("The wait for a signal", atMost))));
     }
 
     /** The present time; after a crash, the time that this call returned before. */

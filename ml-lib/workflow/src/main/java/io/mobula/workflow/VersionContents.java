@@ -38,9 +38,9 @@ record VersionContents(
 
     static VersionContents of(Workflow<?, ?> workflow, RunStorage storage) {
         var files = new LinkedHashMap<String, byte[]>();
-        ZoneId zone = ZoneOffset.UTC;
+        ZoneId zone = workflow.parsed().map(LoadedDefinition.Parsed::zone).orElse(ZoneOffset.UTC);
         if (workflow.function() instanceof LoadedDefinition loaded) {
-            zone = loaded.zone();
+
             // A name that begins with a null character is no file, but a packed part such as a Python project.
             loaded.files()
                     .forEach((path, bytes) ->

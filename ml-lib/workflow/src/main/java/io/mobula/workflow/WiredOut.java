@@ -2,6 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.api.Fn;
 import io.mobula.api.Outcome;
+import io.mobula.workflow.internal.OutText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,6 @@ record WiredOut<T extends @Nullable Object>(String workflow, String node) implem
 
     @Override
     public String toString() {
-        return ForgottenCalls.OUT_TEXT;
+        return OutText.TEXT;
     }
 }

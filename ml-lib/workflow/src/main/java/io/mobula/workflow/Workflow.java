@@ -14,6 +14,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,7 @@ public final class Workflow<I extends @Nullable Object, O extends @Nullable Obje
     private final Serializable function;
 
     private transient @Nullable WorkflowProgram program;
+    private transient LoadedDefinition.@Nullable Parsed parsed;
     private final transient @Nullable Class<?> inputClass;
 
     /** Only a registration stores it, so it is null in a workflow that was loaded from a run. */
@@ -68,6 +70,7 @@ public final class Workflow<I extends @Nullable Object, O extends @Nullable Obje
         this.inputClass = same.inputClass;
         this.function = same.function;
         this.program = same.program();
+        this.parsed = same.parsed().orElse(null);
         this.metadata = metadata;
     }
 
@@ -209,12 +212,19 @@ public final class Workflow<I extends @Nullable Object, O extends @Nullable Obje
 
     synchronized WorkflowProgram program() {
         if (program == null) {
-            WorkflowProgram steps = function() instanceof Definition<?, ?> definition
+            Object code = parsed().isPresent() ? parsed : function();
+            WorkflowProgram steps = code instanceof Definition<?, ?> definition
                     ? GraphBuilder.wire(name, definition)
                     : new CodeProgram(function());
             program = function instanceof RunOptions options ? options.around(steps) : steps;
         }
         return program;
+    }
+
+    /** Empty unless the workflow was loaded from a file or from Python. */
+    synchronized Optional<LoadedDefinition.Parsed> parsed() {
+        if (parsed == null && function() instanceof LoadedDefinition loaded) parsed = loaded.parse();
+        return Optional.ofNullable(parsed);
     }
 
     /** The user's function. */

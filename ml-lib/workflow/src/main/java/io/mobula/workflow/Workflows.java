@@ -30,6 +30,7 @@ import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.view.PoolView;
+import io.mobula.workflow.internal.Durations;
 import io.mobula.workflow.internal.SignalWait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -200,9 +201,9 @@ public final class Workflows {
     private void register(Workflow<?, ?> workflow, Optional<String> source) {
         JsonInput input = JsonInput.of(workflow.inputType());
         if (workflow.function() instanceof KeepsDecimals) input = input.keepingDecimals();
-        JsonCheck check = workflow.function() instanceof LoadedDefinition loaded
-                ? loaded.inputCheck()
-                : JsonShape.ofInput(workflow.inputType());
+        JsonCheck check = workflow.parsed()
+                .map(LoadedDefinition.Parsed::inputCheck)
+                .orElseGet(() -> JsonShape.ofInput(workflow.inputType()));
         String example =
                 workflow.function() instanceof LoadedDefinition loaded ? loaded.exampleInput() : input.example();
         Values values = values(workflow);
@@ -323,7 +324,7 @@ public final class Workflows {
      * and 10 GiB. No run is deleted for its size during its first day.
      */
     public void keep(Duration age, Bytes size) {
-        var retention = new Retention(Policies.checkTime("The age of runs", age), size.count());
+        var retention = new Retention(Durations.check("The age of runs", age), size.count());
         retention.write(client.journal());
         retention.apply(client.store(), client.store().list(), client.now());
     }
@@ -338,7 +339,7 @@ public final class Workflows {
     }
 
     private static void checkInput(Workflow<?, ?> workflow, @Nullable Object input) {
-        if (workflow.function() instanceof LoadedDefinition loaded) loaded.checkInput(input);
+        workflow.parsed().ifPresent(file -> file.checkInput(input));
     }
 
     private RunCommand.Start startCommand(Workflow<?, ?> workflow, @Nullable Object input) {

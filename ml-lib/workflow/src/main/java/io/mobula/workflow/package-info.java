@@ -53,7 +53,7 @@
  *
  * <h2>Implementation</h2>
  *
- * <p>The package also holds the internal classes that stored runs name, and those that need them or the hidden members of its public classes. All others are in subpackages.
+ * <p>The package also holds the internal classes that stored runs name, and those that need them or the hidden members of its public classes. All others are in subpackages. The package has seven rooms: basics, stores, assets, bodies, definitions, runs and data. {@code RoomsTest} lists the classes of each, and keeps a room from using a later one.
  *
  * <p>Depends on the API and on {@code io.mobula.run}, the engine.
  */

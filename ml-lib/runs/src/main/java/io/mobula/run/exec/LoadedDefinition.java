@@ -20,11 +20,17 @@ public interface LoadedDefinition extends KeepsDecimals {
     /** JSON text that shows the form of the input. */
     String exampleInput();
 
-    JsonCheck inputCheck();
+    /** Parses the definition's source, so the caller keeps the result. A graph's result can also wire that graph. */
+    Parsed parse();
 
-    /** Throws {@link IllegalArgumentException} if a run with this input would fail before its first step. */
-    void checkInput(@Nullable Object input);
+    /** The facts that only the parsed source has. They are not stored. */
+    interface Parsed {
+        JsonCheck inputCheck();
 
-    /** The zone in which the workflow reads dates. */
-    ZoneId zone();
+        /** Throws {@link IllegalArgumentException} if a run with this input would fail before its first step. */
+        void checkInput(@Nullable Object input);
+
+        /** The zone in which the workflow reads dates. */
+        ZoneId zone();
+    }
 }

@@ -44,7 +44,7 @@ final class ChangedAssets implements CauseFinder {
                 .orElse("");
         if (!problem.isEmpty() || !source.assets().stream().allMatch(asset -> current.hasChanged(asset, seen)))
             return Optional.of(Wake.NEVER.orAt(client.now() + source.interval().toMillis()));
-        // Released programs know this cause as FILES without files, and their class Cause can gain no component.
+        // Programs are promised FILES without files for this cause.
         var cause = new StoredCause(Cause.Kind.FILES.name(), trigger.name(), List.of(), Map.of());
         var pending = new PendingCause(trigger.uniqueKey(), "new versions", client.now(), Optional.empty(), cause);
         starter.offer(

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param input the function's parameters; none if it is a step of a file
  */
 record PythonDefinition(PythonFlow flow, InputCheck input)
-        implements Workflow.Durable<Object, @Nullable Object>, LoadedDefinition {
+        implements Workflow.Durable<Object, @Nullable Object>, LoadedDefinition, LoadedDefinition.Parsed {
     static final Signal<Object> SIGNALS = PythonFlow.SIGNALS;
 
     /** Imports the function. Throws {@link WorkflowFileException} if that fails. */
@@ -104,6 +104,11 @@ record PythonDefinition(PythonFlow flow, InputCheck input)
     @Override
     public String exampleInput() {
         return input.example();
+    }
+
+    @Override
+    public Parsed parse() {
+        return this;
     }
 
     @Override

@@ -1,4 +1,4 @@
-/** The waits for signals and runs, and the map in which public records carry large contents. Internal. */
+/** Helpers that need no hidden member of the public classes: waits, checks of arguments, and the wording of settings. Internal. */
 @NullMarked
 package io.mobula.workflow.internal;
 

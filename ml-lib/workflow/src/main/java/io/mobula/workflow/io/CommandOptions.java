@@ -6,24 +6,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The options that a {@link Command} keeps in its environment, because a stored record cannot gain components. No
- * variable can have their names, so a node of an earlier release refuses the command instead of ignoring the option.
+ * The parts of a {@link Command#environment}. {@code Command} is a public record, so a further component would break the
+ * record patterns of programs. It keeps its options under names that no variable can have (ADR 101). A release that
+ * lacks an option therefore refuses the command, and does not ignore the option.
+ *
+ * @param variables the environment without the options
  */
-public final class CommandOptions {
+public record CommandOptions(Map<String, String> variables, Optional<String> image, boolean keepsAfterFailure) {
     public static final String IMAGE = "=image";
     public static final String KEEP_AFTER_FAILURE = "=keep-after-failure";
 
-    private CommandOptions() {}
-
-    public static Optional<String> image(Command command) {
-        return Optional.ofNullable(command.environment().get(IMAGE));
-    }
-
-    /** The environment without the options. */
-    static Map<String, String> variables(Command command) {
+    public static CommandOptions of(Command command) {
         var variables = new TreeMap<>(command.environment());
-        variables.remove(IMAGE);
-        variables.remove(KEEP_AFTER_FAILURE);
-        return variables;
+        Optional<String> image = Optional.ofNullable(variables.remove(IMAGE));
+        boolean keepsAfterFailure = variables.remove(KEEP_AFTER_FAILURE) != null;
+        return new CommandOptions(variables, image, keepsAfterFailure);
     }
 }

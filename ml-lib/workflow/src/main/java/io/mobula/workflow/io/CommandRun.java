@@ -93,13 +93,14 @@ public final class CommandRun {
     private ProcessBuilder builder(Map<String, String> secrets) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command.words()).directory(folder.toFile());
         builder.environment().keySet().removeAll(CREDENTIALS);
-        Optional<String> image = CommandOptions.image(command);
+        CommandOptions options = CommandOptions.of(command);
+        Optional<String> image = options.image();
         Map<String, String> variables = image.isPresent() ? new TreeMap<>() : builder.environment();
         variables.putIfAbsent(
                 "PYTHONUNBUFFERED", "1"); // Python would hold its output back, and lose it when it is killed
         StepVariables.set(variables, group.folder());
         variables.putAll(Gpus.current().environment());
-        variables.putAll(CommandOptions.variables(command));
+        variables.putAll(options.variables());
         StepVariables.setSecrets(variables, secrets);
         if (image.isPresent()) container = Optional.of(Container.prepare(image.get(), folder, variables));
         return builder;
@@ -235,7 +236,7 @@ public final class CommandRun {
     }
 
     private void keepArtifacts(Exception failure) {
-        if (!command.environment().containsKey(CommandOptions.KEEP_AFTER_FAILURE)) return;
+        if (!CommandOptions.of(command).keepsAfterFailure()) return;
         ArtifactTracker.find().ifPresent(ArtifactTracker::keepAfterFailure);
         command.outputArtifacts().forEach((name, store) -> {
             try {

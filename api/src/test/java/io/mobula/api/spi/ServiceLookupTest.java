@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ProvidersTest {
+class ServiceLookupTest {
     private static final ClassLoader NOTHING = ClassLoader.getPlatformClassLoader();
 
     @TempDir
@@ -26,7 +26,9 @@ class ProvidersTest {
 
         assertEquals(
                 holder,
-                Providers.find(MobulaProvider.class, holder, NOTHING).getClass().getClassLoader());
+                ServiceLookup.find(MobulaProvider.class, holder, NOTHING)
+                        .getClass()
+                        .getClassLoader());
     }
 
     @Test
@@ -36,18 +38,21 @@ class ProvidersTest {
 
         assertEquals(
                 own,
-                Providers.find(MobulaProvider.class, NOTHING, own).getClass().getClassLoader());
-        assertEquals(
-                own, Providers.find(MobulaProvider.class, null, own).getClass().getClassLoader());
+                ServiceLookup.find(MobulaProvider.class, NOTHING, own)
+                        .getClass()
+                        .getClassLoader());
         assertEquals(
                 own,
-                Providers.find(MobulaProvider.class, broken, own).getClass().getClassLoader());
+                ServiceLookup.find(MobulaProvider.class, null, own).getClass().getClassLoader());
+        assertEquals(
+                own,
+                ServiceLookup.find(MobulaProvider.class, broken, own).getClass().getClassLoader());
     }
 
     @Test
     void saysWhatToAddWhenThereIsNone() {
-        var error =
-                assertThrows(IllegalStateException.class, () -> Providers.find(MobulaProvider.class, NOTHING, NOTHING));
+        var error = assertThrows(
+                IllegalStateException.class, () -> ServiceLookup.find(MobulaProvider.class, NOTHING, NOTHING));
 
         assertEquals(
                 "No Mobula runtime on the class path. Add the dependency io.mobula:mobula-runtime", error.getMessage());
