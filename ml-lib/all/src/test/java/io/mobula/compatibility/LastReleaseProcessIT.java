@@ -266,6 +266,6 @@ class LastReleaseProcessIT {
     private void awaitSignalStep(Process program) throws Exception {
         await(
                 program,
-                () -> output(programs.mobula(OLD, "runs", "show", "approval-1")).contains("answer"));
+                () -> output(programs.mobula(OLD, "runs", "show", "approval-1")).contains("waits for signal answer"));
     }
 }
