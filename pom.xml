@@ -78,6 +78,10 @@
     <!-- The number of JVMs that run a module's tests in parallel. Cluster tests mostly wait. -->
     <surefire.forks>1</surefire.forks>
     <surefire.timeout>1200</surefire.timeout>
+    <!-- Tests with this tag run only with -Dtests.long=true. -->
+    <excludedGroups>slow</excludedGroups>
+    <!-- The tests that start clusters and processes. The profile unit-tests leaves them out. -->
+    <tests.integration>**/*IT.java</tests.integration>
     <!-- Comes before the name of a tool of the JDK that the Exec plugin runs. It would otherwise take the tool from the PATH. -->
     <jdk.tools>${java.home}/bin/</jdk.tools>
     <!-- A link to the virtual environment of the tests, and the lists of its packages in ml-lib/python/src/test. -->
@@ -429,7 +433,7 @@
             <runOrder>alphabetical</runOrder>
             <includes>
               <include>**/*Test.java</include>
-              <include>**/*IT.java</include>
+              <include>${tests.integration}</include>
             </includes>
             <excludes>
               <exclude>**/*RaceTest.java</exclude>
@@ -608,7 +612,25 @@
       </build>
     </profile>
     <profile>
-      <!-- The checks that `./mobula verify` adds to a plain build: formatting, Error Prone and NullAway. -->
+      <id>unit-tests</id>
+      <properties>
+        <tests.integration>none</tests.integration>
+      </properties>
+    </profile>
+    <profile>
+      <id>slow-tests</id>
+      <activation>
+        <property>
+          <name>tests.long</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups />
+      </properties>
+    </profile>
+    <profile>
+      <!-- The checks that the full `./mobula verify` adds to a plain build: formatting, Error Prone and NullAway. -->
       <id>checks</id>
       <build>
         <plugins>

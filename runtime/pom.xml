@@ -57,6 +57,13 @@
 
   <profiles>
     <profile>
+      <!-- Builds the runtime only for the tests of the modules above it. -->
+      <id>untested-runtime</id>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
+    <profile>
       <!-- Moves the simulations and the search for races into an execution of their own. -->
       <id>searches</id>
       <build>

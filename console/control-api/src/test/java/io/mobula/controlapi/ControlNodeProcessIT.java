@@ -26,12 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server as the child of a real control node, with TLS. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class ControlNodeProcessIT {
     private static final String CLASS_PATH = System.getProperty("tests.product", System.getProperty("java.class.path"));
 

@@ -15,8 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the program without a cluster. {@link DemoProcessIT} adds clusters and kills. */
@@ -44,7 +44,7 @@ class MainTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void continuesTheRunOfAnEarlierProgramAndThenDeletesIt() {
         ConnectOptions home = ConnectOptions.strict().withDirectory(folder);
         var params = new Pipeline.Params(Options.DEFAULT_SEED, Options.Size.SMALL.trials);

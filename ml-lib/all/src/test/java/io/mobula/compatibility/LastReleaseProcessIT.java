@@ -37,12 +37,12 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts work with the jars of the last release, which {@code tests.release} names, and finishes it with this build. */
-@Tag("drill")
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("upgrade")
+@Tag("slow")
 @EnabledIfSystemProperty(
         named = "tests.release",
         matches = ".+",
-        disabledReason = "Run it with: mobula verify --drills")
+        disabledReason = "Run it with: mobula verify --part upgrade")
 @Timeout(value = 12, unit = TimeUnit.MINUTES)
 class LastReleaseProcessIT {
     private static final String OLD = System.getProperty("tests.release");

@@ -22,11 +22,11 @@ import tools.jackson.databind.cfg.PackageVersion;
 
 /** Runs {@link OtherLibraries} with the older Netty and Jackson that the POM copies to {@code target/other-libraries}. */
 @Tag("drill")
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 @EnabledIfSystemProperty(
         named = "tests.product",
         matches = ".+",
-        disabledReason = "Run it with: mobula verify --drills")
+        disabledReason = "Run it with: mobula verify --part drills")
 class OtherLibrariesProcessIT {
     private static final String ANSWER = "shoe 42, Netty 4.1.68.Final, Jackson " + PackageVersion.VERSION;
 

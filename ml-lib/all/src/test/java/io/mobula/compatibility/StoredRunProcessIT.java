@@ -15,8 +15,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Continues the runs that {@link EarlierRun} left half finished with an earlier release. */
@@ -43,7 +43,7 @@ class StoredRunProcessIT {
 
     /** The run cannot continue here, because the stored data leaves out the libraries of its class path. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void theJournalOfAClusterOpensWithItsRun() throws Exception {
         try (var cluster = TestCluster.start(dir.resolve("cluster"), StoredData.product(dir), 1);
                 Mobula mobula = cluster.connect()) {

@@ -32,14 +32,16 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moves three control nodes to the {@link NextRelease} under load. This JVM stays a driver of the old release. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
-@EnabledIfSystemProperty(named = "tests.product", matches = ".+", disabledReason = "Run it with: mobula verify --long")
+@Tag("upgrade")
+@Tag("slow")
+@EnabledIfSystemProperty(named = "tests.product", matches = ".+", disabledReason = "Run it with: mobula verify --part upgrade")
 class UpgradeProcessIT {
     private static final String OLD = TestCluster.CLASS_PATH;
     private static final String[] UPGRADE = {"cluster", "upgrade", "--deadline", "5m"};

@@ -83,11 +83,11 @@ class CodedExceptionTest {
     }
 
     @Test
-    @Tag("drill")
+    @Tag("upgrade")
     @EnabledIfSystemProperty(
             named = "tests.release",
             matches = ".+",
-            disabledReason = "Run it with: mobula verify --drills")
+            disabledReason = "Run it with: mobula verify --part upgrade")
     void theLastReleaseAndThisOneReadEachOthersExceptions() throws Exception {
         var jars = new ArrayList<URL>();
         for (String jar : System.getProperty("tests.release").split(File.pathSeparator, -1))

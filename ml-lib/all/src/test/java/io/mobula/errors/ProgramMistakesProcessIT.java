@@ -25,14 +25,14 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Like {@link ProgramMistakesTest}, for mistakes that need a cluster. It has one node with two CPUs. */
 @Timeout(180)
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class ProgramMistakesProcessIT {
     private static TestCluster cluster;
 

@@ -25,9 +25,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the libraries react to common mistakes of a program. It is outside their packages, so that its lambdas count as the user's. */
@@ -113,7 +113,7 @@ class ProgramMistakesTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aTrialThatIgnoresInterruptsTimesOutAndTheNextGetsItsCpus(@TempDir Path folder) throws Exception {
         String hold = Files.createFile(folder.resolve("hold")).toString();
         try (var log = new LoggedMessages();

@@ -38,12 +38,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests serving under load on a cluster of processes, while nodes are killed with {@code kill -9}. */
 @Timeout(180)
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class ServeProcessIT {
     /** The nodes that are killed. They do not store the control log, and each is killed only as often as its supervisor restarts it. */
     private static final String FIRST = "node-3";

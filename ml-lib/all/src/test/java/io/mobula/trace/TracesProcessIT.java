@@ -9,10 +9,10 @@ import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class TracesProcessIT {
     @Test
     void oneSettingOfTheClusterTracesTheDriverAndItsExecutors() throws Exception {

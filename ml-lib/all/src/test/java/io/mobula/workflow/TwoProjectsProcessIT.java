@@ -17,12 +17,11 @@ import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two projects use the same files and code on one cluster. */
 @Tag("drill")
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class TwoProjectsProcessIT {
     private static final String PATIENT = "control.node-timeout=20s";
     private static final List<String> PROJECTS = List.of("sales", "default");

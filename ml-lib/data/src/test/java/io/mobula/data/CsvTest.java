@@ -22,8 +22,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 class CsvTest extends FormatFixture {
     private String read(String text, Csv options) {
@@ -234,7 +234,7 @@ class CsvTest extends FormatFixture {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void readsAndWritesRowOf100Megabytes() {
         DataTable table = DataTable.csv(save("in.csv", "a,b\nx,y\nz," + "w".repeat(100_000_000) + "\n"));
 

@@ -3,15 +3,15 @@ package io.mobula.data;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.resource.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Operators on ten times as much data as a task has memory. Half of all rows have the key 0. */
 @Timeout(600)
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class LargeDataTest extends TableFixture {
     private static final Bytes MEMORY = Bytes.mebi(32);
     private static final int TEXT_BYTES = 320;

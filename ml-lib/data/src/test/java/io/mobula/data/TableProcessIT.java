@@ -17,12 +17,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tables on a cluster whose nodes are separate processes. */
 @Tag("drill")
 @Timeout(600)
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class TableProcessIT extends TableFixture {
     private static final String VICTIM = "node-2";
     private static final int ROWS = 60_000;

@@ -41,8 +41,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -228,7 +228,7 @@ public class S3StoreProcessIT extends ArtifactStoreContract {
 
     /** The nodes have neither the two modules nor the server's address. Both travel from the program. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void tasksOnOtherNodesReadAndWriteTables() throws Exception {
         Path local = Files.writeString(folder.resolve("in.csv"), "id,town\n" + rows());
         String start = "s3://" + BUCKET + "/" + prefix + " ü+/";

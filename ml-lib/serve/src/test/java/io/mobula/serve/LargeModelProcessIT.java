@@ -7,13 +7,13 @@ import io.mobula.api.ObjectRef;
 import io.mobula.cluster.TestCluster;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Deploys a model of which only one copy fits into the heap of a job's process. */
 @Timeout(600)
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class LargeModelProcessIT {
     private static final int BYTES = 2_000_000_000;
 

@@ -1,10 +1,10 @@
 package io.mobula.serve;
 
 import io.mobula.api.Mobula;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 
 /** Tests serving with the simple actors of {@link LocalMobula}. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class LocalServeTest extends ServeContract {
     @Override
     Mobula connect() {

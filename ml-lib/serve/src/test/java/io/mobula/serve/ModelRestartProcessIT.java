@@ -13,9 +13,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests that a deployment and a detached actor with captured models answer again after a restart of the whole cluster. */
 @Timeout(180)
@@ -56,7 +56,7 @@ class ModelRestartProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void modelsCapturedAsRefAndByValueAnswerAfterTheClusterWasStoppedAndStarted() throws Exception {
         URI address;
         byte[] byValue = weights(1);

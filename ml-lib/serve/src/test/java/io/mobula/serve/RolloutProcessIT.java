@@ -18,13 +18,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The decisions of the controller, and the files of all versions, after a restart of the whole cluster. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 @Timeout(300)
 class RolloutProcessIT {
     static final class Model {

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a program that is run with {@code java File.java}, whose classes exist only in memory. */
@@ -38,7 +38,7 @@ class SourceFileIT {
             """;
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aSourceFileServesInEmbeddedAndInStrictMode(@TempDir Path folder) throws Exception {
         Path source = Files.writeString(folder.resolve("Doubling.java"), PROGRAM);
         Path output = folder.resolve("output");

@@ -22,7 +22,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Answers that stream, on an embedded node. Plain sockets show the exact bytes. */
 @Timeout(120)
@@ -199,7 +198,7 @@ class StreamTest extends ServeFixture {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     @Tag("drill")
     void aQuietStreamHasAHeartbeatAndOutlastsAnUpdate() throws Exception {
         talker().timeout(Duration.ofMinutes(3))

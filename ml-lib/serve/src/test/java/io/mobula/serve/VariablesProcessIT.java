@@ -31,13 +31,13 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The variables of deployments and detached actors are those of their processes, whatever ends and restarts. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 @Timeout(400)
 class VariablesProcessIT {
     private static final String COLOUR = "MODEL_COLOUR";

@@ -29,14 +29,14 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Elastic groups on a cluster of two nodes, which are killed and drained. Their supervisor starts them again. */
 @Timeout(240)
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class ElasticTrainingProcessIT {
     private static final int ROWS = 101;
     private static final int BATCH_ROWS = 7;

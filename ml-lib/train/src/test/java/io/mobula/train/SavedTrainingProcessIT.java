@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Saved and detached training runs on a cluster. The ranks take all CPUs, so a group that is not freed fails a test. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class SavedTrainingProcessIT {
     private static final Trainer PLAIN =
             ResumedTrainingTest.PLAIN.resources(Resources.cpus(1)).startTimeout(Duration.ofSeconds(40));

@@ -29,12 +29,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests training on a cluster whose nodes are separate processes. */
 @Timeout(180)
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class TrainerProcessIT {
     private static final int EPOCHS = 12;
     private static final long KILL_AFTER_STEP = 5;

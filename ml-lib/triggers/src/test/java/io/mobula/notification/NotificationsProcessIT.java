@@ -8,12 +8,12 @@ import io.mobula.workflow.Signal;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Notifications that a control node sends. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 @Timeout(300)
 class NotificationsProcessIT {
     private static final Signal<Boolean> APPROVE = Signal.of("approve", Boolean.class);

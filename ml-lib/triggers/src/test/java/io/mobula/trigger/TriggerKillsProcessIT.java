@@ -27,12 +27,11 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A schedule, a folder and a webhook on three control nodes, whose processes are killed in turn and then all at once. */
 @Timeout(900)
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 @Tag("drill")
 class TriggerKillsProcessIT {
     private static final long PERIOD_MILLIS = 2_000;

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Saved and detached sweeps whose programs and nodes are killed. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class SavedSweepProcessIT {
     private static final Tuner<Config, Epoch> TUNER = Tuner.over(
                     SearchSpace.of(Config.class).with(Config::rate, Domain.uniform(0, 1)))

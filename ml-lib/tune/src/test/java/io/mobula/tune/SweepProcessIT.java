@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests sweeps on a cluster of processes while nodes are killed. */
 class SweepProcessIT {
@@ -67,7 +66,7 @@ class SweepProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     @Tag("drill")
     void theResultsAreTheSameWhereNodesDie() throws Exception {
         List<String> expected;

@@ -26,11 +26,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Detached sweeps on two nodes with two CPUs each, whose processes are killed. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class SweepTakeoverProcessIT {
     private static final Tuner<Config, Epoch> TUNER = Sweeps.tuner().trials(4).detached();
 

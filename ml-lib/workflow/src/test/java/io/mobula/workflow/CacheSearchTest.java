@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -39,7 +38,7 @@ class CacheSearchTest {
 
     @Test
     @Tag("drill")
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void theSameHoldsForMoreSeeds() throws Exception {
         for (long seed = SEED + 1; seed <= SEED + 4; seed++) search(seed);
     }

@@ -21,8 +21,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +59,7 @@ class CommandEndTest {
     /** The service has left the group and keeps the output open. It writes when the next command runs. */
     @Test
     @EnabledOnOs(OS.LINUX)
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aProcessThatHasLeftCannotWriteIntoTheOutputOfTheNextCommand() throws Exception {
         String service = "trap \"\" PIPE; : >left; until [ -e next ]; do sleep 0.05; done; echo late; : >written";
         Command first =

@@ -25,11 +25,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills and stops parts of a cluster under live runs. Each test prints the cost of its fault. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 @Tag("drill")
 class DrillsProcessIT {
     private static final int NODES = 4;

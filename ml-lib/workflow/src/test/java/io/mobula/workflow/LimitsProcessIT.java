@@ -29,12 +29,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Very large input, full disks and a lost decider. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class LimitsProcessIT {
     private static final Signal<Integer> NUMBER = Signal.of("number", Integer.class);
     private static final int LARGE_BYTES = 100_000;

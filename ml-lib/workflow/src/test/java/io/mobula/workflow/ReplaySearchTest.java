@@ -29,7 +29,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -51,7 +50,7 @@ class ReplaySearchTest {
     @Test
     @Tag("drill")
     @Timeout(600)
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void soAreManyMore(@TempDir Path folder) throws Exception {
         search(folder, 400);
     }

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Workflows on a cluster of processes, some of which are killed. */
 class WorkflowProcessIT extends WorkflowContract {
@@ -138,7 +138,7 @@ class WorkflowProcessIT extends WorkflowContract {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aRunContinuesWhenAllNodesWereKilled() throws Exception {
         Trace trace = Trace.in(folder);
         Workflow<Void, Long> workflow = Workflow.define("everything", (w, _) -> {

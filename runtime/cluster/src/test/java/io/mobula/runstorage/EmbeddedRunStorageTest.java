@@ -30,8 +30,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class EmbeddedRunStorageTest {
@@ -128,7 +128,7 @@ class EmbeddedRunStorageTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void refusesRefsOfMoreThanAGibibyteBeforeItCopiesAnything() {
         try (Mobula mobula = connect()) {
             ObjectRef<Integer> small = mobula.put(1);
@@ -163,7 +163,7 @@ class EmbeddedRunStorageTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void savedHandleFindsTheActorOfTheSameNameInALaterSession() {
         SavedValue saved;
         try (Mobula mobula = connect()) {

@@ -10,11 +10,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A cell ends once, and calls each listener once, no matter when it was added. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 public class CellRaceTest {
     private final Cell cell = Cell.ofPut(ProcessId.node(1, 0), 1, "cell", new TaskId(0, 1));
     private final List<AtomicInteger> heard = new CopyOnWriteArrayList<>();

@@ -4,11 +4,11 @@ import io.mobula.RaceSearch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Every event is handled once, by one thread at a time, and nested ones come after the event that brought them. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 public class CombinerRaceTest {
     /** Deliberately unsynchronized: only the combiner protects it. */
     private final int[] handled = new int[32];

@@ -16,13 +16,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * A ref is registered while its task ends and its user releases it. It must be freed exactly once, after its last hold.
  */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 public class RefRegistryRaceTest {
     private static final ProcessId SELF = ProcessId.node(1, 1);
 

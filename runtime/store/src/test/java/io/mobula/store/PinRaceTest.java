@@ -8,11 +8,11 @@ import java.lang.foreign.ValueLayout;
 import java.time.Duration;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Checks that a pinned object keeps its bytes, while an arena with room for only one object is reused all the time. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 public class PinRaceTest {
     private static final long BYTES = Extents.UNIT_BYTES;
 

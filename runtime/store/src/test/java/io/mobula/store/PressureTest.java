@@ -40,9 +40,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a store that gets more objects than fit into its memory. */
@@ -162,7 +162,7 @@ class PressureTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void manyThreadsReadTheObjectsOfMixedSizesThatTheyPut() throws Exception {
         ObjectStore store = open(arena(32L * MIB), Bytes.gibi(1), PATIENCE);
         var done = new ArrayList<CompletableFuture<Void>>();
@@ -223,7 +223,7 @@ class PressureTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true", disabledReason = "3 GB of memory and of disk")
+    @Tag("slow") // 3 GB of memory and of disk
     @Timeout(value = 3, unit = TimeUnit.MINUTES)
     void anObjectTooLargeForAnArrayIsReadFromDiskWithoutMemoryOfTheStore() throws Exception {
         long size = (2L << 30) + 12_345;

@@ -22,8 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests actors whose nodes or drivers die. */
@@ -125,7 +125,7 @@ class ActorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aCallThatMayHaveRunIsNotRepeatedByDefault() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             ActorHandle<Tally> tally = awayFromControl(mobula.actor().maxRestarts(1));
@@ -145,7 +145,7 @@ class ActorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void anActorWithoutRestartsDiesWithItsNode() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             ActorHandle<Tally> tally = awayFromControl(mobula.actor());
@@ -158,7 +158,7 @@ class ActorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void tenThousandActorsRunAtOnceAndLeaveNothingBehind() throws Exception {
         int count = 10_000;
         try (Mobula mobula = cluster.connect()) {
@@ -181,7 +181,7 @@ class ActorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aDetachedActorOutlivesItsDriverAndServesOthers() throws Exception {
         String id;
         try (Mobula mobula = cluster.connect()) {

@@ -19,10 +19,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests failures and restarts in a cluster whose three nodes all keep the control log. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class ControlProcessIT {
     private static final Duration LIMIT = LocalCluster.LIMIT;
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");

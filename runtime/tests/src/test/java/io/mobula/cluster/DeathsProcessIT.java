@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class DeathsProcessIT {
@@ -120,7 +120,7 @@ class DeathsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aNodePausedTooLongIsReplacedAndItsLateResultsAreIgnored() throws Exception {
         int incarnation = cluster.incarnation("node-3");
         try (Mobula mobula = cluster.connect()) {
@@ -183,7 +183,7 @@ class DeathsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void killedDriversLeaveNothingBehindAndDisturbNoOtherJob() throws Exception {
         var pids = cluster.state().nodes();
         var drivers = new LinkedHashMap<Path, Process>();
@@ -221,7 +221,7 @@ class DeathsProcessIT {
      * than its grace.
      */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void theTasksOfAPausedDriverEndAfterItsGrace() throws Exception {
         Process driver = startBlockedDriver(dir);
         try {
@@ -249,7 +249,7 @@ class DeathsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void tasksOnOtherNodesOutliveTheControlNode() throws Exception {
         int incarnation = cluster.incarnation("node-1");
         try (Mobula mobula = cluster.connect()) {

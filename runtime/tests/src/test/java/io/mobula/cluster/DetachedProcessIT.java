@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests a detached actor after its program has died. The program's home node and the actor's node die too, and then a
  * program with different code calls the actor.
  */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class DetachedProcessIT {
     private static final String BOARD = """
         import io.mobula.api.*;

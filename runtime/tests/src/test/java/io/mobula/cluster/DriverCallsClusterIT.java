@@ -19,12 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that a driver has never dialed reaches it through its home (ATT-7). Three nodes in one JVM. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class DriverCallsClusterIT {
     private static final String TOKEN = "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
     private static final int SIZE = 1 << 20;

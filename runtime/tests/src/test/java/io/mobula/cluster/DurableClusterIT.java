@@ -30,8 +30,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the captured values of detached actors outlive the program, its nodes and the whole cluster. Two nodes in one JVM. */
@@ -151,7 +151,7 @@ class DurableClusterIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void capturesOfADetachedActorOutliveTheProgramTheNodeAndTheCluster() throws Exception {
         startAll();
         long expected = sum(bytes(1)) + sum(bytes(2)) + sum(bytes(3)) + sum(bytes(4)) + 5;
@@ -216,7 +216,7 @@ class DurableClusterIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void savedCodeAndValuesServeAnotherProgramAfterARestart() throws Exception {
         startAll();
         List<SavedValue> saved = saveProgram();

@@ -8,12 +8,12 @@ import io.mobula.api.ObjectRef;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A job gets executors only on the nodes that it uses. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class ExecutorDemandProcessIT {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
 

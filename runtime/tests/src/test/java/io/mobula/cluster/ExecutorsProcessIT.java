@@ -32,8 +32,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node on which each job has a process of its own. */
@@ -156,7 +156,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void anActorWhoseCallDoesNotEndStartsAnewFromItsSnapshot() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             ActorHandle<Counter> counter = mobula.actor().maxRestarts(1).start(Counter::new);
@@ -186,7 +186,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aTaskWhoseThreadUsesUpTheMemoryAloneFails() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             ActorHandle<Counter> counter = mobula.actor().maxRestarts(1).cpus(0).start(Counter::new);
@@ -209,7 +209,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void tasksInExecutorsCountAsTasksOfTheirNode() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             assertEquals(
@@ -236,7 +236,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void anIsolatedTaskThatIgnoresItsDeadlineEndsWithItsProcess() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             long jobs = mobula.submit(() -> pid()).get(LIMIT);
@@ -285,7 +285,7 @@ class ExecutorsProcessIT {
 
     /** {@code DriverManager} looks for drivers once in the life of a JVM. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void jobsAtTheSameTimeShareNeitherStaticsNorPropertiesNorDrivers() throws Exception {
         try (Mobula first = cluster.connect();
                 Mobula second = cluster.connect()) {
@@ -308,7 +308,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void outputOfSeveralProcessesIsLoggedOnce() throws Exception {
         try (Mobula other = cluster.connect();
                 Mobula mobula = cluster.connect()) {
@@ -348,7 +348,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void theResultOfAnIsolatedTaskIsReadableWhileItsRefIsHeld() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             ObjectRef<byte[]> large =
@@ -360,7 +360,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aStreamAndManyResultsMayHaveAProcessOfTheirOwn() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             long jobs = mobula.submit(() -> pid()).get(LIMIT);
@@ -383,7 +383,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void anActorMayHaveAProcessOfItsOwnAndIsStartedAnewWithIt() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             ActorHandle<StringBuilder> actor = mobula.actor()
@@ -419,7 +419,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void eachJobHasItsOwnLocaleTimeZoneAndNativeLibraries() {
         try (Mobula first = cluster.connect();
                 Mobula second = cluster.connect()) {
@@ -456,7 +456,7 @@ class ExecutorsProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void theProcessOfAnEndlessTaskEndsAfterItsDriverWasKilled() throws Exception {
         Path started = Files.createFile(dir.resolve("started"));
         Path log = dir.resolve("driver.log");

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that processes of another cluster are refused. They have the right token, so only the cluster id differs. */
@@ -60,7 +60,7 @@ class ForeignClusterProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aNodeOfAnotherClusterIsToldWhoseControlNodeItAsked() throws Exception {
         var other = new ClusterFolder(dir.resolve("other"));
         UUID its = other.initialise();

@@ -37,13 +37,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The journal of three control nodes with TLS, which are killed, suspended, removed and restored while a client writes. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class JournalProcessIT {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
     private static final List<String> SETTINGS =

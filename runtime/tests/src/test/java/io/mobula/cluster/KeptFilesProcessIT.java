@@ -20,12 +20,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The files of runs on a cluster whose nodes join, die and leave (JRN-10). */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class KeptFilesProcessIT {
     private static final List<String> SETTINGS =
             List.of("executor.mode=shared", "control.node-timeout=30 s", "durable.unclaimed=1 minute");

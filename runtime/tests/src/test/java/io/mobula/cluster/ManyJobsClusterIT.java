@@ -19,13 +19,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs on a cluster whose nodes hear only of the jobs that they have to do with (CTL-20). */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class ManyJobsClusterIT {
     private static final int SIZE = 1 << 20;
     private static final int CAPTURED = 8;

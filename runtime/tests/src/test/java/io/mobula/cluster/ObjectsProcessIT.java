@@ -9,10 +9,10 @@ import io.mobula.api.TaskBuilder;
 import io.mobula.report.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class ObjectsProcessIT {
     private static final int BYTES = 1 << 20;
     private static final int OBJECTS = 200;

@@ -13,8 +13,8 @@ import io.mobula.api.error.PlacementException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests the recovery of values whose node dies (REF-12, TASK-8). Nodes are called node-1, which keeps the control log, to node-3. */
 abstract class RecoveryContract extends OwnersContract {
@@ -78,7 +78,7 @@ abstract class RecoveryContract extends OwnersContract {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aChainOfAThousandComesBackFromItsLastValue() throws Exception {
         int links = 1_000;
         long before = stored();

@@ -4,10 +4,10 @@ import io.mobula.api.Mobula;
 import io.mobula.report.ClusterStatus;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 
 /** Tests recovery after nodes were ended with {@code kill -9}. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class RecoveryProcessIT extends RecoveryContract {
     private LocalCluster cluster;
 

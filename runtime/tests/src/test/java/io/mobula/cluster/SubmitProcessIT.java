@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code mobula submit} on a cluster of processes. */
@@ -111,7 +111,7 @@ class SubmitProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aHundredThousandLinesArriveWholeAndInOrder(LocalCluster cluster) throws Exception {
         String expected =
                 IntStream.range(0, 100_000).mapToObj(i -> "line " + i + "\n").collect(Collectors.joining());
@@ -119,7 +119,7 @@ class SubmitProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aDriverThatIsKilledFailsItsJobWithTheSignal(LocalCluster cluster) throws Exception {
         try (CommandLine submit = CommandLine.start(cluster, "submit", jar, "wait", "--name", "killed")) {
             LocalCluster.signal("KILL", driver(submit));
@@ -132,7 +132,7 @@ class SubmitProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void stopEndsTheDriverInOrder(LocalCluster cluster) throws Exception {
         try (CommandLine submit = CommandLine.start(cluster, "submit", jar, "wait", "--name", "stopped")) {
             driver(submit);
@@ -144,7 +144,7 @@ class SubmitProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void anInterruptWithoutATerminalStopsTheJob(LocalCluster cluster) throws Exception {
         assumeFalse(ignoresInterrupts(), "a shell's background job passes on to its children that SIGINT is ignored");
         try (CommandLine submit = CommandLine.start(cluster, "submit", jar, "wait", "--name", "interrupted")) {
@@ -164,7 +164,7 @@ class SubmitProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aDetachedJobIsFollowedFromAnotherTerminal(LocalCluster cluster) throws Exception {
         String id =
                 CommandLine.run(cluster, 0, "submit", jar, "ticks", "--detach").strip();
@@ -176,7 +176,7 @@ class SubmitProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aJobOutlivesItsTerminal(LocalCluster cluster) throws Exception {
         try (CommandLine submit = CommandLine.start(cluster, "submit", jar, "ticks", "--name", "outlives")) {
             driver(submit);
@@ -187,7 +187,7 @@ class SubmitProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void theNodeIsChosenByName(LocalCluster cluster) throws Exception {
         String id = CommandLine.run(cluster, 0, "submit", jar, "print", "--node", "node-2", "--detach")
                 .strip();
@@ -209,7 +209,7 @@ class SubmitProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aNodesDeathEndsItsDriversAndIsReportedAfterItsRestart(LocalCluster cluster) throws Exception {
         String node = "node-3";
         try (CommandLine submit = CommandLine.start(cluster, "submit", jar, "wait", "--node", node, "--name", "lost")) {

@@ -35,8 +35,8 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class TasksProcessIT {
@@ -111,7 +111,7 @@ class TasksProcessIT {
 
     /** Most of the 8,000 tasks wait for others; a thread for each waiting task would be too many. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void nestedTasksWaitDeeperThanThereAreSlots(LocalCluster cluster) throws Exception {
         Mobula session = mobula;
         long begun = System.nanoTime();
@@ -334,7 +334,7 @@ class TasksProcessIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aTaskMayHaveAProcessOfItsOwnWhereJobsShareTheNodes() {
         var apart = mobula.task().isolated(Isolation.process().environment("SOLVER", "fast"));
         assertEquals("fast", apart.submit(() -> System.getenv("SOLVER")).get(LIMIT));

@@ -35,8 +35,8 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -183,7 +183,7 @@ class TlsClusterIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aNodeWithACertificateOfAnotherAuthorityIsRefused() throws Exception {
         TestAuthority foreign = TestAuthority.in(Files.createDirectory(place.resolve("foreign")));
         refused(
@@ -193,7 +193,7 @@ class TlsClusterIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aNodeWithoutTlsIsRefused() {
         refused(ErrorCode.TLS_REFUSED, "it requires TLS", () -> node("five", "tls.mode=off"));
     }
@@ -204,7 +204,7 @@ class TlsClusterIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aNodeWhoseCertificateNamesAnotherDoesNotStart() {
         refused(
                 ErrorCode.CERTIFICATE_INVALID,

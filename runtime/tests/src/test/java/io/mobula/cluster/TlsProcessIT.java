@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests node processes and a driver that use only TLS, with certificates from {@code cluster up}. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class TlsProcessIT {
     private static final Duration LIMIT = LocalCluster.LIMIT;
     private static LocalCluster cluster;

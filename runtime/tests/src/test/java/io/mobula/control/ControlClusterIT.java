@@ -38,8 +38,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests how nodes join, leave and die, and how the control log records jobs. */
 class ControlClusterIT extends ControlClusterFixture {
@@ -75,7 +75,7 @@ class ControlClusterIT extends ControlClusterFixture {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aSilentNodeWhosePortIsOpenGetsAtLeastThreeTimeouts() throws Exception {
         Node a = startControl();
         Node b = startWorker("b");
@@ -231,7 +231,7 @@ class ControlClusterIT extends ControlClusterFixture {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aRestartedControlNodeJoinsTheExistingPekkoCluster() throws Exception {
         Node a = startControl();
         Node b = startWorker("b");

@@ -27,8 +27,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests how the control log places actors, and which nodes hear of them. */
 class DirectoryClusterIT extends ControlClusterFixture {
@@ -131,7 +131,7 @@ class DirectoryClusterIT extends ControlClusterFixture {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void manyActorsAreCreatedAtOnceAndAllNodesLearnOfThem() throws Exception {
         Node a = startControl();
         Node b = startWorker("b");

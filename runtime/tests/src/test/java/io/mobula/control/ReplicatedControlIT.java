@@ -41,8 +41,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -222,7 +222,7 @@ class ReplicatedControlIT {
 
     /** Places broken links where Ratis would create the next log file, so that the write fails. By itself, Ratis would keep the lead. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aLeaderThatCannotWriteToDiskStopsAndAnotherTakesOver() throws Exception {
         ports("a", "b", "c");
         keepers = List.of("a", "b", "c");
@@ -248,7 +248,7 @@ class ReplicatedControlIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void withoutAMajorityNoNodeIsDeclaredDeadAndOperationsFailWithinSeconds() throws Exception {
         ports("a", "b", "c", "w");
         keepers = List.of("a", "b", "c");
@@ -274,7 +274,7 @@ class ReplicatedControlIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void growsFromOneReplicaToThreeAndBackAndTransfersTheLead() throws Exception {
         ports("a", "b", "c");
         keepers = List.of("a");
@@ -321,7 +321,7 @@ class ReplicatedControlIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void anEmptiedReplicaJoinsAgainWithANewId() throws Exception {
         ports("a", "b", "c");
         keepers = List.of("a", "b", "c");
@@ -346,7 +346,7 @@ class ReplicatedControlIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aControlNodeThatReturnsAtANewAddressGetsANewReplica() throws Exception {
         ports("a", "b", "c");
         keepers = List.of("a", "b", "c");
@@ -367,7 +367,7 @@ class ReplicatedControlIT {
 
     /** Pekko needs some time to remove a member. Meanwhile, only the confirmations of the leader's tick may be logged. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aDeadNodeCausesFewEntriesUntilPekkoHasRemovedIt() throws Exception {
         ports("a", "b", "c", "w");
         keepers = List.of("a", "b", "c");
@@ -408,7 +408,7 @@ class ReplicatedControlIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void fiveControlNodesSurviveTheLossOfTwo() throws Exception {
         ports("a", "b", "c", "d", "e");
         keepers = List.of("a", "b", "c", "d", "e");

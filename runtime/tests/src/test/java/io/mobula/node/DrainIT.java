@@ -36,8 +36,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -180,7 +180,7 @@ class DrainIT {
 
     /** {@code ControlProcessIT} covers this with real processes in every run. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void eachNodeRestartsInTurnAndNoTaskFails() throws Exception {
         try (Mobula mobula = connect()) {
             ActorHandle<Named> actor = mobula.actor().maxRestarts(-1).start(Named::new);
@@ -209,7 +209,7 @@ class DrainIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aNodeWaitsForItsBlockersAndStaysIfItCannotRestart() throws Exception {
         try (Mobula mobula = connect()) {
             var all = new ArrayList<ActorHandle<Named>>();
@@ -249,7 +249,7 @@ class DrainIT {
 
     /** A node owns the objects that its tasks put, so they would be lost with it. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aDrainedNodeStaysUntilItsOwnObjectsAreReleased() throws Exception {
         try (Mobula mobula = connect()) {
             ObjectRef<ObjectRef<byte[]>> outer =

@@ -1,5 +1,6 @@
 package io.mobula.session;
 
+import org.junit.jupiter.api.Tag;
 import io.mobula.api.ConnectOptions;
 import java.nio.file.Path;
 import java.util.Set;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The contract with one executor process for each job. Runs the parts that executors affect, or all parts with {@code
  * -Dtests.long=true}.
  */
+@Tag("drill")
 @ExtendWith(PerJobClusterIT.AffectedParts.class)
 class PerJobClusterIT extends MobulaContract {
     /** Skips the parts that run the same code as in {@link InProcessClusterIT}. */

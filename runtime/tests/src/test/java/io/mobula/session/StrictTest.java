@@ -15,11 +15,11 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.error.ValueException;
 import jdk.jshell.JShell;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The contract in one JVM with a cluster's semantics: tasks in a second class loader, everything encoded. */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class StrictTest extends MobulaContract {
     private static int assigned = 1;
 

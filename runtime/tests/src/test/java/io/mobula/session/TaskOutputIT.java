@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The output of tasks and actors reaches their driver. The node and its drivers share one JVM. */
@@ -185,7 +185,7 @@ class TaskOutputIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aFloodIsCutAtTheDriverAndNothingElseWaits() throws IOException {
         int count = 100_000;
         try (Mobula mobula = connect(TaskOutput.SHOWN)) {

@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Sends invalid bytes to a listener. Each bad client loses only its own connection, and valid peers are still served.
@@ -94,7 +94,7 @@ class ListenerFuzzTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void moreSilentStrangersThanHandshakesAreAllowedOnlyDelayOthers() throws Exception {
         assertServed();
         SocketChannel[] silent = new SocketChannel[Listener.MAX_HANDSHAKES];

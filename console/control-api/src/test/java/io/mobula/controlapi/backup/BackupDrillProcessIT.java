@@ -41,12 +41,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backs up three control nodes under load, deletes them, and restores three others with the commands of a user. */
 @Tag("drill")
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class BackupDrillProcessIT {
     private static final Signal<Integer> GO = Signal.of("go", Integer.class);
     private static final int ROWS = 5_000;

@@ -18,8 +18,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -121,7 +121,7 @@ class ServingOperationsTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void theHistoryCountsRequestsErrorsAndTimeouts() {
         repeater("busy").timeout(Duration.ofSeconds(5)).deploy(Repeater::new);
         long endNanos = System.nanoTime() + Duration.ofMinutes(2).toNanos();
@@ -136,7 +136,7 @@ class ServingOperationsTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aTryEndsAfterItsTimeLimit() {
         JsonNode answer = tryRoute("open", 0, "");
         assertEquals(504, answer.get("status").asInt());

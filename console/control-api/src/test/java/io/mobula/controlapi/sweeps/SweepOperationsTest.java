@@ -35,8 +35,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -201,7 +201,7 @@ class SweepOperationsTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aRunningSweepSaysWhatItWaitsForAndCanBeCancelled() {
         Sweep<Config, Epoch> running = TUNER.trials(3).concurrency(1).start(api.session(), "held", (_, trial) -> {
             trial.report(new Epoch(0, 1, 0));

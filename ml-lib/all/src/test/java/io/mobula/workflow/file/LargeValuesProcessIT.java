@@ -20,7 +20,6 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The large sizes of {@link ValuesSearchTest}, in a JVM with a small heap and the locale C. */
 class LargeValuesProcessIT extends FileTests {
@@ -35,7 +34,7 @@ class LargeValuesProcessIT extends FileTests {
     @Test
     @Tag("drill")
     @Timeout(600)
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aGibibytePassesThroughOutputFilesAndHttp() throws Exception {
         pass(1_024);
     }

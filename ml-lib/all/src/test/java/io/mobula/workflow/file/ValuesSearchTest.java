@@ -41,7 +41,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -188,7 +187,7 @@ class ValuesSearchTest extends FileTests {
     /** Each kind comes through each entrance ten times, in varying zones. */
     @Test
     @Tag("drill")
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void manyMoreValuesArriveUnchanged() throws IOException {
         searchValues(FIRST + SEEDS, 200);
         searchBytes(FIRST + SEEDS, 40);

@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Two nodes that each declare two GPUs. */
 @Timeout(300)
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class PythonRanksProcessIT {
     private static Trainer ranks(int count, double gpus) {
         return Trainer.workers(count).resources(Resources.cpus(0.1).gpus(gpus)).strategy(Strategy.SPREAD);

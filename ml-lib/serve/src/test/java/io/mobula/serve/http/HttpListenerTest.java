@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests the listener with requests that are written byte by byte. */
 class HttpListenerTest extends ListenerTest {
@@ -146,7 +146,7 @@ class HttpListenerTest extends ListenerTest {
 
     /** The second request is refused at once, but its answer must wait for the answer to the first one. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aRefusedRequestWaitsForTheAnswersBeforeIt() throws Exception {
         Socket socket = dial(collecting(HttpLimits.defaults().maxBodyBytes(10)));
         send(socket, post("/1", "") + post("/2", "more than ten"));

@@ -55,8 +55,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class AttachTest {
@@ -220,7 +220,7 @@ class AttachTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void aSilentNodeLeavesTimeToTryTheOthers() throws IOException {
         try (var nodes = new AttachNodes(PATIENT);
                 var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -262,7 +262,7 @@ class AttachTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void asksForTheWholeClusterAndShowsWhoDoesNotAnswer() throws IOException {
         try (var nodes = new AttachNodes(PATIENT);
                 ServerSocketChannel hangs =

@@ -32,12 +32,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The deaths that drivers hear in a cluster of many jobs, over real Pekko, Ratis and sockets (CTL-22). */
-@EnabledIfSystemProperty(named = "tests.long", matches = "true")
+@Tag("slow")
 class ManyJobsDeathsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

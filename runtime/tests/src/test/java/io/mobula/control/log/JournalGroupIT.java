@@ -38,9 +38,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.ratis.util.FileUtils;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The journal's Raft group beside the control log, on real disks. */
@@ -179,7 +179,7 @@ class JournalGroupIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void damageStopsTheStartAndNamesTheJournalsFolder() throws Exception {
         var node = new Node(0);
         for (int i = 0; i < 20; i++) count(journal, "a");
@@ -197,7 +197,7 @@ class JournalGroupIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @Tag("slow")
     void theJournalFollowsTheControlLogToOtherNodes() throws Exception {
         var first = new Node(TestPorts.free());
         for (int i = 0; i < 24; i++)

@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -167,7 +166,7 @@ class InPlaceTest {
 
     /** Needs 2.7 GB of memory. */
     @Test
-    @EnabledIfSystemProperty(named = "tests.long", matches = "true")
+    @org.junit.jupiter.api.Tag("slow")
     void moreThanTwoGibibytesAreReadInPlace() {
         MemorySegment piece = Arena.ofAuto().allocate(64 * MIB).fill((byte) 5);
         List<?> there = (List<?>) stored(slices(piece));

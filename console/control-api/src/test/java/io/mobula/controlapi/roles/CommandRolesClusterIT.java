@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Calls every command that talks to a cluster as each role of the project ads, and aims it at the project sales. The
  * commands and their arguments come from picocli's help, so a new command is included by itself.
  */
-class CommandRolesTest {
+class CommandRolesClusterIT {
     /** Is part of each name in the project sales, and of no argument. */
     private static final String HIDDEN = "payroll";
 
