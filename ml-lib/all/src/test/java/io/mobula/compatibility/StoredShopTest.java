@@ -7,6 +7,7 @@ import static io.mobula.compatibility.EarlierShop.LARGE_BYTES;
 import static io.mobula.compatibility.EarlierShop.NOTE;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -161,7 +162,10 @@ class StoredShopTest {
             assertEquals(stored.hash(), workflow.fingerprint().hash());
             workflows.register(workflow);
             assertEquals(Optional.of(1), workflows.versions(workflow.name()).current());
+            assertEquals(workflow.graph(), workflows.versions(workflow.name()).graph(1));
         }
+        assertFalse(workflows.find("night-1").orElseThrow().hasNewerCode());
+        assertFalse(workflows.find("sales-1").orElseThrow().hasNewerCode());
         var version = workflows.versions("container").get(1);
         assertEquals(Optional.of("shop/container"), version.source());
         assertEquals(Optional.of("Reports in a container"), version.description());
@@ -257,16 +261,22 @@ class StoredShopTest {
     }
 
     private void assertShips(String customer, Run<String> run) throws InterruptedException {
-        Trace.until(() ->
-                workflows.pools().stream().anyMatch(pool -> !pool.holding().isEmpty()));
+        Trace.until(() -> slotOf(run).isPresent());
         PoolStatus pool = workflows.pools().getFirst();
-        PoolStatus.Use use = pool.holding().getFirst();
+        PoolStatus.Use slot = slotOf(run).orElseThrow();
         assertEquals(
-                List.of("orders", OptionalInt.of(5), run.id(), "key of " + customer, Priority.HIGH),
-                List.of(pool.name(), pool.slots(), use.run(), use.key(), use.priority()));
+                List.of("orders", OptionalInt.of(5), "key of " + customer, Priority.HIGH),
+                List.of(pool.name(), pool.slots(), slot.key(), slot.priority()));
         run.send(GO, true);
         run.send(NOTE, "tea");
         assertEquals("tea for " + customer + " with the catalog at " + EarlierShop.ROOT, run.result(LIMIT));
+    }
+
+    private Optional<PoolStatus.Use> slotOf(Run<?> run) {
+        return workflows.pools().stream()
+                .flatMap(pool -> pool.holding().stream())
+                .filter(use -> use.run().equals(run.id()))
+                .findFirst();
     }
 
     private static void assertFailsAndStopsWaiting(Run<String> run) throws InterruptedException {

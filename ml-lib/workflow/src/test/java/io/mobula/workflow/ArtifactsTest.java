@@ -172,4 +172,16 @@ class ArtifactsTest {
         assertThrows(IllegalArgumentException.class, () -> store().saveJson("list", List.of(1)));
         assertThrows(IllegalArgumentException.class, () -> store().saveJson("bell \u0007", 1));
     }
+
+    @Test
+    void theProducerOfTheLastReleaseIsReadAlsoWithAFieldOfALaterOne() throws IOException {
+        Artifact<String> data = store().saveJson("data", "a");
+        String stored = "{\"run\":\"fetch-1\",\"step\":\"inner/pack\",\"inputs\":[]}";
+        for (String json : List.of(stored, stored.replace("{", "{\"later\":[1],"))) {
+            Files.writeString(Path.of(data.location() + ".producer.json"), json);
+            assertEquals(
+                    new Artifact.Producer("fetch-1", "inner/pack", List.of()),
+                    data.producer().orElseThrow());
+        }
+    }
 }

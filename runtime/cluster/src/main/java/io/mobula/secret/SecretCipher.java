@@ -19,6 +19,9 @@ import javax.crypto.spec.SecretKeySpec;
  * <p>The stored form begins with a plain head: the format (1 byte), the key's id (8), the time of the change in
  * milliseconds (8) and a random nonce (12). The encrypted value and its tag follow. The tag also covers the head and the
  * secret's name, so a value cannot be moved to another name.
+ *
+ * <p>Programs of earlier releases decrypt these bytes themselves, so the form cannot gain a field. A further fact about a
+ * secret is a record in the secret's stream (ADR 104).
  */
 final class SecretCipher {
     private static final byte FORMAT = 1;

@@ -6,6 +6,9 @@ import java.util.Optional;
 /**
  * Writes and reads an event as one line of a file, with tabs between its fields. Uses no library, because the first
  * event is written while a node starts.
+ *
+ * <p>Further fields follow the first seven as {@code name=value}, and a reader skips those that it does not know. The
+ * name tells such a field from the rest of a second line, which follows a cut line if the disk was full.
  */
 final class EventLine {
     private static final int PARTS = 7;
@@ -27,7 +30,8 @@ final class EventLine {
     /** Empty if the line is no complete event. */
     static Optional<NodeEvent> read(String line) {
         String[] parts = line.split("\t", -1);
-        if (parts.length != PARTS || !isNumber(parts[0]) || !isNumber(parts[1])) return Optional.empty();
+        if (parts.length < PARTS || !isNumber(parts[0]) || !isNumber(parts[1])) return Optional.empty();
+        for (int i = PARTS; i < parts.length; i++) if (!parts[i].matches("(?s)[a-z-]+=.*")) return Optional.empty();
         return Arrays.stream(Severity.values())
                 .filter(severity -> severity.name().equals(parts[2]))
                 .findFirst()

@@ -141,4 +141,21 @@ class JournalSecretsTest {
         Files.delete(file);
         assertEquals(ErrorCode.SECRET_UNREADABLE, failure(secrets, "db"));
     }
+
+    @Test
+    void aSecretOfTheLastReleaseOpensAlsoWithTheRecordsOfALaterOne() {
+        byte[] header = HexFormat.of()
+                .parseHex(
+                        "01b414aaba0a3f6cfe000001a2c4e20103d341f7fe028c62448f8e3c48f45dd14d9c220b0cd63dafa2ea15d3efc6699b665a6245");
+        journal.write(new Transaction().setHeader("secret/db", header).append("secret/db", new byte[] {1, 2, 3}))
+                .join();
+        assertEquals("hunter2", with("token").read("db").reveal());
+        assertEquals(
+                List.of(new Secrets.Entry("db", Instant.ofEpochMilli(0x1a2c4e20103L), true)),
+                with("token").list());
+
+        assertEquals(List.of("db"), with("new").reencrypt("token"));
+        with("new").set("db", "hunter3");
+        assertEquals(1, journal.find("secret/db").orElseThrow().records());
+    }
 }

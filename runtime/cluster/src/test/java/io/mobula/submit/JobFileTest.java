@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JobFileTest {
     private static final Instant AT = Instant.ofEpochMilli(1_700_000_000_123L);
@@ -123,5 +124,38 @@ class JobFileTest {
         assertEquals(Optional.of(AT.toEpochMilli()), failed.endedEpochMillis());
         assertEquals(Optional.of(3), failed.exitCode());
         assertEquals(Optional.of("it threw"), failed.cause());
+    }
+
+    /** Release {@code f9ca2fbd} wrote these fields, without the one of a later release. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\"later\": {\"a\": [1]},"})
+    void theFieldsKeepTheirNamesAndOthersAreSkipped(String later) throws IOException {
+        assertReads(new JobState.Running(new Driver(42, 7)), later, """
+                "phase": "RUNNING", "driver": {%s "pid": 42, "startedMillis": 7},
+                "endedMillis": null, "exitCode": null, "cause": null""".formatted(later));
+        assertReads(
+                new JobState.Failed(Instant.parse("2026-03-01T02:30:01Z"), OptionalInt.of(3), "it threw"), later, """
+                "phase": "FAILED", "driver": null, "endedMillis": 1772332201000, "exitCode": 3, "cause": "it threw"
+                """);
+    }
+
+    private void assertReads(JobState state, String later, String fieldsOfState) throws IOException {
+        Path file = Files.writeString(folder.resolve("job.json"), """
+                {%1$s "id": "job-1", "name": "nightly", "mainClass": "com.acme.Main", "arguments": ["-x"],
+                 "submittedMillis": 1772332200000, %2$s,
+                 "shell": {%1$s "command": "./run.sh", "submissionId": "mine", "metadata": {"team": "a"}},
+                 "driverId": "driver-7", "project": "sales"}
+                """.formatted(later, fieldsOfState));
+        var expected = new StoredJob(
+                new ProjectName("sales"),
+                "job-1",
+                "nightly",
+                "com.acme.Main",
+                List.of("-x"),
+                Instant.parse("2026-03-01T02:30:00Z"),
+                state,
+                Optional.of(new Job.Launch("./run.sh", Optional.of("mine"), Map.of("team", "a"))),
+                Optional.of("driver-7"));
+        assertEquals(expected, JobFile.read(file));
     }
 }

@@ -144,4 +144,20 @@ class EventLogTest {
         assertEquals(Optional.empty(), EventLine.read("1\t2\tLOUD\ta\tb\tc\td"));
         assertEquals(Optional.empty(), EventLine.read(""));
     }
+
+    @Test
+    void aLineOfTheLastReleaseKeepsItsFormAndMayGainFields() {
+        String line = "7\t1000\tWARNING\tleft\tjob-1\tkey\ttwo\\nlines";
+        var event = new NodeEvent(7, 1_000, Severity.WARNING, "left", "job-1", "two\nlines", "key");
+        assertEquals(line, EventLine.write(event));
+        assertEquals(Optional.of(event), EventLine.read(line));
+        assertEquals(Optional.of(event), EventLine.read(line + "\tlater=a b\tother-fact="));
+    }
+
+    @Test
+    void aLineThatContinuesACutOneIsNoEvent() {
+        String line = EventLine.write(new NodeEvent(7, 1_000, Severity.INFO, "left", "job-1", "size=3", "key"));
+        for (int cut = line.indexOf("INFO"); cut <= line.length(); cut++)
+            assertEquals(Optional.empty(), EventLine.read(line.substring(0, cut) + line), "cut at " + cut);
+    }
 }

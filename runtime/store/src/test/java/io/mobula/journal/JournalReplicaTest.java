@@ -94,4 +94,21 @@ class JournalReplicaTest {
                 table.earlierResult(append(1)).orElseThrow().outcomes()[0]);
         assertEquals(Optional.empty(), table.earlierResult(batch(CLIENT, 2, 1, new Transaction())));
     }
+
+    @Test
+    void theClientsOfASnapshotKeepTheFormatOfTheLastRelease() throws IOException {
+        byte[] stored = HexFormat.of()
+                .parseHex("ffffffffffffffff" + "00000000000000010000000000000002" + "0000000000000003"
+                        + "0000000000000004" + "000000020102" + "84007847");
+        Files.write(temp.resolve("clients"), stored);
+
+        ClientTable table = ClientTable.load(temp);
+        BatchResult result = table.earlierResult(append(3)).orElseThrow();
+        assertEquals(4, result.before());
+        assertArrayEquals(new byte[] {BatchResult.COMMITTED, BatchResult.OTHER_VERSION}, result.outcomes());
+
+        Path next = Files.createDirectory(temp.resolve("next"));
+        table.save(next);
+        assertArrayEquals(stored, Files.readAllBytes(next.resolve("clients")));
+    }
 }

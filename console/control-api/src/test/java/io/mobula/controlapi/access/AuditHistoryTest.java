@@ -1,11 +1,14 @@
 package io.mobula.controlapi.access;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.Transaction;
 import io.mobula.cli.watch.WatchSource.Event;
+import io.mobula.journal.FolderJournal;
 import io.mobula.run.record.RecordJournal;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -13,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AuditHistoryTest {
     @Test
@@ -42,5 +47,27 @@ class AuditHistoryTest {
 
     private static AuditEntry entry(long millis, String user, String operation, Optional<String> subject, String from) {
         return new AuditEntry(Instant.ofEpochMilli(millis), user, operation, subject, Optional.of(from), 200);
+    }
+
+    /** Release {@code f9ca2fbd} wrote these fields, without the one of a later release. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\"later\":{\"a\":[1]},"})
+    void anEntryKeepsItsFieldsAndSkipsOthers(String later, @TempDir Path folder) throws InterruptedException {
+        String stored = """
+                {%s"time":"2026-03-01T02:30:00Z","user":"ada","operation":"stopJob","subject":"job-1",\
+                "from":"192.0.2.1","status":200,"project":"sales"}""".formatted(later);
+        var entry = new AuditEntry(
+                Instant.parse("2026-03-01T02:30:00Z"),
+                "ada",
+                "stopJob",
+                Optional.of("job-1"),
+                Optional.of("192.0.2.1"),
+                200,
+                Optional.of("sales"));
+        try (var journal = FolderJournal.open(folder)) {
+            journal.write(new Transaction().append("access/audit/000000000000", stored.getBytes(UTF_8)))
+                    .join();
+            assertEquals(List.of(entry), new AuditLog(() -> RecordJournal.ofPrivate(journal)).read());
+        }
     }
 }

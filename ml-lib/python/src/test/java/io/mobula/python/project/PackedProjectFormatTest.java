@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.run.earlier.EarlierBytes;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,22 @@ class PackedProjectFormatTest {
         assertKeeps(
                 "01016307707974686f6e33000000",
                 new PackedProject("c", environment, List.of(), new Archive("c", new byte[0])));
+    }
+
+    @Test
+    void anArchiveOfTheLastReleaseKeepsItsFilesAndItsHash() throws IOException {
+        var files = Archive.read(
+                EarlierBytes.of("789c63606060626049d42ba8640002e60a5b4306f6a4cc3cfda2d23c46a000e37f00524d062d"));
+        assertEquals(List.of("a.py", "bin/run"), List.copyOf(files.keySet()));
+        assertEquals(
+                List.of(false, true),
+                files.values().stream().map(Archive.File::isExecutable).toList());
+        assertArrayEquals(
+                new byte[] {'x', '=', '1'}, files.firstEntry().getValue().bytes());
+        assertArrayEquals(new byte[] {-1}, files.lastEntry().getValue().bytes());
+        assertEquals(
+                "ffabc3a67e4ee6d92a7d10b37bde23bc0b97823008659c71c904c0fbe9f0a2c3",
+                Archive.of(files).sha256());
     }
 
     private static void assertKeeps(String hex, PackedProject project) {

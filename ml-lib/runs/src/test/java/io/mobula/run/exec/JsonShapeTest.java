@@ -209,4 +209,15 @@ class JsonShapeTest {
                 OffsetDateTime.parse(time), JsonInput.of(OffsetDateTime.class).convert('"' + time + '"'));
         assertTrue(JsonInput.areSame("{\"a\": 1.0}", "{\"a\":1.00}") && !JsonInput.areSame(digits, digits + "1"));
     }
+
+    @Test
+    void aCheckOfTheLastReleaseStillChecksAndOneWithAnUnknownRuleIsLeftToTheRun() {
+        String stored = """
+                io.mobula.run.exec.JsonShape {"title":"The input","typeName":"String","example":"\\"\\"",\
+                "root":"java.lang.String","types":{"java.lang.String":{"kind":"SCALAR","names":[],"parts":{}}}}""";
+        JsonCheck check = JsonCheck.parse(stored).orElseThrow();
+        assertEquals(JsonShape.ofInput(String.class), check);
+        assertThrows(IllegalArgumentException.class, () -> check.check("[]"));
+        assertEquals(Optional.empty(), JsonCheck.parse(stored.replace("\"kind\"", "\"later\":1,\"kind\"")));
+    }
 }

@@ -12,6 +12,9 @@ import java.util.zip.CRC32C;
 /**
  * The description of a checkpoint and its files. It is stored as a text file whose last line is the checksum of the lines before.
  *
+ * <p>The first word of a line names its field. A reader skips the lines that it does not know. A field that a reader must
+ * not miss needs another number in the title.
+ *
  * @param parts in the order of their ranks
  */
 record Manifest(String run, long step, OptionalDouble metric, String format, List<Part> parts) {
@@ -80,7 +83,7 @@ record Manifest(String run, long step, OptionalDouble metric, String format, Lis
         return parse(body);
     }
 
-    private static Manifest parse(String body) throws IOException {
+    private static Manifest parse(String body) {
         String run = "";
         long step = 0;
         OptionalDouble metric = OptionalDouble.empty();
@@ -95,7 +98,7 @@ record Manifest(String run, long step, OptionalDouble metric, String format, Lis
                 case "format" -> format = line.substring("format ".length());
                 case "part" ->
                     parts.add(new Part(Integer.parseInt(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3])));
-                default -> throw new IOException("its manifest has an unknown line: " + line);
+                default -> {} // a field of a later release
             }
         }
         return new Manifest(run, step, metric, format, parts);

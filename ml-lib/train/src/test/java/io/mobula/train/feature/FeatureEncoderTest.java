@@ -153,6 +153,7 @@ class FeatureEncoderTest {
                 STORED.replace("\"format\":1", "\"format\":2"),
                 STORED.replace("700.0", "0"),
                 STORED.replace("\"scale\"", "\"size\""),
+                STORED.replace("\"scale\"", "\"clip\":1,\"scale\""),
                 STORED.replace("one-hot", "hashed"),
                 STORED.replace("[2,9,10]", "[2,2]"),
                 STORED.replace("[2,9,10]", "[2,null]"),
