@@ -58,8 +58,12 @@ final class Adder {
     Sum gated(Point p) throws InterruptedException {
         // Not through the static fields: strict mode refuses a route that shares them with the test.
         shared("mobula.test.entered", AtomicInteger::new).incrementAndGet();
-        shared("mobula.test.gate", () -> new Semaphore(0)).acquire();
+        awaitGate();
         return add(p);
+    }
+
+    static void awaitGate() throws InterruptedException {
+        shared("mobula.test.gate", () -> new Semaphore(0)).acquire();
     }
 
     InferResponse infer(InferRequest request) {

@@ -7,33 +7,15 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.infer.Tensor;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
-import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
-import io.netty.handler.codec.http2.Http2DataFrame;
-import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
 import io.netty.handler.codec.http2.Http2Headers;
-import io.netty.handler.codec.http2.Http2HeadersFrame;
-import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2StreamChannel;
-import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,8 +29,7 @@ class GrpcTest extends ServeFixture {
     /** Written by Python's protobuf: the model "adder" with the raw input in = [1.5]. */
     private static final String INFER = "000000001c0a0561646465722a0d0a02696e1204465033321a01013a040000c03f";
 
-    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    private Channel connection;
+    private GrpcClient client;
 
     @Override
     Mobula connect() {
@@ -57,50 +38,25 @@ class GrpcTest extends ServeFixture {
 
     @BeforeEach
     void dial() throws InterruptedException {
-        connection = new Bootstrap()
-                .group(loop)
-                .channel(NioSocketChannel.class)
-                .handler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        channel.pipeline()
-                                .addLast(
-                                        Http2FrameCodecBuilder.forClient().build(),
-                                        new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()));
-                    }
-                })
-                .connect(serve.uri().getHost(), serve.uri().getPort())
-                .sync()
-                .channel();
+        client = new GrpcClient(serve.uri().getPort());
     }
 
     @AfterEach
     void hangUp() {
-        var _ = loop.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly();
+        client.close();
     }
 
     /** Sends each byte in a frame of its own. The result is the status, then the message or the answer's bytes. */
     private Http2StreamChannel start(String method, String hex, String token, CompletableFuture<String> result)
             throws Exception {
-        var body = new StringBuilder();
-        Http2StreamChannel stream = new Http2StreamChannelBootstrap(connection)
-                .handler(new SimpleChannelInboundHandler<>() {
-                    @Override
-                    protected void channelRead0(ChannelHandlerContext context, Object frame) {
-                        if (frame instanceof Http2DataFrame data) body.append(ByteBufUtil.hexDump(data.content()));
-                        if (frame instanceof Http2HeadersFrame last && last.isEndStream())
-                            result.complete(last.headers().get("grpc-status") + " "
-                                    + last.headers().get("grpc-message", body));
-                    }
-                })
-                .open()
-                .get();
-        Http2Headers headers = new DefaultHttp2Headers()
-                .method("POST")
-                .scheme("http")
-                .path(method.startsWith("/") ? method : "/inference.GRPCInferenceService/" + method)
-                .set("content-type", "application/grpc")
-                .set("authorization", "Bearer " + token);
+        var reply = new CompletableFuture<GrpcClient.Reply>();
+        var _ = reply.thenAccept(whole -> result.complete(whole.status() + " "
+                + whole.trailers()
+                        .get(
+                                "grpc-message",
+                                HexFormat.of().formatHex(whole.data().toByteArray()))));
+        Http2StreamChannel stream = client.open(reply);
+        Http2Headers headers = GrpcClient.headers(method).set("authorization", "Bearer " + token);
         var _ = stream.writeAndFlush(new DefaultHttp2HeadersFrame(headers));
         byte[] bytes = HexFormat.of().parseHex(hex);
         for (int i = 0; i < bytes.length; i++) {
