@@ -123,4 +123,17 @@ class FailureClassifierTest {
                 Remedy.RESTART,
                 of(error, Retry.times(3).on(OutOfMemoryError.class)).remedy());
     }
+
+    @Test
+    void aRankThatFoundNoGroupIsNotTheCauseAndIsRestarted() {
+        Failure failure = of(thrown(CollectiveFailures.of(Reason.NOT_JOINED, "rank 0 did not connect")), IO);
+        assertEquals(Kind.COLLATERAL, failure.kind());
+        assertEquals(Remedy.RESTART, failure.remedy());
+    }
+
+    @Test
+    void aGroupThatLostANodeAfterItsReservationIsFormedAgain() {
+        var removed = new PlacementException(ErrorCode.GROUP_REMOVED, "node-2 died", null);
+        assertEquals(Remedy.REGROUP, FailureClassifier.ofPlacement(removed, 1).remedy());
+    }
 }

@@ -8,6 +8,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ModelShapeTest {
@@ -52,5 +55,37 @@ class ModelShapeTest {
     void acceptsPartsThatGrowDuringTheTraining() {
         var trained = new Net(Net.of(4, 8).layers, Map.of("first", new double[4]), List.of(1.0, 0.5, 0.25));
         assertDoesNotThrow(() -> ModelShape.check(Net.of(4, 8), trained));
+    }
+
+    @Test
+    void looksIntoOptionalsAndNamesAValueThatIsNoArray() {
+        assertEquals(
+                "Optional is a float[3] in the checkpoint, but a float[2]",
+                difference(Optional.of(new float[2]), Optional.of(new float[3])));
+        assertEquals(
+                "Optional is a String in the checkpoint, but a float[2]",
+                difference(Optional.of(new float[2]), Optional.of("text")));
+    }
+
+    @Test
+    void acceptsWeightsThatTheFreshModelHasNotAllocatedYet() {
+        assertDoesNotThrow(
+                () -> ModelShape.check(new Object[] {null, new float[0]}, new Object[] {new float[4], new float[4]}));
+    }
+
+    @Test
+    void acceptsAddedPartsWithoutWeightsEvenIfTheyContainThemselves() {
+        Object[] cycle = new Object[2];
+        cycle[0] = cycle;
+        assertDoesNotThrow(() -> ModelShape.check(List.of(new float[2]), List.of(new float[2], cycle)));
+    }
+
+    @Test
+    void aVeryLongChainDoesNotOverflowTheStack() {
+        Supplier<Object> chain = () -> Stream.<Object>iterate("end", next -> new Object[] {next})
+                .skip(50_000)
+                .findFirst()
+                .orElseThrow();
+        assertDoesNotThrow(() -> ModelShape.check(List.of(chain.get()), List.of(chain.get(), chain.get())));
     }
 }

@@ -227,4 +227,35 @@ class TrainMachineTest {
         on(new TrainEvent.WorkerEnded(1, 2), new TrainEvent.WorkerEnded(1, 0), new TrainEvent.WorkerEnded(1, 1));
         assertEquals(List.of(new TrainEffect.Finish(), new TrainEffect.Dispose(1)), effects);
     }
+
+    @Test
+    void aResizeWaitsForRanksThatEndOrFailAndCostsNoRestart() {
+        TrainMachine strict = machine(0, Plan.CheckpointRanks.RANK_0);
+        running(1);
+        on(strict, new TrainEvent.ResizeWanted(1, "node-4 has joined"));
+        for (int rank = 0; rank < 3; rank++) on(strict, new TrainEvent.Reported(1, rank, 1, Content.CHECKPOINT));
+        on(strict, new TrainEvent.Committed(1, 1));
+        assertEquals(List.of(new TrainEffect.DismissRanks(1, 1, "node-4 has joined")), effects);
+        on(strict, new TrainEvent.WorkerEnded(1, 0), new TrainEvent.WorkerFailed(1, 1, collateral(1)));
+        assertEquals(List.of(), effects);
+        on(strict, new TrainEvent.WorkerEnded(1, 2));
+        assertEquals(List.of(new TrainEffect.Dispose(1), new TrainEffect.ReserveGroup(2)), effects);
+        running(2);
+        assertEquals(List.of(new TrainEffect.RunLoops(2, 1)), effects);
+    }
+
+    @Test
+    void eventsThatComeOutOfTurnChangeNothing() {
+        running(1);
+        TrainState before = state;
+        on(
+                new TrainEvent.CommitFailed(1, 1, primary(0, "late")),
+                new TrainEvent.GroupReserved(1, 2),
+                new TrainEvent.GroupRefused(1, primary(0, "late")));
+        assertEquals(before, state);
+        for (int rank = 0; rank < 3; rank++) on(new TrainEvent.WorkerEnded(1, rank));
+        on(new TrainEvent.WorkerFailed(1, 0, primary(0, "late")));
+        assertInstanceOf(TrainState.Done.class, state);
+        assertEquals(List.of(), effects);
+    }
 }

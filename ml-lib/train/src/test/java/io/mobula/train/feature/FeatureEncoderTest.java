@@ -3,6 +3,7 @@ package io.mobula.train.feature;
 import static java.lang.Float.NaN;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import io.mobula.train.feature.EncoderException.Code;
 import io.mobula.train.feature.FeatureEncoder.Feature;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.CharBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -18,6 +20,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -167,5 +171,92 @@ class FeatureEncoderTest {
         assertRefused(Code.ENCODER_VALUE_MISSING, "Filter out", () -> EncodedBlock.of(FLIGHTS, gates, "distance"));
         assertRefused(Code.ENCODER_BAD_VALUE, "Number the classes", () -> EncodedBlock.of(FLIGHTS, gates, "origin"));
         assertThrows(IllegalArgumentException.class, () -> EncodedBlock.of(FLIGHTS, gates, "gate"));
+    }
+
+    @Test
+    void equalValuesOfRelatedClassesAreOneCategory() {
+        UUID id = new UUID(1, 2);
+        assertEquals(
+                List.of(3L),
+                fit(Features.categories("x"), (byte) 3, 3L, 3.0, Optional.of(3), Optional.empty(), Double.NaN)
+                        .categories("x"));
+        assertEquals(
+                List.of(id.toString(), "a"),
+                fit(Features.categories("x"), 'a', "a", CharBuffer.wrap("a"), id, id.toString())
+                        .categories("x"));
+        assertEquals(
+                List.of(false, true),
+                fit(Features.categories("x"), true, false, true).categories("x"));
+    }
+
+    @Test
+    void aValueThatCannotBeACategoryIsQuotedOnlyInPart() {
+        assertRefused(
+                Code.ENCODER_BAD_VALUE,
+                "y…, which cannot be a category",
+                () -> fit(Features.categories("x"), List.of("y".repeat(500))));
+    }
+
+    @Test
+    void numbersWithoutScalingKeepTheirValuesAndOnlyGapsAreFilled() {
+        FeatureEncoder mean = fit(Features.numbers("x").missingAsMean(), 1, Optional.of(5), Optional.empty());
+        assertEncodes(mean, Optional.empty(), 3);
+        assertEncodes(mean, 10, 10);
+        assertEncodes(fit(Features.numbers("x").missingAs(-1)), null, -1);
+        assertEquals(List.of(), mean.categories("x"));
+    }
+
+    @Test
+    void aConstantColumnIsShiftedButNotDividedByZero() {
+        assertEncodes(fit(Features.numbers("x").minMaxScaled(), 4, 4), 6, 2);
+    }
+
+    @Test
+    void aColumnThatGivesNoFiniteScaleOrNoCategoryCannotBeFitted() {
+        assertRefused(
+                Code.ENCODER_CANNOT_FIT,
+                "Remove the largest",
+                () -> fit(Features.numbers("x").standardized(), -1e308, 1e308));
+        assertRefused(Code.ENCODER_CANNOT_FIT, "no values", () -> fit(Features.categories("x"), NaN));
+    }
+
+    @Test
+    void countsFromElsewhereSkipMissingValuesAndNeedAColumnOfCategories() {
+        var fitter = new EncoderFitter(
+                Features.numbers("n"), Features.categories("x").mostFrequent(1));
+        fitter.count("x", Double.NaN, 9);
+        fitter.count("x", 5, 2);
+        fitter.count("x", 6, 3);
+        assertThrows(IllegalArgumentException.class, () -> fitter.count("n", 1, 1));
+        FeatureEncoder encoder = fitter.finish();
+        assertEquals(List.of(6L), encoder.categories("x"));
+        assertThrows(IllegalArgumentException.class, () -> encoder.categories("y"));
+    }
+
+    @Test
+    void featuresThatAreAmbiguousOrImpossibleAreRefused() {
+        List<Map.Entry<String, Executable>> wrong = List.of(
+                Map.entry("at least one column", () -> FeatureEncoder.fit(FLIGHTS)),
+                Map.entry(
+                        "\"gate\" twice",
+                        () -> FeatureEncoder.fit(FLIGHTS, Features.numbers("gate"), Features.oneHot("gate"))),
+                Map.entry(
+                        "the name \"x=a\"",
+                        () -> FeatureEncoder.fit(List.of(x("a")), Features.oneHot("x"), Features.numbers("x=a"))),
+                Map.entry("must be finite", () -> Features.numbers("x").missingAs(Double.NaN)),
+                Map.entry("from 1 to 16777216", () -> Features.categories("x").mostFrequent(0)),
+                Map.entry("from 1 to 16777216", () -> Features.categories("x").mostFrequent((1 << 24) + 1)));
+        for (var each : wrong) {
+            String message = String.valueOf(assertThrows(IllegalArgumentException.class, each.getValue())
+                    .getMessage());
+            assertTrue(message.contains(each.getKey()), message);
+        }
+    }
+
+    @Test
+    void encodersWithTheSameFeaturesButOtherScalesDiffer() {
+        Features scaled = Features.numbers("x").minMaxScaled();
+        assertEquals(fit(scaled, 0, 2), fit(scaled, 2, 1, 0));
+        assertNotEquals(fit(scaled, 0, 2), fit(scaled, 0, 3));
     }
 }

@@ -79,4 +79,21 @@ class ProgressLinesTest {
                         + "Its checkpoints are in runs."),
                 printed);
     }
+
+    @Test
+    void manyNodesAndLongMetricsAreShortenedVisibly() {
+        lines.heard(new Progress.Started(1, 0, List.of("a", "b", "c", "d", "e", "f", "a")), 1);
+        lines.heard(new Progress.Reported(new Report(1, List.of(new Epoch(1, "x".repeat(300))))), 2);
+        assertEquals(
+                List.of(
+                        "di\\ngits: 7 workers on a, b, c, d and 2 more nodes, 1.0 s",
+                        "di\\ngits: step 1: Epoch[loss=1.0, note=" + "x".repeat(179) + "…, 2.0 s"),
+                printed);
+    }
+
+    @Test
+    void aRunWithoutReportsEndsWithItsRestarts() {
+        lines.heard(new Progress.Finished(2), 1);
+        assertEquals(List.of("di\\ngits: done, 2 restarts, 1.0 s"), printed);
+    }
 }
