@@ -2,20 +2,20 @@ package io.mobula.workflow.file.cli;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.workflow.spi.Glob;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.Place;
 import io.mobula.yaml.YamlNode;
 import io.mobula.yaml.YamlParser;
 import io.mobula.yaml.YamlText;
 import java.io.IOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * The file {@code mobula.yaml}. It covers its folder, without the subfolders that have one of their own.
@@ -26,7 +26,7 @@ record Manifest(
         Path folder,
         Optional<String> source,
         Optional<ProjectName> project,
-        List<PathMatcher> excluded,
+        List<Glob> excluded,
         List<Path> workflows) {
     static final String FILE = "mobula.yaml";
     static final List<String> KEYS = List.of("source", "project", "exclude", "workflows");
@@ -56,10 +56,7 @@ record Manifest(
                 folder,
                 root.find("source").map(node -> node.checked(() -> checkSource(node.text()))),
                 root.find("project").map(node -> node.checked(() -> new ProjectName(node.text()))),
-                items(
-                        root,
-                        "exclude",
-                        text -> FileSystems.getDefault().getPathMatcher("glob:" + text.replaceFirst("/$", ""))),
+                items(root, "exclude", Manifest::exclusion),
                 items(root, "workflows", text -> folder.resolve(text).normalize())));
     }
 
@@ -78,6 +75,18 @@ record Manifest(
         return root.find(key).map(YamlNode::items).orElse(List.of()).stream()
                 .map(item -> item.checked(() -> convert.apply(item.text())))
                 .toList();
+    }
+
+    /** In a manifest, two stars and a slash have always meant at least one folder. A glob reads an escaped slash so. */
+    static Glob exclusion(String pattern) {
+        try {
+            return Glob.pattern(pattern.replaceFirst("/$", "").replace("**/", "**\\/"));
+        } catch (PatternSyntaxException invalid) {
+            throw new IllegalArgumentException(
+                    "'" + PrintableText.of(pattern) + "' is no valid pattern: " + invalid.getDescription()
+                            + ". Put a backslash before a [ or { that is part of a name",
+                    invalid);
+        }
     }
 
     private static String checkSource(String name) {
@@ -103,7 +112,8 @@ record Manifest(
     }
 
     boolean excludes(Path path) {
-        return excluded.stream().anyMatch(pattern -> pattern.matches(folder.relativize(path)));
+        return excluded.stream()
+                .anyMatch(pattern -> pattern.matches(folder.relativize(path).toString()));
     }
 
     @Override
