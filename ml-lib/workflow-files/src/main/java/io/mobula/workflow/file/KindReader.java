@@ -15,7 +15,7 @@ import io.mobula.yaml.YamlNode;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Reads a step of a {@link StepKind}: first its form by the kind's schema, then its values. */
+/** Reads a step of a {@link StepKind} or a {@link RecipeKind}: first its form by the kind's schema, then its values. */
 record KindReader(FileContext file, ValueReader values) {
     /** Ends the check of a kind at a value that only the run knows. */
     private static final class NotYetKnown extends RuntimeException {
@@ -44,11 +44,10 @@ record KindReader(FileContext file, ValueReader values) {
         form.checkParts(entry.besides(), step);
         var source = new StepSource(
                 options.name(), step.value(), main, options.assets().produces(), values, file);
-        TaskPlan plan = problems.attemptAgain(
-                        before,
-                        () -> entry.kind() instanceof RecipeKind own
-                                ? own.plan(source)
-                                : plan(entry, main.value(), before))
+        TaskPlan plan = problems.attemptAgain(before, () -> switch (entry.work()) {
+                    case StepKinds.Work.ByRecipe(RecipeKind kind) -> kind.plan(source);
+                    case StepKinds.Work.ByRun(StepKind kind) -> plan(kind, entry.schema(), main.value(), before);
+                })
                 .orElse(TaskPlan.BROKEN);
         if (problems.count() > before || plan.equals(TaskPlan.BROKEN))
             return new Step(plan.result(), Step.BROKEN.wiring());
@@ -61,9 +60,8 @@ record KindReader(FileContext file, ValueReader values) {
     }
 
     /** @param before the number of mistakes before the step */
-    private TaskPlan plan(StepKinds.Entry entry, YamlNode node, int before) {
-        StepKind kind = entry.kind();
-        var settings = (Expression.ObjectOf) new SettingValues(file, values).read(entry.schema(), node);
+    private TaskPlan plan(StepKind kind, StepSetting schema, YamlNode node, int before) {
+        var settings = (Expression.ObjectOf) new SettingValues(file, values).read(schema, node);
         if (file.problems().count() > before) return TaskPlan.BROKEN;
         if (file.location().isPresent()) check(kind, settings, node);
         Shape result = kind.resultFields().isEmpty()

@@ -41,8 +41,9 @@ final class ProgramLoader {
     /** One of the {@link #kinds}, which a step uses. */
     StepKinds.Entry kind(String key) {
         StepKinds.Entry entry = Objects.requireNonNull(kinds().byKey().get(key));
-        StepKind kind = entry.kind();
-        if (!StepKinds.isOwn(kind) && (loader.equals(kind.getClass().getClassLoader()) || owner == ProgramLoader.class))
+        if (entry.work() instanceof StepKinds.Work.ByRun(StepKind kind)
+                && !StepKinds.isOwn(kind)
+                && (loader.equals(kind.getClass().getClassLoader()) || owner == ProgramLoader.class))
             owner = kind.getClass();
         return entry;
     }

@@ -28,17 +28,25 @@ import java.util.stream.Stream;
 
 /** The kinds of step that a class path has, by their keys, with Mobula's own first. */
 record StepKinds(SequencedMap<String, Entry> byKey) {
+    /** The way in which a kind does the work of its steps. */
+    sealed interface Work {
+        record ByRecipe(RecipeKind kind) implements Work {}
+
+        record ByRun(StepKind kind) implements Work {}
+    }
+
     /** A kind with its settings. The second ones stand beside the kind's own key. */
-    record Entry(StepKind kind, StepSetting schema, SettingForm.Group besides) {
-        Entry(StepKind kind) {
-            this(
-                    kind,
-                    kind.schema(),
-                    new SettingForm.Group(kind instanceof RecipeKind own ? own.besides() : List.of(), List.of()));
+    record Entry(Work work, StepSetting schema, SettingForm.Group besides) {
+        static Entry of(RecipeKind kind) {
+            return new Entry(new Work.ByRecipe(kind), kind.schema(), new SettingForm.Group(kind.besides(), List.of()));
+        }
+
+        static Entry of(StepKind kind) {
+            return new Entry(new Work.ByRun(kind), kind.schema(), new SettingForm.Group(List.of(), List.of()));
         }
 
         boolean mustProduce() {
-            return kind instanceof RecipeKind own && own.mustProduce();
+            return work instanceof Work.ByRecipe(RecipeKind kind) && kind.mustProduce();
         }
 
         /** The further keys of a step that belong to this kind. */
@@ -59,14 +67,16 @@ record StepKinds(SequencedMap<String, Entry> byKey) {
                     .map(ServiceLoader.Provider::get)
                     .toList();
 
-    private static final List<Entry> OWN = Stream.<List<? extends StepKind>>of(
-                    List.of(new CommandStep(), new ShellStep(), new ScriptStep(), new HttpStep(), new JavaStep()),
-                    EXTENSIONS.stream()
-                            .flatMap(extension -> extension.kinds().stream())
-                            .toList(),
-                    List.of(new SqlStep(), new SlackStep(), new MailStep()))
-            .flatMap(List::stream)
-            .map(Entry::new)
+    private static final List<RecipeKind> OWN_WITH_RECIPE = Stream.concat(
+                    Stream.of(new CommandStep(), new ShellStep(), new ScriptStep(), new HttpStep(), new JavaStep()),
+                    EXTENSIONS.stream().flatMap(extension -> extension.kinds().stream()))
+            .toList();
+
+    private static final List<StepKind> OWN_WITH_RUN = List.of(new SqlStep(), new SlackStep(), new MailStep());
+
+    private static final List<Entry> OWN = Stream.concat(
+                    OWN_WITH_RECIPE.stream().map(Entry::of),
+                    OWN_WITH_RUN.stream().map(Entry::of))
             .toList();
 
     /** Throws {@link IllegalArgumentException} if a kind cannot be loaded, or its key is taken. */
@@ -74,7 +84,7 @@ record StepKinds(SequencedMap<String, Entry> byKey) {
         var kinds = new StepKinds(new LinkedHashMap<>());
         OWN.forEach(own -> kinds.byKey.put(own.schema.key, own));
         try {
-            ServiceLoader.load(StepKind.class, loader).forEach(kind -> kinds.add(new Entry(kind)));
+            ServiceLoader.load(StepKind.class, loader).forEach(kinds::add);
         } catch (ServiceConfigurationError | LinkageError broken) {
             throw new IllegalArgumentException(
                     "a kind of step cannot be loaded: " + broken + ". Fix its jar, or remove it from the class path",
@@ -83,9 +93,10 @@ record StepKinds(SequencedMap<String, Entry> byKey) {
         return kinds;
     }
 
-    private void add(Entry entry) {
+    private void add(StepKind kind) {
+        Entry entry = Entry.of(kind);
         String key = entry.schema.key;
-        String name = entry.kind.getClass().getName();
+        String name = kind.getClass().getName();
         if (!(entry.schema.form instanceof SettingForm.Group))
             throw new IllegalArgumentException("the schema of " + name + " must be a StepSetting.group");
         if (stepKeys().contains(key))
@@ -114,7 +125,7 @@ record StepKinds(SequencedMap<String, Entry> byKey) {
 
     /** Whether the kind comes with the engine. */
     static boolean isOwn(StepKind kind) {
-        return OWN.stream().anyMatch(own -> own.kind.getClass() == kind.getClass());
+        return OWN_WITH_RUN.stream().anyMatch(own -> own.getClass() == kind.getClass());
     }
 
     /** Mobula's own kinds have none, so that their runs continue with a later release. */

@@ -1,4 +1,4 @@
-/** Mobula's own implementations of {@link io.mobula.workflow.file.StepKind}. Internal, but runs store their names. */
+/** Mobula's own kinds of step. Internal, but runs store their names. */
 @NullMarked
 package io.mobula.workflow.file.kind;
 

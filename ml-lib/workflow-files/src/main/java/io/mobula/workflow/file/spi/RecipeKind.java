@@ -2,16 +2,17 @@ package io.mobula.workflow.file.spi;
 
 import io.mobula.workflow.file.StepKind;
 import io.mobula.workflow.file.StepSetting;
-import io.mobula.workflow.file.StepValues;
 import io.mobula.workflow.file.body.Recipe;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of step with a {@link Recipe} of its own. Stored runs identify their steps by that record, so it takes the place
- * of {@link #check} and {@link #run}.
+ * A kind of step with a {@link Recipe} of its own. Stored runs identify their steps by that record, which does the
+ * work. A {@link StepKind} does the work itself.
  */
-public interface RecipeKind extends StepKind {
+public interface RecipeKind {
+    /** The key that chooses this kind, and the form of its value. */
+    StepSetting schema();
+
     /** The optional keys that stand beside the kind's own key, such as {@code env} beside {@code command}. */
     default List<StepSetting> besides() {
         return List.of();
@@ -27,9 +28,4 @@ public interface RecipeKind extends StepKind {
      * mistake at a place that already has one is dropped.
      */
     TaskPlan plan(StepSource step);
-
-    @Override
-    default @Nullable Object run(StepValues values) {
-        throw new UnsupportedOperationException(getClass().getName() + " runs only as the recipe of its plan");
-    }
 }
