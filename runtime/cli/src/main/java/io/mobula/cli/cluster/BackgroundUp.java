@@ -5,14 +5,11 @@ import io.mobula.cli.text.Console;
 import io.mobula.cli.text.FileErrors;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Starts a cluster in the background: starts the supervisor as a separate process, detached from the terminal, and waits until the cluster is up. */
 public final class BackgroundUp {
@@ -34,8 +31,12 @@ public final class BackgroundUp {
         SupervisorState.delete(
                 folder); // A killed supervisor leaves its state file, which would look like that of the new one.
         Process supervisor = launch(folder, mainClass, arguments);
-        SupervisorState ready = awaitReady(folder, supervisor, console);
-        notices(folder, ClusterRun.WARNING).forEach(console::line);
+        SupervisorState ready;
+        try {
+            ready = awaitReady(folder, supervisor, console);
+        } finally {
+            StartReport.read(folder).warnings().forEach(console::line);
+        }
         stored.awaitAndReport(folder, ready, console);
     }
 
@@ -49,22 +50,13 @@ public final class BackgroundUp {
                 if (state.isPresent() && state.get().phase() == Phase.READY) return state.get();
                 if (!supervisor.isAlive()) {
                     DiskCheck.requireRoom(folder.dir()); // then its log may be empty
-                    throw new CommandFailed(failureFromLog(folder));
+                    throw new CommandFailed(StartReport.read(folder).failure().orElseGet(() -> failureFromLog(folder)));
                 }
-                List<String> notices = notices(folder, StartProgress.WAITING);
+                List<String> notices = StartReport.read(folder).progress();
                 notices.stream().skip(shown).forEach(progress::show);
                 shown = notices.size();
                 Thread.sleep(POLL_EVERY_MILLIS);
             }
-        }
-    }
-
-    /** The lines of the supervisor's log that begin with this text. */
-    private static List<String> notices(ClusterFolder folder, String start) {
-        try (Stream<String> lines = Files.lines(folder.supervisorLog())) {
-            return lines.filter(line -> line.startsWith(start)).toList();
-        } catch (IOException | UncheckedIOException unreadable) {
-            return List.of(); // the user misses a notice, not the end of the start
         }
     }
 
@@ -75,6 +67,7 @@ public final class BackgroundUp {
         command.addAll(JvmCommand.small().running(mainClass, arguments));
         try {
             ClusterFolder.createPrivateFolder(folder.logs());
+            StartReport.delete(folder);
             return new ProcessBuilder(command)
                     .redirectInput(new File("/dev/null"))
                     .redirectErrorStream(true)
@@ -85,17 +78,13 @@ public final class BackgroundUp {
         }
     }
 
-    /** The reason why the supervisor ended: the error message in its log. */
+    /** Shows the whole log of a supervisor that has reported no failure, such as one whose JVM could not start. */
     private static String failureFromLog(ClusterFolder folder) {
         try {
-            String message = Files.readString(folder.supervisorLog())
-                    .lines()
-                    .filter(line -> !line.startsWith(StartProgress.WAITING))
-                    .collect(Collectors.joining("\n"))
-                    .strip();
-            return message.isEmpty()
+            String log = Files.readString(folder.supervisorLog()).strip();
+            return log.isEmpty()
                     ? "The cluster's supervisor process ended without an error message."
-                    : message.substring(message.startsWith("mobula: ") ? "mobula: ".length() : 0);
+                    : "The cluster's supervisor process ended. Its log says:\n" + log;
         } catch (IOException unreadable) {
             return "The cluster's supervisor process ended, and its log %s cannot be read: %s."
                     .formatted(folder.supervisorLog(), FileErrors.reason(unreadable));

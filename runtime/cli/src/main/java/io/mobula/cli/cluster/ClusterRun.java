@@ -1,11 +1,14 @@
 package io.mobula.cli.cluster;
 
+import io.mobula.api.error.CodedException;
 import io.mobula.cli.cluster.SupervisorState.Phase;
 import io.mobula.cli.text.Console;
 import io.mobula.cli.text.Figures;
+import io.mobula.config.ConfigInvalidException;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
 import io.mobula.output.JobProcesses;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,7 +27,6 @@ public final class ClusterRun {
     /** Words of the line that a node prints when it has joined its cluster and listens. */
     public static final String NODE_IS_UP = ") is up at ";
 
-    /** Begins the lines that a start in the background passes on from the supervisor's log. */
     static final String WARNING = "  Warning: ";
 
     /** Time for the processes of jobs to end after their nodes have ended. */
@@ -43,6 +45,7 @@ public final class ClusterRun {
     private final StoredWorkWait stored;
     private final Console console;
     private final CountDownLatch ended = new CountDownLatch(1);
+    private StartReport report = StartReport.EMPTY;
 
     public ClusterRun(UpRequest request, NodeCounter nodeCounter, StoredWorkWait stored, Console console) {
         this.stored = stored;
@@ -58,7 +61,26 @@ public final class ClusterRun {
         SupervisorLock lock = SupervisorLock.tryTake(folder).orElseThrow(() -> alreadyRuns(folder));
         try (lock) {
             SupervisorState.delete(folder); // left by a supervisor that was killed
-            supervise(folder);
+            try {
+                supervise(folder);
+            } catch (CommandFailed | ConfigInvalidException | CodedException failure) {
+                save(report.withFailure(String.valueOf(failure.getMessage())));
+                throw failure;
+            }
+        }
+    }
+
+    private void warn(String line) {
+        console.line(line);
+        save(report.withWarning(line));
+    }
+
+    private void save(StartReport next) {
+        report = next;
+        try {
+            next.write(request.folder());
+        } catch (IOException unwritable) {
+            // The cluster can run without the report, and the log has the same messages.
         }
     }
 
@@ -67,9 +89,9 @@ public final class ClusterRun {
         base.notes().forEach(note -> console.line("  " + note));
         List<NodePlan> plans =
                 new ClusterPlanner(folder, base).plan(request.nodes(), request.keepers(), request.cpusPerNode());
-        PerNodeSettings.warnings(base, plans.getFirst()).forEach(console::line);
+        PerNodeSettings.warnings(base, plans.getFirst()).forEach(this::warn);
         var lastOverrides = new LastOverrides(folder);
-        lastOverrides.warning(request.overrides()).ifPresent(console::line);
+        lastOverrides.warning(request.overrides()).ifPresent(this::warn);
         if (base.tls().on()) MissingCertificates.make(folder, base, plans);
         Supervisor supervisor = new Supervisor(RestartBudget.NONE, System::nanoTime, line -> console.line("  " + line));
         for (NodePlan plan : plans) {
@@ -181,10 +203,13 @@ public final class ClusterRun {
         long seconds = timeout.waited(now).toSeconds();
         switch (timeout.next(seen, supervisor.printedLines(), now)) {
             case WAIT -> {}
-            case WAIT_AND_TELL ->
-                progress.show(StartProgress.WAITING
+            case WAIT_AND_TELL -> {
+                String line = StartProgress.WAITING
                         + "%d of %s to join the cluster, for %d s so far"
-                                .formatted(all - seen, Figures.count(all, "node"), seconds));
+                                .formatted(all - seen, Figures.count(all, "node"), seconds);
+                progress.show(line);
+                save(report.withProgress(line));
+            }
             case FAIL_STALLED ->
                 throw tooSlow(
                         seen,

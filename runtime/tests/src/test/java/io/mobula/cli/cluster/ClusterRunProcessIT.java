@@ -2,6 +2,7 @@ package io.mobula.cli.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.cli.text.Console;
@@ -144,6 +145,34 @@ class ClusterRunProcessIT {
 
         assertTrue(said.toString().contains("Mobula is up: 1 node"), said.toString());
         ClusterDown.stop(folder, console);
+    }
+
+    @Test
+    void aStartInTheBackgroundGivesTheWarningsAndTheFailureOfItsSupervisor() {
+        ClusterFolder folder = new ClusterFolder(dir);
+        folder.initialise();
+        new LastOverrides(folder).save(List.of("api.require-token=true"));
+        StringWriter said = new StringWriter();
+
+        String failure = failedStart(folder, FakeCluster.class.getName(), said);
+
+        assertTrue(failure.startsWith("The cluster did not start: node-2 ended with exit code 3"), failure);
+        assertTrue(
+                said.toString().contains("Warning: this start lacks the last one's --set for api.require-token"),
+                said.toString());
+
+        // The report of that start is not taken for the next one's.
+        String withoutJvm = failedStart(folder, "NoSuchMain", said);
+        assertTrue(withoutJvm.startsWith("The cluster's supervisor process ended. Its log says:"), withoutJvm);
+        assertTrue(withoutJvm.contains("NoSuchMain"), withoutJvm);
+    }
+
+    private String failedStart(ClusterFolder folder, String mainClass, StringWriter said) {
+        List<String> arguments = List.of(dir.toString(), "2", "crash");
+        CommandFailed failed = assertThrows(
+                CommandFailed.class,
+                () -> BackgroundUp.start(folder, mainClass, arguments, StoredWorkWait.NONE, Console.plain(said, said)));
+        return String.valueOf(failed.getMessage());
     }
 
     private Process up(ClusterFolder folder, int nodes, String behaviour) throws IOException {
