@@ -24,7 +24,7 @@ public record Projects(Journal whole) {
     /** The protocol version from which nodes know projects. */
     public static final int PROTOCOL = 5;
 
-    /** Begins the reason in each message about work that waits or fails for a quota of CPUs or GPUs. */
+    /** Begins the reason in each message about work that waits or fails for a quota of CPUs or GPUs. Earlier releases search for it. */
     public static final String QUOTA_REASON = "the quota of project ";
 
     private static final int MAX_NAMES_IN_MESSAGE = 50;

@@ -19,10 +19,10 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Selector;
+import io.mobula.core.message.WaitReason;
 import io.mobula.core.scale.ClusterLoad;
 import io.mobula.core.scale.ClusterLoad.Activity;
 import io.mobula.core.scale.Need;
-import io.mobula.core.share.QuotaTexts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -72,7 +72,7 @@ public record RemoteCluster(Supplier<Address> nodes, Access access) implements S
         var waiting = new LinkedHashMap<Need.Shape, Integer>();
         for (GroupRecord group : directory.groups()) {
             switch (group.state()) {
-                case GroupRecord.Waiting(String why) when QuotaTexts.isIn(why) -> {}
+                case GroupRecord.Waiting(WaitReason why) when why.isQuota() -> {}
                 case GroupRecord.Waiting _ -> waiting.merge(shape(group.spec()), 1, Integer::sum);
                 case GroupRecord.Placed(var hosts) -> hosts.forEach(host -> busy.add(host.node()));
                 case GroupRecord.Ready(var hosts) -> hosts.forEach(host -> busy.add(host.node()));
@@ -81,7 +81,7 @@ public record RemoteCluster(Supplier<Address> nodes, Access access) implements S
         }
         for (ActorRecord actor : directory.actors()) {
             switch (actor.state()) {
-                case ActorRecord.Waiting(String why) when QuotaTexts.isIn(why) -> {}
+                case ActorRecord.Waiting(WaitReason why) when why.isQuota() -> {}
                 case ActorRecord.Waiting _ -> {
                     if (actor.spec().bundle().isEmpty())
                         add(waiting, Need.Kind.ACTOR, actor.spec().demand(), 1);

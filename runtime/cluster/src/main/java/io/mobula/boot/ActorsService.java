@@ -63,7 +63,7 @@ public final class ActorsService implements ActorSource, ActorKiller {
 
     private static Optional<String> remark(ActorRecord.State state) {
         return switch (state) {
-            case ActorRecord.Waiting(String why) -> Optional.of(why);
+            case ActorRecord.Waiting waiting -> Optional.of(waiting.why());
             case ActorRecord.Placed _, ActorRecord.Alive _ -> Optional.empty();
             case ActorRecord.Dead dead -> Optional.of(dead.why());
         };

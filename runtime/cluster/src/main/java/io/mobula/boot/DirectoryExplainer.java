@@ -62,13 +62,13 @@ record DirectoryExplainer(ClusterView view, List<ActorRecord> actors, List<Group
                 "Actor " + (actor.spec().name().isEmpty() ? "" : actor.spec().name() + ", ") + actor.id() + ", ";
         var reasons = new ArrayList<String>();
         String summary = switch (actor.state()) {
-            case ActorRecord.Waiting(String why) -> {
+            case ActorRecord.Waiting waiting -> {
                 if (actor.spec().bundle().isEmpty()) {
                     reasons.addAll(rooms(actor.spec().demand()));
                     quota(actor.spec().job()).ifPresent(reasons::add);
                 }
                 reasons.add("its id is " + actor.id());
-                yield sentence(Waiters.of(actor)).orElse(who + "waits for a node: " + why);
+                yield sentence(Waiters.of(actor)).orElse(who + "waits for a node: " + waiting.why());
             }
             case ActorRecord.Placed(ProcessId at) -> who + "is being made on " + name(at);
             case ActorRecord.Alive(ProcessId at) -> who + "lives on " + name(at);
@@ -90,7 +90,7 @@ record DirectoryExplainer(ClusterView view, List<ActorRecord> actors, List<Group
                 + (group.spec().name().isEmpty() ? "" : group.spec().name() + ", ") + group.id() + ", ";
         var reasons = new ArrayList<String>();
         String summary = switch (group.state()) {
-            case GroupRecord.Waiting(String why) -> {
+            case GroupRecord.Waiting waiting -> {
                 group.spec().bundles().stream()
                         .distinct()
                         .limit(MOST_BUNDLES)
@@ -98,12 +98,12 @@ record DirectoryExplainer(ClusterView view, List<ActorRecord> actors, List<Group
                         .forEach(reasons::addAll);
                 quota(group.spec().job()).ifPresent(reasons::add);
                 reasons.add("its id is " + group.id());
-                yield sentence(Waiters.of(group)).orElse(who + "waits for nodes: " + why);
+                yield sentence(Waiters.of(group)).orElse(who + "waits for nodes: " + waiting.why());
             }
             case GroupRecord.Placed(List<ProcessId> nodes) ->
                 who + "is being reserved on " + names(nodes) + ": some nodes are still freeing the resources";
             case GroupRecord.Ready(List<ProcessId> nodes) -> who + "is reserved on " + names(nodes);
-            case GroupRecord.Removed(String why) -> who + "is gone: " + why;
+            case GroupRecord.Removed removed -> who + "is gone: " + removed.why();
         };
         reasons.add(group.spec().strategy() + " of " + group.spec().bundles().size() + " bundles: "
                 + group.spec().bundles().stream()

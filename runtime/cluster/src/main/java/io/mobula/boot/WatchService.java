@@ -187,8 +187,8 @@ public final class WatchService implements WatchSource {
     private static Group group(GroupRecord group, ClusterView view) {
         List<ProcessId> at = group.hosts();
         Optional<String> remark = switch (group.state()) {
-            case GroupRecord.Waiting(String why) -> Optional.of(why);
-            case GroupRecord.Removed(String why) -> Optional.of(why);
+            case GroupRecord.Waiting waiting -> Optional.of(waiting.why());
+            case GroupRecord.Removed removed -> Optional.of(removed.why());
             case GroupRecord.Placed _, GroupRecord.Ready _ -> Optional.empty();
         };
         return new Group(

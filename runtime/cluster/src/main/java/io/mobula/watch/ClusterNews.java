@@ -138,12 +138,12 @@ public final class ClusterNews {
                 NodeEvent.key(ProjectNamespace.parse(actor.spec().namespace()).project(), actor.id() + " " + state);
         switch (actor.state()) {
             case ActorRecord.Placed _ -> {}
-            case ActorRecord.Waiting(String why) ->
+            case ActorRecord.Waiting waiting ->
                 news.add(new Notice(
                         key,
                         again ? Severity.WARNING : Severity.INFO,
                         subject,
-                        title + (again ? " is to be restarted, and waits: " : " waits: ") + why));
+                        title + (again ? " is to be restarted, and waits: " : " waits: ") + waiting.why()));
             case ActorRecord.Alive(ProcessId at) ->
                 news.add(new Notice(
                         key,
@@ -168,7 +168,7 @@ public final class ClusterNews {
     private static Severity severity(ActorRecord.Dead dead) {
         return switch (dead.cause()) {
             case KILLED, STOPPED, UNREACHABLE, OWNER_ENDED, FORGOTTEN, MOVED -> Severity.INFO;
-            case CREATION_FAILED, NODE_DIED, GROUP_REMOVED, INFEASIBLE -> Severity.ERROR;
+            case CREATION_FAILED, NODE_DIED, GROUP_REMOVED, INFEASIBLE, OVER_QUOTA -> Severity.ERROR;
         };
     }
 
@@ -189,8 +189,8 @@ public final class ClusterNews {
         String key = NodeEvent.key(projects.apply(group.spec().job()), group.id() + " " + state);
         switch (group.state()) {
             case GroupRecord.Placed _ -> {}
-            case GroupRecord.Waiting(String why) ->
-                news.add(new Notice(key, Severity.INFO, subject, title + " waits: " + why));
+            case GroupRecord.Waiting waiting ->
+                news.add(new Notice(key, Severity.INFO, subject, title + " waits: " + waiting.why()));
             case GroupRecord.Ready ready ->
                 news.add(new Notice(
                         key,
@@ -201,8 +201,8 @@ public final class ClusterNews {
                                         title,
                                         ready.nodes().size(),
                                         ready.nodes().stream().distinct().count())));
-            case GroupRecord.Removed(String why) ->
-                news.add(new Notice(key, Severity.INFO, subject, title + " was removed: " + why));
+            case GroupRecord.Removed removed ->
+                news.add(new Notice(key, Severity.INFO, subject, title + " was removed: " + removed.why()));
         }
     }
 }

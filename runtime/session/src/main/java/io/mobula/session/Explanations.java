@@ -73,8 +73,8 @@ record Explanations(JobShare jobShare) {
             return new Explanation(
                     who + " is being registered, or its state has not reached this process yet", List.of());
         String summary = switch (known.state()) {
-            case ActorRecord.Waiting(String why) ->
-                sentence(Waiters.of(known), session).orElse(who + " waits for a node: " + why);
+            case ActorRecord.Waiting waiting ->
+                sentence(Waiters.of(known), session).orElse(who + " waits for a node: " + waiting.why());
             case ActorRecord.Placed(ProcessId at) -> who + " will be created on " + nameOf(at, session);
             case ActorRecord.Alive(ProcessId at) -> who + " is on " + nameOf(at, session);
             case ActorRecord.Dead dead -> who + " " + DeadActorMessages.end(dead.cause(), dead.detail());

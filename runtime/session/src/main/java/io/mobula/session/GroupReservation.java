@@ -8,7 +8,6 @@ import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.message.Demand;
-import io.mobula.core.share.QuotaTexts;
 import io.mobula.process.GroupRegistry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +16,8 @@ import java.util.stream.Collectors;
 
 /** Reserves a placement group and waits until it is ready, is refused, or the time is up. */
 final class GroupReservation {
+    private static final String ADD_NODES = ". Ask for less, or add nodes";
+
     static final long GROUP_CODE = 0x67726f7570L;
 
     private final JobRuntime runtime;
@@ -40,7 +41,8 @@ final class GroupReservation {
             create(deadline);
             GroupRecord record = BlockingWaits.forFuture(settled, what, deadline);
             if (record == null || hopeless.test(record)) throw timedOut(atMost);
-            if (record.state() instanceof GroupRecord.Removed(String why)) throw infeasible(why);
+            if (record.state() instanceof GroupRecord.Removed(String why, boolean isOverQuota))
+                throw infeasible(why, isOverQuota ? "" : ADD_NODES);
             ready = true;
             return new ReservedGroup(spec, runtime);
         } finally {
@@ -57,23 +59,21 @@ final class GroupReservation {
         switch (BlockingWaits.forFuture(answer, what, deadline)) {
             case DirectoryReply.FoundGroup(GroupRecord record) ->
                 runtime.process().directory().learn(record);
-            case DirectoryReply.Refused(String why) -> throw infeasible(why);
+            case DirectoryReply.Refused(String why) -> throw infeasible(why, ADD_NODES);
             case null, default -> {} // the time is up; the caller checks that
         }
     }
 
-    private PlacementException infeasible(String why) {
+    /** @param remedy empty if the reason has its own */
+    private PlacementException infeasible(String why, String remedy) {
         return new PlacementException(
-                ErrorCode.PLACEMENT_INFEASIBLE,
-                what + " cannot be reserved: " + why + ". " + asked()
-                        + (QuotaTexts.isIn(why) ? "" : ". Ask for less, or add nodes"),
-                null);
+                ErrorCode.PLACEMENT_INFEASIBLE, what + " cannot be reserved: " + why + ". " + asked() + remedy, null);
     }
 
     private PlacementException timedOut(Duration atMost) {
         GroupRecord record = runtime.process().groups().latest(spec.id());
-        String why = record != null && record.state() instanceof GroupRecord.Waiting(String reason)
-                ? reason
+        String why = record != null && record.state() instanceof GroupRecord.Waiting waiting
+                ? waiting.why()
                 : "some nodes were still freeing the resources";
         return new PlacementException(
                 ErrorCode.PLACEMENT_TIMED_OUT,

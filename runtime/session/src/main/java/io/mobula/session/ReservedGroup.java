@@ -66,8 +66,8 @@ public final class ReservedGroup implements PlacementGroup, SessionBound {
         List<ProcessId> nodes = switch (record == null ? null : record.state()) {
             case GroupRecord.Placed(List<ProcessId> at) -> at;
             case GroupRecord.Ready(List<ProcessId> at) -> at;
-            case GroupRecord.Waiting(String why) -> throw gone("is being placed again: " + why);
-            case GroupRecord.Removed(String why) -> throw gone("is gone: " + why);
+            case GroupRecord.Waiting waiting -> throw gone("is being placed again: " + waiting.why());
+            case GroupRecord.Removed removed -> throw gone("is gone: " + removed.why());
             case null -> throw gone("no longer exists");
         };
         return runtime.view().nameOf(nodes.get(index));

@@ -87,7 +87,7 @@ final class SimChecks {
             case Failure.RetriesExhausted _ -> deathsOrCrashes() > 0;
             case Failure.Poisonous _, Failure.OutOfMemory _ -> false;
             case Failure.OwnerDied(RefKey ref) -> control.isDead(ref.owner());
-            case Failure.Freed _, Failure.JobEnded _, Failure.Infeasible _ -> true;
+            case Failure.Freed _, Failure.JobEnded _, Failure.Infeasible _, Failure.OverQuota _ -> true;
             case Failure.Application _ -> what instanceof SimResult result && dependsOnChildren(result);
             case Failure.Cancelled _,
                     Failure.DeadlinePassed _,
@@ -173,7 +173,7 @@ final class SimChecks {
                     case Failure.RetriesExhausted(int attempts, var _, var _) ->
                         attempts > result.maxRetries || hasForeignArgument(result);
                     case Failure.MayHaveRun _ -> result.maxRetries == 0;
-                    case Failure.Infeasible _ -> true;
+                    case Failure.Infeasible _, Failure.OverQuota _ -> true;
                     case Failure.ArgumentsTooLarge _, Failure.Poisonous _, Failure.OutOfMemory _ -> false;
                     case Failure.CopyLost lost ->
                         (result.isCall()

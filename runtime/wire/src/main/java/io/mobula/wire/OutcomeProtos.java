@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
+import io.mobula.core.message.Demand;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Failure.CopyLost.Why;
 import io.mobula.core.message.Opaque;
@@ -107,6 +108,11 @@ final class OutcomeProtos {
                 proto.setInfeasible(InfeasibleProto.newBuilder()
                         .addAllDemand(CommonProtos.amounts(demand))
                         .setNearest(nearest));
+            case Failure.OverQuota(var demand, var why) ->
+                proto.setInfeasible(InfeasibleProto.newBuilder()
+                        .addAllDemand(CommonProtos.amounts(demand))
+                        .setNearest(why)
+                        .setOverQuota(true));
             case Failure.ArgumentsTooLarge(long bytes, long limitBytes) ->
                 proto.setArgumentsTooLarge(
                         ArgumentsTooLargeProto.newBuilder().setBytes(bytes).setLimitBytes(limitBytes));
@@ -114,6 +120,7 @@ final class OutcomeProtos {
                 proto.setActorDied(ActorDiedProto.newBuilder()
                         .setActor(CommonProtos.actor(actor))
                         .setCause(cause.code())
+                        .setOverQuota(cause == ActorEnd.OVER_QUOTA)
                         .setDetail(detail)
                         .setFailure(UnsafeByteOperations.unsafeWrap(thrown.bytes()))
                         .setMayHaveRun(mayHaveRun));
@@ -133,6 +140,13 @@ final class OutcomeProtos {
 
     private static LostProto.Builder lost(ProcessId last, String why) {
         return LostProto.newBuilder().setLast(CommonProtos.process(last)).setWhy(why);
+    }
+
+    private static Failure infeasible(InfeasibleProto proto) {
+        Demand demand = CommonProtos.demand(proto.getDemandList());
+        return proto.getOverQuota() || EarlierReasons.isQuota(proto.getNearest())
+                ? new Failure.OverQuota(demand, proto.getNearest())
+                : new Failure.Infeasible(demand, proto.getNearest());
     }
 
     private static ActorEnd actorEnd(int code) throws UnknownFrame {
@@ -177,10 +191,7 @@ final class OutcomeProtos {
                         CommonProtos.ref(proto.getCopyLost().getRef()),
                         CommonProtos.process(proto.getCopyLost().getAt()),
                         why(proto.getCopyLost().getWhy()));
-            case INFEASIBLE ->
-                new Failure.Infeasible(
-                        CommonProtos.demand(proto.getInfeasible().getDemandList()),
-                        proto.getInfeasible().getNearest());
+            case INFEASIBLE -> infeasible(proto.getInfeasible());
             case ARGUMENTS_TOO_LARGE ->
                 new Failure.ArgumentsTooLarge(
                         proto.getArgumentsTooLarge().getBytes(),
@@ -189,7 +200,9 @@ final class OutcomeProtos {
                 ActorDiedProto died = proto.getActorDied();
                 yield new Failure.ActorDied(
                         CommonProtos.actor(died.getActor()),
-                        actorEnd(died.getCause()),
+                        died.getOverQuota()
+                                ? ActorEnd.OVER_QUOTA
+                                : EarlierReasons.end(actorEnd(died.getCause()), died.getDetail()),
                         died.getDetail(),
                         new Opaque(died.getFailure().toByteArray()),
                         died.getMayHaveRun());

@@ -8,7 +8,6 @@ import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.MaskedStream;
 import io.mobula.api.spi.OutputTap;
 import io.mobula.api.spi.PrintableError;
-import io.mobula.api.spi.Projects;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Tracer;
 import io.mobula.run.core.AttemptId;
@@ -78,7 +77,7 @@ final class HostedStep {
         if (!hasBegun()
                 && task.state() == Future.State.FAILED
                 && task.outcome() instanceof Outcome.Failure<Void>(PlacementException error)
-                && error.detail().contains(Projects.QUOTA_REASON))
+                && "quota".equals(error.context().get("limit")))
             return Optional.of(Failure.ofRefusal(id.path(), String.valueOf(error.getMessage())));
         return Optional.empty();
     }

@@ -201,12 +201,16 @@ public final class DirectoryCodec {
             case ACTOR_WAITS -> {
                 var waits = proto.getActorWaits();
                 yield new DirectoryEntry.ActorWaits(
-                        CommonProtos.actor(waits.getActor()), waits.getEpoch(), waits.getWhy());
+                        CommonProtos.actor(waits.getActor()),
+                        waits.getEpoch(),
+                        ReasonCodec.reason(waits.getWhy(), waits.getReason()));
             }
             case ACTOR_GIVEN_UP -> {
                 var given = proto.getActorGivenUp();
                 yield new DirectoryEntry.ActorGivenUp(
-                        CommonProtos.actor(given.getActor()), given.getEpoch(), given.getWhy());
+                        CommonProtos.actor(given.getActor()),
+                        given.getEpoch(),
+                        ReasonCodec.reason(given.getWhy(), given.getReason()));
             }
             case GROUP_PLACED ->
                 new DirectoryEntry.GroupPlaced(
@@ -218,12 +222,16 @@ public final class DirectoryCodec {
             case GROUP_WAITS -> {
                 var waits = proto.getGroupWaits();
                 yield new DirectoryEntry.GroupWaits(
-                        DirectoryRecordCodec.id(waits.getGroup()), waits.getEpoch(), waits.getWhy());
+                        DirectoryRecordCodec.id(waits.getGroup()),
+                        waits.getEpoch(),
+                        ReasonCodec.reason(waits.getWhy(), waits.getReason()));
             }
             case GROUP_GIVEN_UP -> {
                 var given = proto.getGroupGivenUp();
                 yield new DirectoryEntry.GroupGivenUp(
-                        DirectoryRecordCodec.id(given.getGroup()), given.getEpoch(), given.getWhy());
+                        DirectoryRecordCodec.id(given.getGroup()),
+                        given.getEpoch(),
+                        ReasonCodec.reason(given.getWhy(), given.getReason()));
             }
             case ENTRY_NOT_SET -> throw new IllegalArgumentException("unknown type of directory entry");
         };

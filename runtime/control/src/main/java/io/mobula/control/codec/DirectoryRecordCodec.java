@@ -12,7 +12,6 @@ import io.mobula.control.proto.GroupRecordProto;
 import io.mobula.control.proto.GroupSpecProto;
 import io.mobula.control.proto.LaneProto;
 import io.mobula.control.proto.NodesProto;
-import io.mobula.control.proto.WaitingProto;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.directory.DirectoryChange;
@@ -26,7 +25,9 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Lifetime;
+import io.mobula.core.message.WaitReason;
 import io.mobula.wire.CommonProtos;
+import io.mobula.wire.EarlierReasons;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -41,12 +42,13 @@ public final class DirectoryRecordCodec {
                 .setVersion(actor.version())
                 .setEpoch(actor.epoch());
         switch (actor.state()) {
-            case ActorRecord.Waiting waiting -> proto.setWaiting(waiting(waiting.why()));
+            case ActorRecord.Waiting waiting -> proto.setWaiting(ReasonCodec.waiting(waiting.reason()));
             case ActorRecord.Placed placed -> proto.setPlaced(CommonProtos.process(placed.at()));
             case ActorRecord.Alive alive -> proto.setAlive(CommonProtos.process(alive.at()));
             case ActorRecord.Dead dead ->
                 proto.setDead(ActorRecordProto.Dead.newBuilder()
                         .setCause(dead.cause().code())
+                        .setOverQuota(dead.cause() == ActorEnd.OVER_QUOTA)
                         .setDetail(dead.detail())
                         .setFailure(DirectoryCodec.bytes(dead.failure())));
         }
@@ -55,12 +57,12 @@ public final class DirectoryRecordCodec {
 
     public static ActorRecord record(ActorRecordProto proto) {
         ActorRecord.State state = switch (proto.getStateCase()) {
-            case WAITING -> new ActorRecord.Waiting(proto.getWaiting().getWhy());
+            case WAITING -> new ActorRecord.Waiting(ReasonCodec.waiting(proto.getWaiting()));
             case PLACED -> new ActorRecord.Placed(CommonProtos.process(proto.getPlaced()));
             case ALIVE -> new ActorRecord.Alive(CommonProtos.process(proto.getAlive()));
             case DEAD ->
                 new ActorRecord.Dead(
-                        end(proto.getDead().getCause()),
+                        cause(proto.getDead()),
                         proto.getDead().getDetail(),
                         DirectoryCodec.opaque(proto.getDead().getFailure()));
             case STATE_NOT_SET -> throw new IllegalArgumentException("unknown state of an actor");
@@ -74,20 +76,20 @@ public final class DirectoryRecordCodec {
                 .setVersion(group.version())
                 .setEpoch(group.epoch());
         switch (group.state()) {
-            case GroupRecord.Waiting waiting -> proto.setWaiting(waiting(waiting.why()));
+            case GroupRecord.Waiting waiting -> proto.setWaiting(ReasonCodec.waiting(waiting.reason()));
             case GroupRecord.Placed placed -> proto.setPlaced(nodes(placed.nodes()));
             case GroupRecord.Ready ready -> proto.setReady(nodes(ready.nodes()));
-            case GroupRecord.Removed removed -> proto.setRemoved(waiting(removed.why()));
+            case GroupRecord.Removed removed -> proto.setRemoved(ReasonCodec.removed(removed));
         }
         return proto.build();
     }
 
     public static GroupRecord record(GroupRecordProto proto) {
         GroupRecord.State state = switch (proto.getStateCase()) {
-            case WAITING -> new GroupRecord.Waiting(proto.getWaiting().getWhy());
+            case WAITING -> new GroupRecord.Waiting(ReasonCodec.waiting(proto.getWaiting()));
             case PLACED -> new GroupRecord.Placed(nodes(proto.getPlaced()));
             case READY -> new GroupRecord.Ready(nodes(proto.getReady()));
-            case REMOVED -> new GroupRecord.Removed(proto.getRemoved().getWhy());
+            case REMOVED -> ReasonCodec.removed(proto.getRemoved());
             case STATE_NOT_SET -> throw new IllegalArgumentException("unknown state of a placement group");
         };
         return new GroupRecord(spec(proto.getSpec()), proto.getVersion(), proto.getEpoch(), state);
@@ -210,6 +212,10 @@ public final class DirectoryRecordCodec {
         };
     }
 
+    private static ActorEnd cause(ActorRecordProto.Dead dead) {
+        return dead.getOverQuota() ? ActorEnd.OVER_QUOTA : EarlierReasons.end(end(dead.getCause()), dead.getDetail());
+    }
+
     static ActorEnd end(int code) {
         for (ActorEnd end : ActorEnd.values()) if (end.code() == code) return end;
         throw new IllegalArgumentException("unknown reason for the end of an actor: " + code);
@@ -241,24 +247,22 @@ public final class DirectoryRecordCodec {
                 .build();
     }
 
-    static DirectoryEntryProto.ActorExplained explained(ActorId actor, int epoch, String why) {
-        return DirectoryEntryProto.ActorExplained.newBuilder()
+    static DirectoryEntryProto.ActorExplained explained(ActorId actor, int epoch, WaitReason why) {
+        var proto = DirectoryEntryProto.ActorExplained.newBuilder()
                 .setActor(CommonProtos.actor(actor))
                 .setEpoch(epoch)
-                .setWhy(why)
-                .build();
+                .setWhy(why.text());
+        ReasonCodec.facts(why).ifPresent(proto::setReason);
+        return proto.build();
     }
 
-    static DirectoryEntryProto.GroupExplained explained(GroupId group, int epoch, String why) {
-        return DirectoryEntryProto.GroupExplained.newBuilder()
+    static DirectoryEntryProto.GroupExplained explained(GroupId group, int epoch, WaitReason why) {
+        var proto = DirectoryEntryProto.GroupExplained.newBuilder()
                 .setGroup(id(group))
                 .setEpoch(epoch)
-                .setWhy(why)
-                .build();
-    }
-
-    private static WaitingProto waiting(String why) {
-        return WaitingProto.newBuilder().setWhy(why).build();
+                .setWhy(why.text());
+        ReasonCodec.facts(why).ifPresent(proto::setReason);
+        return proto.build();
     }
 
     private static NodesProto nodes(List<ProcessId> nodes) {

@@ -3,7 +3,9 @@ package io.mobula.control.codec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.ObjectId;
+import io.mobula.control.proto.ActorRecordProto;
 import io.mobula.control.proto.ActorSpecProto;
+import io.mobula.control.proto.WaitingProto;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlState;
@@ -27,6 +29,7 @@ import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Opaque;
+import io.mobula.core.message.WaitReason;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,13 +82,19 @@ class DirectoryCodecTest {
         String actor = "0a12090100000000000000110200000000000000";
         String group = "0a12090300000000000000110400000000000000";
         GOLDEN.put(new DirectoryEntry.ActorPlaced(ACTOR, 2, NODE), "3a200a1e121c" + actor + "10021a0410012001");
-        GOLDEN.put(new DirectoryEntry.ActorWaits(ACTOR, 2, "x"), "3a1d0a1b1a19" + actor + "10021a0178");
-        GOLDEN.put(new DirectoryEntry.ActorGivenUp(ACTOR, 2, "x"), "3a1d0a1b2219" + actor + "10021a0178");
+        GOLDEN.put(
+                new DirectoryEntry.ActorWaits(ACTOR, 2, WaitReason.other("x")), "3a1d0a1b1a19" + actor + "10021a0178");
+        GOLDEN.put(
+                new DirectoryEntry.ActorGivenUp(ACTOR, 2, WaitReason.other("x")),
+                "3a1d0a1b2219" + actor + "10021a0178");
         GOLDEN.put(
                 new DirectoryEntry.GroupPlaced(GROUP, 2, List.of(NODE, NODE)),
                 "3a260a242a22" + group + "10021a04100120011a0410012001");
-        GOLDEN.put(new DirectoryEntry.GroupWaits(GROUP, 2, "x"), "3a1d0a1b3219" + group + "10021a0178");
-        GOLDEN.put(new DirectoryEntry.GroupGivenUp(GROUP, 2, "x"), "3a1d0a1b3a19" + group + "10021a0178");
+        GOLDEN.put(
+                new DirectoryEntry.GroupWaits(GROUP, 2, WaitReason.other("x")), "3a1d0a1b3219" + group + "10021a0178");
+        GOLDEN.put(
+                new DirectoryEntry.GroupGivenUp(GROUP, 2, WaitReason.other("x")),
+                "3a1d0a1b3a19" + group + "10021a0178");
         GOLDEN.put(
                 new DirectoryEntry.Asked(REQUESTS.get(0)),
                 "3aad010aaa010aa7010aa4010a9d010a12090100000000000000110200000000000000"
@@ -211,5 +220,53 @@ class DirectoryCodecTest {
                 Optional.empty(),
                 List.of(new ActorSpec.Lane("", 1)),
                 new ActorSpec.Policy(0, 0, 1, detached, 0));
+    }
+
+    @Test
+    void theFactsOfAReasonDoNotDependOnItsWords() {
+        for (WaitReason.Kind kind : WaitReason.Kind.values()) {
+            var why = new WaitReason(kind, "x", kind == WaitReason.Kind.EXECUTORS ? List.of(NODE) : List.of());
+            for (DirectoryEntry entry : List.of(
+                    new DirectoryEntry.ActorWaits(ACTOR, 2, why),
+                    new DirectoryEntry.ActorGivenUp(ACTOR, 2, why),
+                    new DirectoryEntry.GroupWaits(GROUP, 2, why),
+                    new DirectoryEntry.GroupGivenUp(GROUP, 2, why)))
+                assertEquals(entry, DirectoryCodec.decode(DirectoryCodec.encode(entry)));
+            var change = new DirectoryChange(
+                    0,
+                    4,
+                    List.of(
+                            new ActorRecord(SPEC, 1, 1, new ActorRecord.Waiting(why)),
+                            new ActorRecord(SPEC, 2, 1, new ActorRecord.Dead(ActorEnd.INFEASIBLE, "x", BYTES)),
+                            new ActorRecord(SPEC, 2, 1, new ActorRecord.Dead(ActorEnd.OVER_QUOTA, "x", BYTES))),
+                    List.of(
+                            new GroupRecord(PAIR, 3, 1, new GroupRecord.Waiting(why)),
+                            new GroupRecord(PAIR, 4, 1, new GroupRecord.Removed("x", true))));
+            assertEquals(change, DirectoryRecordCodec.change(DirectoryRecordCodec.change(change)));
+        }
+    }
+
+    @Test
+    void theReasonsOfEarlierReleasesAreReadFromTheirWords() {
+        String quota = "the quota of project sales is only 1 cpu. Ask for less";
+        for (WaitReason why : List.of(
+                new WaitReason(WaitReason.Kind.UNDECIDED, "no nodes have been chosen yet"),
+                new WaitReason(WaitReason.Kind.OWN_PROCESS, "its process is starting"),
+                new WaitReason(WaitReason.Kind.QUOTA, quota),
+                new WaitReason(
+                        WaitReason.Kind.EXECUTORS,
+                        "its job's executors are being started on node-1.1, node-12.3",
+                        List.of(ProcessId.node(1, 1), ProcessId.node(12, 3))),
+                WaitReason.other("it is restarted: node-1.1 has printed " + quota)))
+            assertEquals(
+                    why,
+                    ReasonCodec.waiting(
+                            WaitingProto.newBuilder().setWhy(why.text()).build()));
+
+        var dead = DirectoryRecordCodec.record(actors().getLast()).toBuilder()
+                .setDead(ActorRecordProto.Dead.newBuilder().setCause(8).setDetail(quota));
+        assertEquals(
+                new ActorRecord.Dead(ActorEnd.OVER_QUOTA, quota, Opaque.EMPTY),
+                DirectoryRecordCodec.record(dead.build()).state());
     }
 }

@@ -1,11 +1,11 @@
 package io.mobula.core.control;
 
 import io.mobula.core.directory.ActorRecord;
-import io.mobula.core.directory.AwaitedHosts;
 import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.DirectoryView;
 import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.WaitReason;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -171,7 +171,7 @@ final class JobAudience {
     private static List<ProcessId> places(ActorRecord actor) {
         ProcessId owner = actor.spec().owner();
         return switch (actor.state()) {
-            case ActorRecord.Waiting(String why) -> with(owner, AwaitedHosts.nodesIn(why));
+            case ActorRecord.Waiting(WaitReason reason) -> with(owner, reason.nodes());
             case ActorRecord.Placed(ProcessId at) -> List.of(owner, at);
             case ActorRecord.Alive(ProcessId at) -> List.of(owner, at);
             case ActorRecord.Dead _ -> List.of();
@@ -181,7 +181,7 @@ final class JobAudience {
     private static List<ProcessId> places(GroupRecord group) {
         ProcessId owner = group.spec().owner();
         return switch (group.state()) {
-            case GroupRecord.Waiting(String why) -> with(owner, AwaitedHosts.nodesIn(why));
+            case GroupRecord.Waiting(WaitReason reason) -> with(owner, reason.nodes());
             case GroupRecord.Placed(List<ProcessId> hosts) -> with(owner, hosts);
             case GroupRecord.Ready(List<ProcessId> hosts) -> with(owner, hosts);
             case GroupRecord.Removed _ -> List.of();

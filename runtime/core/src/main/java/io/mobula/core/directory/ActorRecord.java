@@ -5,6 +5,7 @@ import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Opaque;
+import io.mobula.core.message.WaitReason;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,15 @@ public record ActorRecord(ActorSpec spec, long version, int epoch, State state) 
                     Alive.class, Set.of(Waiting.class, Dead.class)));
 
     /** No node has been chosen for this life, because none has room or none is there. */
-    public record Waiting(String why) implements State {}
+    public record Waiting(WaitReason reason) implements State {
+        public Waiting(String why) {
+            this(WaitReason.other(why));
+        }
+
+        public String why() {
+            return reason.text();
+        }
+    }
 
     /** The actor is assigned to this process, which creates its object. Calls may be sent there already. */
     public record Placed(ProcessId at) implements State {}

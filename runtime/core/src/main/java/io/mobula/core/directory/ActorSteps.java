@@ -106,8 +106,15 @@ final class ActorSteps {
         switch (ended.cause()) {
             case MOVED -> update.endLife(actor.get().spared(), ActorEnd.NODE_DIED, ended.detail());
             case NODE_DIED -> update.endLife(actor.get(), ended.cause(), ended.detail());
-            case KILLED, STOPPED, UNREACHABLE, CREATION_FAILED, OWNER_ENDED, GROUP_REMOVED, INFEASIBLE, FORGOTTEN ->
-                update.endForGood(actor.get(), ended.cause(), ended.detail(), ended.failure());
+            case KILLED,
+                    STOPPED,
+                    UNREACHABLE,
+                    CREATION_FAILED,
+                    OWNER_ENDED,
+                    GROUP_REMOVED,
+                    INFEASIBLE,
+                    OVER_QUOTA,
+                    FORGOTTEN -> update.endForGood(actor.get(), ended.cause(), ended.detail(), ended.failure());
         }
         return new Done();
     }

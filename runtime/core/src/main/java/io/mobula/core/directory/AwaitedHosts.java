@@ -1,11 +1,11 @@
 package io.mobula.core.directory;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.WaitReason;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,12 +17,9 @@ import java.util.stream.Stream;
  * The times belong to the leader of the control log and are lost with it. Confined.
  */
 public final class AwaitedHosts {
-    private static final String REASON = "its job's executors are being started on ";
 
     /** The reason of an actor whose own process starts. */
-    static final String OWN_PROCESS = "its process is starting";
-
-    private static final Pattern NODE = Pattern.compile("node-(\\d+)\\.(\\d+)");
+    static final WaitReason OWN_PROCESS = new WaitReason(WaitReason.Kind.OWN_PROCESS, "its process is starting");
 
     /** How long an overdue executor is remembered, as a multiple of the time limit. Its job may have ended. */
     private static final int REMEMBERED_LIMITS = 40;
@@ -56,38 +53,22 @@ public final class AwaitedHosts {
     }
 
     /** Notes that the job waits for executors on these nodes. Returns the reason for waiting that makes them start. */
-    String await(ProcessId job, Collection<ProcessId> nodes) {
+    WaitReason await(ProcessId job, Collection<ProcessId> nodes) {
         for (ProcessId node : nodes) sinceNanos.putIfAbsent(new Executor(job, node), nowNanos);
-        return nodes.stream()
-                .distinct()
-                .sorted()
-                .map(ProcessId::toString)
-                .collect(Collectors.joining(", ", REASON, ""));
-    }
-
-    /** Whether a reason for waiting is the start of a process. */
-    public static boolean isStart(String why) {
-        return why.startsWith(REASON) || why.equals(OWN_PROCESS);
-    }
-
-    /** The nodes that a reason for waiting names; none if it is another reason. */
-    public static List<ProcessId> nodesIn(String why) {
-        if (!why.startsWith(REASON)) return List.of();
-        return NODE.matcher(why)
-                .results()
-                .map(id -> ProcessId.node(Integer.parseInt(id.group(1)), Integer.parseInt(id.group(2))))
-                .toList();
+        List<ProcessId> sorted = nodes.stream().distinct().sorted().toList();
+        String names = sorted.stream().map(ProcessId::toString).collect(Collectors.joining(", "));
+        return new WaitReason(WaitReason.Kind.EXECUTORS, "its job's executors are being started on " + names, sorted);
     }
 
     /** The jobs whose actors or groups, according to this change, wait for an executor on the node. */
     public static List<ProcessId> jobsWaitingFor(ProcessId node, DirectoryChange change) {
         Stream<ProcessId> ofActors = change.actors().stream()
-                .filter(actor -> actor.state() instanceof ActorRecord.Waiting(String why)
-                        && nodesIn(why).contains(node))
+                .filter(actor -> actor.state() instanceof ActorRecord.Waiting(WaitReason reason)
+                        && reason.nodes().contains(node))
                 .map(actor -> actor.spec().job());
         Stream<ProcessId> ofGroups = change.groups().stream()
-                .filter(group -> group.state() instanceof GroupRecord.Waiting(String why)
-                        && nodesIn(why).contains(node))
+                .filter(group -> group.state() instanceof GroupRecord.Waiting(WaitReason reason)
+                        && reason.nodes().contains(node))
                 .map(group -> group.spec().job());
         return Stream.concat(ofActors, ofGroups).distinct().toList();
     }

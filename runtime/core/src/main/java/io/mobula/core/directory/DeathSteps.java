@@ -69,7 +69,8 @@ final class DeathSteps {
         for (GroupRecord group : update.groups(among)) {
             if (groups.test(group.spec())
                     && update.base().detachedActorOf(group.spec()).isEmpty())
-                update.livingGroup(group.id(), group.epoch()).ifPresent(now -> GroupSteps.remove(update, now, why));
+                update.livingGroup(group.id(), group.epoch())
+                        .ifPresent(now -> GroupSteps.remove(update, now, new GroupRecord.Removed(why)));
         }
         for (ActorRecord actor : update.actors(among)) {
             if (actor.spec().detached() || !actors.test(actor.spec())) continue;

@@ -8,6 +8,7 @@ import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Opaque;
+import io.mobula.core.message.WaitReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,8 @@ final class DecidedSteps {
                         .ifPresent(actor -> update.explain(actor, waits.why()));
             case DirectoryEntry.ActorGivenUp given ->
                 waitingActor(update, given.actor(), given.epoch())
-                        .ifPresent(actor -> update.endForGood(actor, ActorEnd.INFEASIBLE, given.why(), Opaque.EMPTY));
+                        .ifPresent(actor -> update.endForGood(
+                                actor, end(given.why()), given.why().text(), Opaque.EMPTY));
             case DirectoryEntry.GroupPlaced placed ->
                 waitingGroup(update, placed.group(), placed.epoch())
                         .filter(group -> fits(update, group, placed.nodes(), cluster))
@@ -40,8 +42,13 @@ final class DecidedSteps {
                         .ifPresent(group -> update.explain(group, waits.why()));
             case DirectoryEntry.GroupGivenUp given ->
                 waitingGroup(update, given.group(), given.epoch())
-                        .ifPresent(group -> GroupSteps.giveUp(update, group, ActorEnd.INFEASIBLE, given.why()));
+                        .ifPresent(group -> GroupSteps.giveUp(
+                                update, group, end(given.why()), given.why().text()));
         }
+    }
+
+    private static ActorEnd end(WaitReason why) {
+        return why.isQuota() ? ActorEnd.OVER_QUOTA : ActorEnd.INFEASIBLE;
     }
 
     private static Optional<ActorRecord> waitingActor(DirectoryUpdate update, ActorId id, int epoch) {

@@ -5,6 +5,7 @@ import io.mobula.core.id.BundleId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.WaitReason;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -119,8 +120,7 @@ public final class DirectoryDecisions {
         Demand demand = spec.demand();
         Siblings others = siblingsOf(spec);
         FreeCapacity expected = expected(all, spec.job());
-        List<ProcessId> asked =
-                actor.state() instanceof ActorRecord.Waiting(String why) ? AwaitedHosts.nodesIn(why) : List.of();
+        List<ProcessId> asked = actor.state() instanceof ActorRecord.Waiting(WaitReason why) ? why.nodes() : List.of();
         Optional<FreeCapacity.OfNode> best = expected.leastLoaded(demand, others);
         Optional<FreeCapacity.OfNode> room = expected.only(asked::contains)
                 .leastLoaded(demand, others) // an earlier choice stands
@@ -163,7 +163,8 @@ public final class DirectoryDecisions {
         GroupRecord group = directory.view().groups().get(bundle.group());
         if (!(group.state() instanceof GroupRecord.Ready ready)) {
             if (!group.spec().detached()) waits(actor, bundle.group() + " is not reserved yet");
-            else if (group.lacksRoom() && group.state() instanceof GroupRecord.Waiting(String why)) waits(actor, why);
+            else if (group.lacksRoom() && group.state() instanceof GroupRecord.Waiting(WaitReason why))
+                waits(actor, why);
             else waits(actor, AwaitedHosts.OWN_PROCESS);
             return;
         }
@@ -190,8 +191,12 @@ public final class DirectoryDecisions {
         decided.add(new DirectoryEntry.ActorPlaced(actor.id(), actor.epoch(), at));
     }
 
-    /** Records the reason for waiting only if it has changed, to avoid needless log entries. */
     private void waits(ActorRecord actor, String why) {
+        waits(actor, WaitReason.other(why));
+    }
+
+    /** Records the reason for waiting only if it has changed, to avoid needless log entries. */
+    private void waits(ActorRecord actor, WaitReason why) {
         if (!actor.state().equals(new ActorRecord.Waiting(why)))
             decided.add(new DirectoryEntry.ActorWaits(actor.id(), actor.epoch(), why));
     }
@@ -285,6 +290,10 @@ public final class DirectoryDecisions {
     }
 
     private void waits(GroupRecord group, String why) {
+        waits(group, WaitReason.other(why));
+    }
+
+    private void waits(GroupRecord group, WaitReason why) {
         if (!group.state().equals(new GroupRecord.Waiting(why)))
             decided.add(new DirectoryEntry.GroupWaits(group.id(), group.epoch(), why));
     }

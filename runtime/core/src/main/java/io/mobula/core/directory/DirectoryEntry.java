@@ -3,6 +3,7 @@ package io.mobula.core.directory;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.WaitReason;
 import java.util.List;
 
 /** One change of the directory in the control log. Outdated and repeated entries have no effect. */
@@ -15,10 +16,10 @@ public sealed interface DirectoryEntry {
 
     record ActorPlaced(ActorId actor, int epoch, ProcessId at) implements Decided {}
 
-    record ActorWaits(ActorId actor, int epoch, String why) implements Decided {}
+    record ActorWaits(ActorId actor, int epoch, WaitReason why) implements Decided {}
 
     /** The actor cannot fit into the current cluster and has waited too long. */
-    record ActorGivenUp(ActorId actor, int epoch, String why) implements Decided {}
+    record ActorGivenUp(ActorId actor, int epoch, WaitReason why) implements Decided {}
 
     /**
      * The leader has chosen nodes for the bundles of a group.
@@ -31,7 +32,7 @@ public sealed interface DirectoryEntry {
         }
     }
 
-    record GroupWaits(GroupId group, int epoch, String why) implements Decided {}
+    record GroupWaits(GroupId group, int epoch, WaitReason why) implements Decided {}
 
-    record GroupGivenUp(GroupId group, int epoch, String why) implements Decided {}
+    record GroupGivenUp(GroupId group, int epoch, WaitReason why) implements Decided {}
 }

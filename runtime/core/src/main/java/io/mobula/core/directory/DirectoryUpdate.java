@@ -5,6 +5,7 @@ import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Opaque;
+import io.mobula.core.message.WaitReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -150,7 +151,7 @@ final class DirectoryUpdate {
         put(actor, actor.epoch(), new ActorRecord.Alive(at));
     }
 
-    void explain(ActorRecord waitingActor, String why) {
+    void explain(ActorRecord waitingActor, WaitReason why) {
         put(waitingActor, waitingActor.epoch(), new ActorRecord.Waiting(why));
     }
 
@@ -190,7 +191,7 @@ final class DirectoryUpdate {
         view.group(id)
                 .filter(group ->
                         reservations.containsKey(id) && group.spec().process().isPresent())
-                .ifPresent(group -> GroupSteps.remove(this, group, "its actor has ended"));
+                .ifPresent(group -> GroupSteps.remove(this, group, new GroupRecord.Removed("its actor has ended")));
     }
 
     private void leave(ActorRecord actor) {
@@ -208,7 +209,7 @@ final class DirectoryUpdate {
         changed.add(new Subject.OfActor(actor.id()));
     }
 
-    GroupRecord add(GroupSpec spec, String why) {
+    GroupRecord add(GroupSpec spec, WaitReason why) {
         var record = new GroupRecord(spec, nextVersion(), 1, new GroupRecord.Waiting(why));
         view = view.with(record);
         changed.add(new Subject.OfGroup(spec.id()));
@@ -244,7 +245,7 @@ final class DirectoryUpdate {
         if (now.complete()) put(group, group.epoch(), new GroupRecord.Ready(nodes));
     }
 
-    void explain(GroupRecord waitingGroup, String why) {
+    void explain(GroupRecord waitingGroup, WaitReason why) {
         put(waitingGroup, waitingGroup.epoch(), new GroupRecord.Waiting(why));
     }
 
@@ -262,7 +263,7 @@ final class DirectoryUpdate {
         put(group, group.epoch() + 1, new GroupRecord.Waiting(why));
     }
 
-    void remove(GroupRecord group, String why) {
+    void remove(GroupRecord group, GroupRecord.Removed end) {
         Reservation before = reservation(group.id());
         if (group.state() instanceof GroupRecord.Waiting) waiting = waiting.minus(before.queued());
         for (int i = 0; i < before.bundles().size(); i++) {
@@ -271,7 +272,7 @@ final class DirectoryUpdate {
                 ledger = ledger.givingBack(at.get(), group.spec().bundles().get(i));
         }
         reservations = reservations.minus(group.id());
-        put(group, group.epoch(), new GroupRecord.Removed(why));
+        put(group, group.epoch(), end);
     }
 
     private void put(GroupRecord group, int epoch, GroupRecord.State state) {

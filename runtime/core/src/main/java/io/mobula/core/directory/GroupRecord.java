@@ -3,6 +3,7 @@ package io.mobula.core.directory;
 import io.mobula.api.spi.Transitions;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.WaitReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +15,7 @@ import java.util.Set;
  */
 public record GroupRecord(GroupSpec spec, long version, int epoch, State state) {
     /** The reason for waiting until the first decision. */
-    static final String UNDECIDED = "no nodes have been chosen yet";
+    static final WaitReason UNDECIDED = new WaitReason(WaitReason.Kind.UNDECIDED, "no nodes have been chosen yet");
 
     public sealed interface State {}
 
@@ -27,7 +28,15 @@ public record GroupRecord(GroupSpec spec, long version, int epoch, State state) 
                     Ready.class, Set.of(Waiting.class, Removed.class)));
 
     /** At least one bundle has no node, so no bundle is reserved. */
-    public record Waiting(String why) implements State {}
+    public record Waiting(WaitReason reason) implements State {
+        public Waiting(String why) {
+            this(WaitReason.other(why));
+        }
+
+        public String why() {
+            return reason.text();
+        }
+    }
 
     /** Each bundle has a node, and the nodes are reserving the resources. */
     public record Placed(List<ProcessId> nodes) implements State {
@@ -43,7 +52,12 @@ public record GroupRecord(GroupSpec spec, long version, int epoch, State state) 
         }
     }
 
-    public record Removed(String why) implements State {}
+    /** @param isOverQuota whether the group needs more than its project's whole quota */
+    public record Removed(String why, boolean isOverQuota) implements State {
+        public Removed(String why) {
+            this(why, false);
+        }
+    }
 
     /** The same group with a new state. */
     GroupRecord next(long laterVersion, int nextEpoch, State next) {
@@ -52,9 +66,9 @@ public record GroupRecord(GroupSpec spec, long version, int epoch, State state) 
 
     /** Whether the group waits for room, and not only for a decision or for the start of executors. */
     public boolean lacksRoom() {
-        return state instanceof Waiting(String why)
-                && !why.equals(UNDECIDED)
-                && AwaitedHosts.nodesIn(why).isEmpty();
+        return state instanceof Waiting(WaitReason reason)
+                && reason.kind() != WaitReason.Kind.UNDECIDED
+                && !reason.isStart();
     }
 
     public GroupId id() {

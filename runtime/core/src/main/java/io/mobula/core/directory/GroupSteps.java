@@ -83,17 +83,17 @@ final class GroupSteps {
         update.base()
                 .detachedActorOf(group.spec())
                 .ifPresent(actor -> update.endForGood(actor, cause, why, Opaque.EMPTY));
-        remove(update, group, why);
+        remove(update, group, new GroupRecord.Removed(why, cause == ActorEnd.OVER_QUOTA));
     }
 
     /** Removes the group. Its actors end first, because they use resources of its bundles. */
-    static void remove(DirectoryUpdate update, GroupRecord group, String why) {
+    static void remove(DirectoryUpdate update, GroupRecord group, GroupRecord.Removed end) {
         for (ActorRecord actor : update.actors(update.base().dependents().of(group.id()))) {
             // Look the actor up again, because the end of another one may have ended it.
             update.living(actor.id(), actor.epoch())
                     .ifPresent(now -> update.endForGood(
-                            now, ActorEnd.GROUP_REMOVED, group.id() + " was removed: " + why, Opaque.EMPTY));
+                            now, ActorEnd.GROUP_REMOVED, group.id() + " was removed: " + end.why(), Opaque.EMPTY));
         }
-        if (update.livingGroup(group.id(), group.epoch()).isPresent()) update.remove(group, why);
+        if (update.livingGroup(group.id(), group.epoch()).isPresent()) update.remove(group, end);
     }
 }

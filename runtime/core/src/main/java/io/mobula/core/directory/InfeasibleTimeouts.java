@@ -1,6 +1,7 @@
 package io.mobula.core.directory;
 
 import io.mobula.core.directory.DirectoryDecisions.Infeasible;
+import io.mobula.core.message.WaitReason;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,8 +40,10 @@ public final class InfeasibleTimeouts {
 
     private static DirectoryEntry.Decided givenUp(Infeasible one) {
         return switch (one.subject()) {
-            case Subject.OfActor actor -> new DirectoryEntry.ActorGivenUp(actor.id(), one.epoch(), one.why());
-            case Subject.OfGroup group -> new DirectoryEntry.GroupGivenUp(group.id(), one.epoch(), one.why());
+            case Subject.OfActor actor ->
+                new DirectoryEntry.ActorGivenUp(actor.id(), one.epoch(), WaitReason.other(one.why()));
+            case Subject.OfGroup group ->
+                new DirectoryEntry.GroupGivenUp(group.id(), one.epoch(), WaitReason.other(one.why()));
         };
     }
 }

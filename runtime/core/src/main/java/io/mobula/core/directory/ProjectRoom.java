@@ -4,6 +4,7 @@ import io.mobula.api.spi.ProjectName;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.WaitReason;
 import io.mobula.core.share.Compute;
 import io.mobula.core.share.QuotaTexts;
 import java.util.Map;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProjectRoom {
     /** @param isFinal whether the work needs more than the whole quota */
-    record Obstacle(String why, boolean isFinal) {}
+    record Obstacle(WaitReason why, boolean isFinal) {}
 
     private final Directory directory;
     private final ClusterInfo cluster;
@@ -35,9 +36,13 @@ final class ProjectRoom {
         Compute quota = cluster.quota(project);
         Compute needed = Compute.of(demand);
         if (quota.isUnlimited() || needed.isNone()) return Optional.empty();
-        if (!needed.fitsIn(quota)) return Optional.of(new Obstacle(QuotaTexts.tooSmall(project, quota), true));
+        if (!needed.fitsIn(quota)) return Optional.of(new Obstacle(reason(QuotaTexts.tooSmall(project, quota)), true));
         if (needed.fitsIn(quota.minus(taken().getOrDefault(project, Compute.NONE)))) return Optional.empty();
-        return Optional.of(new Obstacle(QuotaTexts.inUse(project, quota), false));
+        return Optional.of(new Obstacle(reason(QuotaTexts.inUse(project, quota)), false));
+    }
+
+    private static WaitReason reason(String text) {
+        return new WaitReason(WaitReason.Kind.QUOTA, text);
     }
 
     /** Counts work that got a node after {@link #obstacle} had found nothing. */

@@ -124,7 +124,7 @@ final class JobAllowances {
     Failure refusal(TaskShape shape) {
         Allowance allowance = of(shape.job.job);
         if (allowance == null || shape.compute.fitsIn(allowance.quota())) return null;
-        return new Failure.Infeasible(
+        return new Failure.OverQuota(
                 shape.declared.demand(), QuotaTexts.tooSmall(allowance.project(), allowance.quota()));
     }
 

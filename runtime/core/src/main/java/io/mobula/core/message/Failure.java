@@ -109,6 +109,9 @@ public sealed interface Failure {
      */
     record Infeasible(Demand demand, String nearest) implements Failure {}
 
+    /** The task needs more than its project's whole quota. */
+    record OverQuota(Demand demand, String why) implements Failure {}
+
     /** The task's stored arguments exceed a host's limit, or its inline arguments do not fit into one message. */
     record ArgumentsTooLarge(long bytes, long limitBytes) implements Failure {
         public static final long MOST_IN_HAND = 48 << 20;

@@ -28,9 +28,9 @@ final class BundleLocations {
         GroupRecord known = groups.get(newer.id());
         if (removed.containsKey(newer.id()) || (known != null && known.version() >= newer.version())) return false;
         doubted.remove(newer.id());
-        if (newer.state() instanceof GroupRecord.Removed(String why)) {
+        if (newer.state() instanceof GroupRecord.Removed end) {
             groups.remove(newer.id());
-            removed.put(newer.id(), why);
+            removed.put(newer.id(), end.why());
             if (removed.size() > REMEMBERED_REMOVED) removed.pollFirstEntry();
         } else {
             groups.put(newer.id(), newer);

@@ -20,9 +20,4 @@ public final class QuotaTexts {
                 + "%s is only %s. Ask for less, or raise the quota with `mobula project set %1$s`"
                         .formatted(project, quota);
     }
-
-    /** Whether the text has one of these reasons, so that more nodes would not help. */
-    public static boolean isIn(String text) {
-        return text.contains(START);
-    }
 }

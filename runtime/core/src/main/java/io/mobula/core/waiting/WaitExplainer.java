@@ -10,7 +10,7 @@ import io.mobula.core.id.BundleId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
-import io.mobula.core.share.QuotaTexts;
+import io.mobula.core.message.WaitReason;
 import io.mobula.core.waiting.CapacityUse.Site;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,11 +65,14 @@ public final class WaitExplainer {
         String start = HolderNames.capitalized(HolderNames.of(who))
                 + (actors.size() == 1 ? " waits" : " wait")
                 + (key.demand().equals(Demand.NONE) ? "" : " for " + each(key.demand(), actors.size()));
-        String why = actors.getFirst().state() instanceof ActorRecord.Waiting(String told) ? told : "";
+        WaitReason told = actors.getFirst().state() instanceof ActorRecord.Waiting waiting
+                ? waiting.reason()
+                : WaitReason.other("");
+        String why = told.text();
         Demand demand = key.demand();
         String topic = "actors " + demand + key.bundle().map(BundleId::group);
         String text;
-        if (QuotaTexts.isIn(why)) {
+        if (told.isQuota()) {
             text = start + ": " + why;
         } else if (key.bundle().isPresent()) {
             BundleId bundle = key.bundle().get();
@@ -110,8 +113,8 @@ public final class WaitExplainer {
         String start = "Placement group " + (spec.name().isEmpty() ? spec.id() : spec.name()) + " waits for " + all
                 + " in " + count + (count == 1 ? " bundle" : " bundles");
         String text = switch (group.state()) {
-            case GroupRecord.Waiting(String why) ->
-                start + ": " + (QuotaTexts.isIn(why) ? why : groupReason(spec).orElse(why));
+            case GroupRecord.Waiting(WaitReason why) ->
+                start + ": " + (why.isQuota() ? why.text() : groupReason(spec).orElse(why.text()));
             case GroupRecord.Placed _ when limited.containsKey(spec.job()) -> start + ": " + limited.get(spec.job());
             case GroupRecord.Placed(List<ProcessId> nodes) -> {
                 List<Holder> tasks =
@@ -123,7 +126,7 @@ public final class WaitExplainer {
                                         + " them. It is ready when enough of these have ended");
             }
             case GroupRecord.Ready _ -> start + ": it is ready";
-            case GroupRecord.Removed(String why) -> start + ": it is gone, " + why;
+            case GroupRecord.Removed removed -> start + ": it is gone, " + removed.why();
         };
         return new Wait(spec.job(), "group " + spec.name() + " " + all, text);
     }

@@ -1,8 +1,8 @@
 package io.mobula.core.waiting;
 
 import io.mobula.core.directory.ActorRecord;
-import io.mobula.core.directory.AwaitedHosts;
 import io.mobula.core.directory.GroupRecord;
+import io.mobula.core.message.WaitReason;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,10 +31,10 @@ public record Waiters(List<ActorRecord> actors, List<GroupRecord> groups, List<Q
     public List<Object> starting() {
         var ids = new ArrayList<>();
         for (ActorRecord actor : actors)
-            if (actor.state() instanceof ActorRecord.Waiting(String why) && AwaitedHosts.isStart(why))
+            if (actor.state() instanceof ActorRecord.Waiting(WaitReason reason) && reason.isStart())
                 ids.add(actor.id());
         for (GroupRecord group : groups)
-            if (group.state() instanceof GroupRecord.Waiting(String why) && AwaitedHosts.isStart(why))
+            if (group.state() instanceof GroupRecord.Waiting(WaitReason reason) && reason.isStart())
                 ids.add(group.id());
         return ids;
     }

@@ -12,6 +12,7 @@ import io.mobula.core.id.BundleId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Opaque;
+import io.mobula.core.message.WaitReason;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -84,16 +85,17 @@ class DetachedProcessTest {
     void theActorTellsWhyItsProcessWaitsOrDidNotStart() {
         creates(1, 3);
         creates(2, 3);
-        assertEquals(new ActorRecord.Waiting("its process is starting"), sample.state(1));
-        String why =
-                assertInstanceOf(ActorRecord.Waiting.class, sample.state(2)).why();
-        assertTrue(why.startsWith("no node has"), why);
-        assertTrue(AwaitedHosts.isStart("its process is starting"));
-        assertFalse(AwaitedHosts.isStart(why));
+        assertEquals(
+                new ActorRecord.Waiting(new WaitReason(WaitReason.Kind.OWN_PROCESS, "its process is starting")),
+                sample.state(1));
+        WaitReason why =
+                assertInstanceOf(ActorRecord.Waiting.class, sample.state(2)).reason();
+        assertTrue(why.text().startsWith("no node has"), why.text());
+        assertFalse(why.isStart());
 
         sample.asks(new DirectoryRequest.RemoveGroup(Sample.group(1), "a bad flag"));
         assertEquals(new ActorRecord.Dead(ActorEnd.CREATION_FAILED, "a bad flag", Opaque.EMPTY), sample.state(1));
-        sample.apply(new DirectoryEntry.GroupGivenUp(Sample.group(2), 1, "too large"));
+        sample.apply(new DirectoryEntry.GroupGivenUp(Sample.group(2), 1, WaitReason.other("too large")));
         assertEquals(new ActorRecord.Dead(ActorEnd.INFEASIBLE, "too large", Opaque.EMPTY), sample.state(2));
         assertTrue(sample.directory.ledger().nodes().isEmpty());
     }

@@ -21,6 +21,8 @@ import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Selector;
 import io.mobula.core.message.Share;
+import io.mobula.core.message.WaitReason;
+import io.mobula.core.share.Compute;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -190,6 +192,41 @@ class DirectoryDecisionsTest {
         var dead = assertInstanceOf(ActorRecord.Dead.class, sample.state(1));
         assertEquals(ActorEnd.INFEASIBLE, dead.cause());
         assertEquals("no node can provide 8 cpu; the nearest is n2 with 3 cpu, which lacks 5 cpu", dead.detail());
+    }
+
+    @Test
+    void workThatWaitsOrEndsForAProjectsQuotaSaysSoInAField() {
+        sample.joins(1, 8);
+        sample.quota = Compute.of(cpus(2));
+        for (int id = 1; id <= 2; id++) sample.creates(Spec.of(id).taking(cpus(2)));
+        sample.creates(Spec.of(3).taking(cpus(3)));
+        sample.asks(new CreateGroup(groupOf(1, PACK, cpus(3))));
+
+        sample.decides();
+
+        assertInstanceOf(ActorRecord.Placed.class, sample.state(1));
+        assertTrue(assertInstanceOf(ActorRecord.Waiting.class, sample.state(2))
+                .reason()
+                .isQuota());
+        assertEquals(
+                ActorEnd.OVER_QUOTA,
+                assertInstanceOf(ActorRecord.Dead.class, sample.state(3)).cause());
+        assertTrue(assertInstanceOf(GroupRecord.Removed.class, sample.groupState(1))
+                .isOverQuota());
+    }
+
+    /** The nodes of earlier releases start an executor only when they read these words. */
+    @Test
+    void theReasonThatAsksForAnExecutorKeepsItsWords() {
+        ProcessId node = sample.joinsWithoutHosts(1, 2);
+        sample.creates(Spec.of(1));
+
+        sample.decides();
+
+        assertEquals(
+                new ActorRecord.Waiting(new WaitReason(
+                        WaitReason.Kind.EXECUTORS, "its job's executors are being started on node-1.1", List.of(node))),
+                sample.state(1));
     }
 
     @Test

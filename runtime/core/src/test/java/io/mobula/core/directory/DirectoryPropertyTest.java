@@ -19,6 +19,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Opaque;
+import io.mobula.core.message.WaitReason;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -138,10 +139,10 @@ class DirectoryPropertyTest {
         ProcessId node = ProcessId.node(1 + random.nextInt(lastNode + 1), 1);
         return switch (random.nextInt(5)) {
             case 0 -> new DirectoryEntry.ActorPlaced(actor, epoch, node);
-            case 1 -> new DirectoryEntry.ActorWaits(actor, epoch, "x" + random.nextInt(2));
-            case 2 -> new DirectoryEntry.ActorGivenUp(actor, epoch, "x");
+            case 1 -> new DirectoryEntry.ActorWaits(actor, epoch, WaitReason.other("x" + random.nextInt(2)));
+            case 2 -> new DirectoryEntry.ActorGivenUp(actor, epoch, WaitReason.other("x"));
             case 3 -> new DirectoryEntry.GroupPlaced(group, epoch, List.of(node, node));
-            default -> new DirectoryEntry.GroupGivenUp(group, epoch, "x");
+            default -> new DirectoryEntry.GroupGivenUp(group, epoch, WaitReason.other("x"));
         };
     }
 

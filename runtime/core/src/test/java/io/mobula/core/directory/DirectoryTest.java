@@ -32,6 +32,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Opaque;
+import io.mobula.core.message.WaitReason;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -271,7 +272,7 @@ class DirectoryTest {
         sample.apply(new DirectoryEntry.ActorPlaced(actor(2), 1, node)); // no room any more
         sample.apply(new DirectoryEntry.ActorPlaced(actor(2), 2, node)); // another epoch
         sample.apply(new DirectoryEntry.ActorPlaced(actor(2), 1, ProcessId.node(9, 1))); // no such node
-        sample.apply(new DirectoryEntry.ActorGivenUp(actor(1), 1, "late"));
+        sample.apply(new DirectoryEntry.ActorGivenUp(actor(1), 1, WaitReason.other("late")));
         assertEquals(before, sample.directory);
         assertSame(before.view(), sample.directory.view());
     }

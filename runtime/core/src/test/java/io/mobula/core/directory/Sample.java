@@ -1,5 +1,6 @@
 package io.mobula.core.directory;
 
+import io.mobula.api.spi.ProjectName;
 import io.mobula.core.directory.DirectoryRequest.CreateActor;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.BundleId;
@@ -8,6 +9,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Opaque;
+import io.mobula.core.share.Compute;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,6 +31,7 @@ public final class Sample implements ClusterInfo {
 
     private final AwaitedHosts awaited = new AwaitedHosts(AWAITED_NANOS);
     long nowNanos;
+    Compute quota = Compute.UNLIMITED;
     Directory directory = Directory.EMPTY;
 
     Sample() {
@@ -142,6 +145,11 @@ public final class Sample implements ClusterInfo {
     @Override
     public JobShare jobShare(ProcessId job) {
         return jobShare.getOrDefault(job, JobShare.USUAL);
+    }
+
+    @Override
+    public Compute quota(ProjectName project) {
+        return quota;
     }
 
     void starts(ProcessId driver) {

@@ -4,7 +4,6 @@ import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Failure;
-import io.mobula.core.share.QuotaTexts;
 import org.jspecify.annotations.Nullable;
 
 /** Messages for actors that have ended for good, and for the calls that they can no longer run. */
@@ -23,11 +22,10 @@ public final class DeadActorMessages {
             case INFEASIBLE ->
                 new ActorDiedException(
                         ErrorCode.PLACEMENT_INFEASIBLE,
-                        what
-                                + (QuotaTexts.isIn(died.detail())
-                                        ? "Then start the actor again"
-                                        : "Ask for less, or add such a node, then start the actor again"),
+                        what + "Ask for less, or add such a node, then start the actor again",
                         null);
+            case OVER_QUOTA ->
+                new ActorDiedException(ErrorCode.PLACEMENT_INFEASIBLE, what + "Then start the actor again", null);
             case CREATION_FAILED ->
                 new ActorDiedException(
                         ErrorCode.ACTOR_CREATION_FAILED, what + "Fix the cause, then start the actor again", thrown);
@@ -42,6 +40,7 @@ public final class DeadActorMessages {
 
     /** Says how the actor ended, for example {@code is gone, it was killed}. The subject of the sentence is the actor. */
     public static String end(ActorEnd cause, String detail) {
-        return (cause == ActorEnd.INFEASIBLE ? "never started, because " : "is gone, ") + detail;
+        return (cause == ActorEnd.INFEASIBLE || cause == ActorEnd.OVER_QUOTA ? "never started, because " : "is gone, ")
+                + detail;
     }
 }

@@ -17,7 +17,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Opaque;
-import io.mobula.core.share.QuotaTexts;
+import java.util.Map;
 
 /** Turns a failure into the exception that the user sees. Its message says what failed, why, and what to do. */
 public final class FailureMessages {
@@ -91,10 +91,12 @@ public final class FailureMessages {
                                 + " needed; a ref that came with a task is valid until the task ends",
                         null);
             case Failure.CopyLost(var ref, ProcessId at, var why) -> LostObjectMessages.exception(ref, at, why);
-            case Failure.Infeasible(var demand, String why)
-            when QuotaTexts.isIn(why) ->
+            case Failure.OverQuota(var demand, String why) ->
                 new PlacementException(
-                        ErrorCode.PLACEMENT_INFEASIBLE, name + " asks for " + demand + ", but " + why, null);
+                        ErrorCode.PLACEMENT_INFEASIBLE,
+                        name + " asks for " + demand + ", but " + why,
+                        Map.of("limit", "quota"),
+                        null);
             case Failure.Infeasible(var demand, String nearest) ->
                 new PlacementException(
                         ErrorCode.PLACEMENT_INFEASIBLE,

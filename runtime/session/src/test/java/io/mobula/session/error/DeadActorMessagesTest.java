@@ -32,6 +32,14 @@ class DeadActorMessagesTest {
     }
 
     @Test
+    void anActorBeyondTheQuotaIsNotToldToAddNodes() {
+        assertEquals(
+                "Counter.add cannot be run: " + ACTOR
+                        + " never started, because it is too large. Then start the actor again",
+                of(ActorEnd.OVER_QUOTA, "it is too large", false).detail());
+    }
+
+    @Test
     void aKilledActorCanBeStartedAgain() {
         ActorDiedException failure = of(ActorEnd.KILLED, "it was killed", true);
         assertEquals(ErrorCode.ACTOR_DIED, failure.code());

@@ -8,7 +8,6 @@ import io.mobula.core.control.NodeUpdates.Delivery;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.PublishedState.UpdateLimit;
 import io.mobula.core.directory.ActorRecord;
-import io.mobula.core.directory.AwaitedHosts;
 import io.mobula.core.directory.DirectoryEntry;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.Sample;
@@ -17,6 +16,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Selector;
+import io.mobula.core.message.WaitReason;
 import io.mobula.sim.SimRelease;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -213,8 +213,8 @@ class FollowedJobsPropertyTest {
         for (ClusterView.Executor executor : state.executors())
             if (executor.process().node().equals(node.self)) assertKnows(node.known, executor.job());
         for (ActorRecord actor : state.directory().view().actors().values())
-            if (actor.state() instanceof ActorRecord.Waiting(String why)
-                    && AwaitedHosts.nodesIn(why).contains(node.self))
+            if (actor.state() instanceof ActorRecord.Waiting(WaitReason reason)
+                    && reason.nodes().contains(node.self))
                 assertKnows(node.known, actor.spec().job());
         for (ProcessId job : node.jobs.report(node.known).jobs().keySet())
             assertTrue(
