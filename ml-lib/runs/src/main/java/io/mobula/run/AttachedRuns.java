@@ -134,7 +134,10 @@ public final class AttachedRuns {
                 .isPresent();
     }
 
-    /** Creates the run or takes it up, even after its end. Empty if a program or a decider executes it. */
+    /**
+     * Creates the run or takes it up, even after its end. Empty if a program or a decider executes it. The run of a step
+     * keeps a pending cancel.
+     */
     public Optional<RunLease> claim(SavedName name) {
         if (name.step().isPresent()) return claim(name, "", () -> {});
         if (storage.isEmbedded()) return claim(name, storage.program(), () -> {});
@@ -174,8 +177,9 @@ public final class AttachedRuns {
         return store.journal().commit(change).isPresent();
     }
 
-    /** Leaves a run without a holder, paused or ended. */
-    static void release(Transaction change, RunSummary run, State state, String problem) {
+    /** Leaves a run without a holder, paused or ended. A run with a pending cancel is cancelled instead of paused. */
+    static void release(Transaction change, RunSummary run, State wanted, String problem) {
+        State state = wanted == State.PAUSED && run.state() == State.CANCELLING ? State.CANCELLED : wanted;
         var failure = state == State.CANCELLED ? Failure.cancelled("") : new Failure("", Failure.Reason.THREW, problem);
         String program = UnsavedRuns.isUnsaved(run) ? run.program() : PREFIX;
         RunSummary summary = run.heldBy(program, state, System.currentTimeMillis());
@@ -193,11 +197,19 @@ public final class AttachedRuns {
             if (known.isPresent()
                     && name.step().isEmpty()
                     && !becomesFree(known.get().summary())) return Optional.empty();
+            boolean isCancelling = known.isPresent() && known.get().summary().state() == State.CANCELLING;
+            if (isCancelling && name.step().isEmpty()) {
+                // The holder has died, so the cancel ends here. The claim then resumes a cancelled run.
+                var _ = tryCancel(known.get());
+                continue;
+            }
+            // The next attempt of a step carries out a cancel that the last one has missed.
+            State state = isCancelling ? State.CANCELLING : State.RUNNING;
             long now = System.currentTimeMillis();
             Transaction change = known.map(Stored::ifUnchanged).orElseGet(Transaction::new);
             link.expect(change);
             RunSummary run = known.isPresent()
-                    ? known.get().summary().heldBy(PREFIX + holder, State.RUNNING, now)
+                    ? known.get().summary().heldBy(PREFIX + holder, state, now)
                     : new RunSummary(create(change, name, now), PREFIX + holder, State.RUNNING, now, "");
             known.map(Stored::summary)
                     .filter(lost -> process(lost, storage).isPresent())

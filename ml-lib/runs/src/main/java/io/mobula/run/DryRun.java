@@ -65,9 +65,15 @@ public final class DryRun extends IdleWatch {
     }
 
     private Outcome execute(Decider.Setup setup, Class<?> owner, RunProgram program) {
-        // The copy begins again, also if the run has ended.
-        RunSummary summary =
-                copy.summary().in(RunSummary.State.RUNNING, copy.summary().changedMillis());
+        // The copy begins again, also if the run is cancelling or has ended.
+        RunSummary original = copy.summary();
+        RunSummary summary = new RunSummary(
+                original.identity(),
+                original.program(),
+                RunSummary.State.RUNNING,
+                original.changedMillis(),
+                "",
+                original.version());
         var journal = new DryRunJournal(copy);
         var store = new RunStore(RecordJournal.ofPrivate(journal));
         // The clock stays at the start of the run, so that no open timer is due.

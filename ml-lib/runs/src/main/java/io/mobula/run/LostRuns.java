@@ -72,10 +72,8 @@ public final class LostRuns {
     static void addEnd(Transaction change, RunSummary saved, long nowMillis) {
         RunFeed.addEnd(
                 change,
-                saved.state() == State.CANCELLING
-                        ? saved.in(State.CANCELLED, nowMillis)
-                        : saved.in(State.FAILED, nowMillis)
-                                .withNote("its program is gone. Call fit with resume() to continue it"));
+                saved.in(State.FAILED, nowMillis)
+                        .withNote("its program is gone. Call fit with resume() to continue it"));
     }
 
     private void follow() {

@@ -42,15 +42,13 @@ class RunStatesTest {
             RunLease lease = runs.claim(SWEEP).orElseThrow();
             cancel(runs, State.CANCELLING);
             lease.release(last, "");
-            assertEquals(last, state(runs));
+            assertEquals(last == State.PAUSED ? State.CANCELLED : last, state(runs));
         }
+        runs.claim(SWEEP).orElseThrow().release(State.PAUSED, "");
         cancel(runs, State.CANCELLED);
 
-        try (Mobula ending = connect()) {
-            assertTrue(
-                    new AttachedRuns(ending, RunStorage.of(ending)).claim(SWEEP).isPresent());
-            cancel(runs, State.CANCELLING);
-        }
+        // Like every cancelled sweep, this one can be resumed.
+        var _ = leaveCancelling(runs);
         assertTrue(runs.claim(SWEEP).isPresent());
         assertEquals(State.RUNNING, state(runs));
     }
@@ -100,5 +98,61 @@ class RunStatesTest {
 
     private Mobula connect() {
         return Mobula.connect(ConnectOptions.embedded().withDirectory(folder));
+    }
+
+    @Test
+    void aSweepThatIsPausedBeforeItHasSeenACancelIsCancelled() {
+        try (Mobula mobula = connect()) {
+            var runs = new AttachedRuns(mobula, RunStorage.of(mobula));
+            RunLease lease = runs.claim(SWEEP).orElseThrow();
+            cancel(runs, State.CANCELLING);
+
+            lease.release(State.PAUSED, "");
+
+            assertEquals(State.CANCELLED, state(runs));
+        }
+    }
+
+    @Test
+    void theNextAttemptOfAStepFindsTheCancelOfItsSweep() {
+        Workflow<Void, State> workflow = Workflow.durable(
+                "job",
+                (w, _) -> w.task("tune", () -> {
+                    var runs = new AttachedRuns(Mobula.current(), RunStorage.of(Mobula.current()));
+                    StepContext step = StepContext.current();
+                    SavedName own = SWEEP.in(new SavedName.Step(step.run(), step.path(), step.idempotencyKey()));
+                    assertTrue(runs.claim(own).isPresent());
+                    assertTrue(runs.tryCancel(runs.find(own).orElseThrow()));
+                    assertTrue(runs.claim(own).isPresent());
+                    return runs.find(own).orElseThrow().summary().state();
+                }));
+        try (Mobula mobula = connect()) {
+            assertEquals(
+                    State.CANCELLING, Workflows.on(mobula).start(workflow, null).result());
+        }
+    }
+
+    @Test
+    void aDeciderThatTakesASweepOverFinishesItsCancel() {
+        try (Mobula mobula = connect()) {
+            var runs = new AttachedRuns(mobula, RunStorage.of(mobula));
+            String id = leaveCancelling(runs);
+            Workflow<Void, Integer> steps = Workflow.durable(SWEEP.workflow(), (w, _) -> w.task("steer", () -> 1));
+
+            Run<Integer> run = Workflows.on(mobula).find(steps, id).orElseThrow();
+
+            assertThrows(WorkflowException.class, run::result);
+            assertEquals(State.CANCELLED, state(runs));
+        }
+    }
+
+    /** Cancels a sweep whose program ends before it has seen that. Returns the id. */
+    private String leaveCancelling(AttachedRuns runs) {
+        try (Mobula ending = connect()) {
+            RunLease lease =
+                    new AttachedRuns(ending, RunStorage.of(ending)).claim(SWEEP).orElseThrow();
+            cancel(runs, State.CANCELLING);
+            return lease.data().id();
+        }
     }
 }

@@ -102,6 +102,8 @@ public final class LiveRun {
             if (command instanceof RunCommand.Restart) restartsAhead--;
             if (restartsAhead == 0 || command instanceof RunCommand.Send) apply(command);
         }
+        // The cancel of a sweep that a program has held is only in its summary.
+        if (stored.summary().state() == State.CANCELLING) apply(RunCommand.Control.CANCEL);
         commandsRead = commands.all().size();
     }
 

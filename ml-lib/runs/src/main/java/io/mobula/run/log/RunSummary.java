@@ -51,10 +51,8 @@ public record RunSummary(
         CANCELLED;
 
         /**
-         * A step that is running may still end a run that is paused or cancelling. An ended run can only be retried.
-         *
-         * <p>Only a sweep or training run leaves {@code CANCELLING} without an end: its program pauses it before it has seen the
-         * cancel, or dies, and another program takes the run.
+         * A step that is running may still end a run that is paused or cancelling. A cancelling run can only end, and an
+         * ended run can only be retried.
          */
         public static final Transitions<State> MOVES = new Transitions<>(
                 "A run of a workflow",
@@ -62,7 +60,7 @@ public record RunSummary(
                 Map.of(
                         RUNNING, Set.of(PAUSED, CANCELLING, SUCCEEDED, FAILED, CANCELLED),
                         PAUSED, Set.of(RUNNING, CANCELLING, SUCCEEDED, FAILED, CANCELLED),
-                        CANCELLING, Set.of(RUNNING, PAUSED, SUCCEEDED, FAILED, CANCELLED),
+                        CANCELLING, Set.of(SUCCEEDED, FAILED, CANCELLED),
                         SUCCEEDED, Set.of(RUNNING),
                         FAILED, Set.of(RUNNING),
                         CANCELLED, Set.of(RUNNING)));
