@@ -101,7 +101,7 @@ record RunUpgrade(
             if (!(step.last() instanceof RunEvent.Running)) continue;
             if (step.kind() == StepKind.POOL)
                 throw refusal("it holds a slot of pool "
-                        + PoolTicket.parse(step.began().step().detail()).pool()
+                        + PoolTicket.of(step).pool()
                         + ", which another run might take meanwhile. Wait until it has given the slot back");
             throw refusal("its step " + step.path() + " is running. Pause the run, and wait for the end of that step");
         }

@@ -16,7 +16,7 @@ import io.mobula.run.record.UnreadableRecord;
 import io.mobula.run.record.WireReader;
 import io.mobula.run.record.WireWriter;
 import java.util.List;
-import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
 
 /**
  * The earlier layout of a run's events. They followed each other until the record ended, each as its path, its kind and
@@ -25,13 +25,8 @@ import java.util.StringJoiner;
 final class EventLayout {
     private static final int PATH = 1;
 
-    private static final int STEP_KIND = 1;
-    private static final int STEP_DETAIL = 3;
-    private static final int STEP_ARGUMENTS = 5;
-    private static final int LAST_KIND_WITH_BODY = 1;
-
-    /** The arguments of a step with a body followed this character in the text of its detail. */
-    private static final char ARGUMENTS_MARK = '\0';
+    private static final int BEGAN = 1;
+    private static final int BEGAN_STEP = 2;
 
     private static final int PRINTED = 5;
     private static final int PRINTED_AT = 3;
@@ -41,8 +36,7 @@ final class EventLayout {
     /** The time of printed output was the CPU time of a usage before it, whose path had this ending. */
     private static final String TIME_MARK = "!at";
 
-    private static final Form STEP = message(Layout.of(number(STEP_KIND), number(2), text(STEP_DETAIL), number(4))
-            .disguised(EventLayout::argumentsFromDetail, EventLayout::argumentsInDetail));
+    private static final Form STEP = message(number(1), number(2), text(3), number(4));
 
     static final Form ARTIFACT =
             message(text(1), text(2), number(3), text(4), field(5, message(text(1), text(2))), field(6, VALUE));
@@ -84,7 +78,9 @@ final class EventLayout {
         String path = in.text();
         int kind = in.smallVarint();
         if (kind < 1 || kind > KINDS.size()) throw new UnreadableRecord("it has an event of the unknown kind " + kind);
-        return new Fields().add(kind, KINDS.get(kind - 1).read(in).add(PATH, path));
+        Fields event = KINDS.get(kind - 1).read(in).add(PATH, path);
+        if (kind == BEGAN) changeStep(event, step -> StepDetails.reveal(path, step));
+        return new Fields().add(kind, event);
     }
 
     /** Leaves out kinds of event that are newer, as a reader with a schema would. */
@@ -99,32 +95,14 @@ final class EventLayout {
     }
 
     private static void write(int kind, Fields event, WireWriter out) {
+        if (kind == BEGAN) changeStep(event, StepDetails::disguise);
         text(PATH).write(event, out);
         out.varint(kind);
         KINDS.get(kind - 1).write(event, out);
     }
 
-    /** The arguments were digests in base 36 between commas: that of the recipe, that of the order, and one for each value. */
-    private static Fields argumentsFromDetail(Fields step) {
-        String detail = step.text(STEP_DETAIL);
-        int mark = step.number(STEP_KIND) <= LAST_KIND_WITH_BODY ? detail.indexOf(ARGUMENTS_MARK) : -1;
-        if (mark < 0) return step;
-        var arguments = new Fields();
-        String[] digests = detail.substring(mark + 1).split(",", 0);
-        for (int i = 0; i < digests.length; i++)
-            arguments.add(Math.min(i + 1, 3), Long.parseUnsignedLong(digests[i], Character.MAX_RADIX));
-        return step.remove(STEP_DETAIL)
-                .add(STEP_DETAIL, detail.substring(0, mark))
-                .add(STEP_ARGUMENTS, arguments);
-    }
-
-    private static Fields argumentsInDetail(Fields step) {
-        if (!step.has(STEP_ARGUMENTS)) return step;
-        Fields arguments = step.message(STEP_ARGUMENTS);
-        var detail = new StringJoiner(",", step.text(STEP_DETAIL) + ARGUMENTS_MARK, "");
-        for (long digest : List.of(arguments.number(1), arguments.number(2)))
-            detail.add(Long.toUnsignedString(digest, Character.MAX_RADIX));
-        for (Object digest : arguments.all(3)) detail.add(Long.toUnsignedString((Long) digest, Character.MAX_RADIX));
-        return step.remove(STEP_DETAIL).add(STEP_DETAIL, detail.toString());
+    private static void changeStep(Fields began, UnaryOperator<Fields> change) {
+        Fields step = change.apply(began.message(BEGAN_STEP));
+        began.remove(BEGAN_STEP).add(BEGAN_STEP, step);
     }
 }

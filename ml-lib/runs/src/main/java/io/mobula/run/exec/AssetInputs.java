@@ -6,6 +6,7 @@ import io.mobula.run.asset.Staleness;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.HashInput;
+import io.mobula.run.log.RunEvent;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;
@@ -39,11 +40,11 @@ final class AssetInputs {
     private final Map<String, String> newer = new TreeMap<>();
 
     /** @param recorded the result of {@link #takeEntries} */
-    AssetInputs(Scope scope, TaskAssets declared, Optional<String> recorded) {
+    AssetInputs(Scope scope, TaskAssets declared, Optional<Map<String, String>> recorded) {
         this.scope = scope;
         this.declared = declared;
         this.assets = scope.run.assets;
-        this.versions = recorded.map(RunAssets::decode).orElse(Map.of());
+        this.versions = recorded.orElse(Map.of());
         Optional<PartitionSet> set = declared.produces().isEmpty()
                 ? declared.check().isPresent() ? checkedSet(declared.check().get()) : scope.partitions
                 : declared.produces().getFirst().partitions();
@@ -54,11 +55,14 @@ final class AssetInputs {
         return reader().partitions(check.asset());
     }
 
-    /** Takes a task's entries about assets from the history, and returns the one with its inputs. */
-    static Optional<String> takeEntries(Scope scope, TaskAssets declared) {
+    /** Takes a task's entries about assets from the history, and returns the versions of its inputs. */
+    static Optional<Map<String, String>> takeEntries(Scope scope, TaskAssets declared) {
         if (declared.isEmpty()) return Optional.empty();
-        var _ = LocalSteps.recall(scope, scope.path() + TaskAssets.MADE);
-        return LocalSteps.recall(scope, scope.path() + TaskAssets.READ);
+        var _ = scope.run.history.take(scope.path() + TaskAssets.MADE);
+        return scope.run
+                .history
+                .take(scope.path() + TaskAssets.READ)
+                .flatMap(entry -> TaskAssets.versionsIn(entry.began()));
     }
 
     Map<String, String> versions() {
@@ -258,7 +262,7 @@ final class AssetInputs {
     private void record(Map<String, String> found) {
         if (found.equals(versions)) return;
         versions = found;
-        LocalSteps.remember(scope, path(), RunAssets.encode(found));
+        LocalSteps.record(scope, path(), RunEvent.Step.ofAssets(found));
         assets.note(path(), found, scope.run.now());
     }
 

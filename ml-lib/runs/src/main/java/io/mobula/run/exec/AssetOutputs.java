@@ -14,7 +14,6 @@ import io.mobula.run.host.StepReports;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.log.RunEvent;
-import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.record.RecordJournal;
@@ -192,7 +191,7 @@ final class AssetOutputs {
 
     private List<RunEvent> madeEntry(Map<String, String> versions) {
         run.assets.note(path(), versions, run.now());
-        return LocalSteps.entry(scope, path(), RunEvent.Step.local(StepKind.VALUE, RunAssets.encode(versions)));
+        return LocalSteps.entry(scope, path(), RunEvent.Step.ofAssets(versions));
     }
 
     private Recorded recordOnly(RunEvent end) {

@@ -92,8 +92,7 @@ public final class LeftOutSteps {
                                 .map(StoredVersion::version)
                                 .orElse(""));
             run.assets.note(path, versions, run.now());
-            events.addAll(
-                    LocalSteps.entry(scope, path, RunEvent.Step.local(StepKind.VALUE, RunAssets.encode(versions))));
+            events.addAll(LocalSteps.entry(scope, path, RunEvent.Step.ofAssets(versions)));
         });
         events.addAll(LocalSteps.entry(scope, ENTRY, RunEvent.Step.local(StepKind.VALUE, "")));
         run.writer.append(events.toArray(RunEvent[]::new));
@@ -144,8 +143,8 @@ public final class LeftOutSteps {
                     Map<String, StepHistory> history =
                             earlierRuns.computeIfAbsent(step.run(), run -> history(scope, run));
                     StepHistory made = history.get(step.step() + TaskAssets.MADE);
-                    boolean hasMadeThem = made != null
-                            && RunAssets.decode(made.began().step().detail()).equals(versions);
+                    boolean hasMadeThem =
+                            made != null && made.began().step().assetVersions().equals(versions);
                     return Optional.ofNullable(history.get(step.step()))
                             .filter(ended -> hasMadeThem && ended.hasSucceeded())
                             .map(ended -> new Earlier(step.run(), Scope.result(ended)));

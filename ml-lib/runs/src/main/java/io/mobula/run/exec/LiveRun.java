@@ -113,7 +113,7 @@ public final class LiveRun {
         assets.inherit(step);
         leftOut.inherit(step);
         if (PoolTicket.holdsSlot(step, program)) {
-            String pool = PoolTicket.parse(step.began().step().detail()).countedPool();
+            String pool = PoolTicket.of(step).countedPool();
             if (services.pools().inherit(pool, attempt(step))) slots.put(attempt(step), pool);
         }
     }

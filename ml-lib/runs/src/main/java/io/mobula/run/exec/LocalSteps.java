@@ -59,12 +59,15 @@ public final class LocalSteps {
 
     /** Records, for people only, that a step of a graph does not run. */
     public static void skip(Scope scope, String path, String why) {
+        skip(scope, path, RunEvent.Step.local(StepKind.SKIPPED, why));
+    }
+
+    static void skip(Scope scope, String path, RunEvent.Step skipped) {
         if (scope.run
                 .history
                 .take(path)
-                .filter(step -> step.kind() == StepKind.SKIPPED
-                        && step.began().step().detail().equals(why))
-                .isEmpty()) record(scope, path, RunEvent.Step.local(StepKind.SKIPPED, why));
+                .filter(step -> step.began().step().withRepeats(0).equals(skipped))
+                .isEmpty()) record(scope, path, skipped);
     }
 
     /** Records the outcome of a race between threads, so that a replay can {@link #recall} it. */
@@ -76,7 +79,7 @@ public final class LocalSteps {
         return scope.run.history.take(path).map(step -> step.began().step().detail());
     }
 
-    private static void record(Scope scope, String path, RunEvent.Step step) {
+    static void record(Scope scope, String path, RunEvent.Step step) {
         scope.run.writer.append(entry(scope, path, step).toArray(RunEvent[]::new));
     }
 

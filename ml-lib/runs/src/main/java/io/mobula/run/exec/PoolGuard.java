@@ -7,7 +7,6 @@ import io.mobula.run.log.PoolShares;
 import io.mobula.run.log.PoolTicket;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
-import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
 import java.time.Duration;
 import java.util.function.Function;
@@ -47,7 +46,7 @@ final class PoolGuard {
             Scope scope, String path, PoolTicket ticket, PoolShares.Size size, Supplier<T> body) {
         LiveRun run = scope.run;
         if (Guards.onlyReplays(scope, path)) return body.get();
-        StepHistory entry = scope.open(path, StepKind.POOL, ticket.detail());
+        StepHistory entry = scope.open(path, RunEvent.Step.ofPool(ticket));
         if (entry.hasEnded() || run.replay.isDry()) return body.get();
         AttemptId holder = run.attempt(entry);
         try {

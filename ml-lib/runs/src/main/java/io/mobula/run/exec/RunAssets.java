@@ -6,9 +6,7 @@ import io.mobula.run.log.StepPaths;
 import io.mobula.run.record.RecordJournal;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,19 +34,6 @@ final class RunAssets {
 
     RunAssets(RecordJournal journal) {
         this.store = new AssetStore(journal);
-    }
-
-    /** The detail of an entry: a line for each asset, with a tab before the version. */
-    static String encode(Map<String, String> versions) {
-        return versions.entrySet().stream()
-                .map(one -> one.getKey() + "\t" + one.getValue())
-                .collect(Collectors.joining("\n"));
-    }
-
-    static Map<String, String> decode(String detail) {
-        var versions = new TreeMap<String, String>();
-        detail.lines().map(line -> line.split("\t", 2)).forEach(parts -> versions.put(parts[0], parts[1]));
-        return versions;
     }
 
     /** Notes an entry that an earlier decider has written, if it is about assets. */

@@ -357,7 +357,10 @@ public final class Scope {
 
     /** The recorded state of a step that needs no host, or else its beginning. */
     StepHistory open(String stepPath, StepKind kind, String detail) {
-        var expected = RunEvent.Step.local(kind, detail);
+        return open(stepPath, RunEvent.Step.local(kind, detail));
+    }
+
+    StepHistory open(String stepPath, RunEvent.Step expected) {
         return recorded(stepPath, expected, Optional.empty()).orElseGet(() -> {
             StepHistory step = begin(stepPath, expected);
             run.writer.append(step.began());

@@ -8,6 +8,7 @@ import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
+import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
 import java.util.Arrays;
@@ -58,7 +59,8 @@ public final class StepMarks {
     /** Records the end of a graph's node if it is marked. Empty if it must run. */
     public static Optional<RunCommand.Mark.As> endNode(Scope scope, String path) {
         return scope.run.marks.find(scope, path).map(entry -> {
-            LocalSteps.skip(scope, path, entry.mark().detail());
+            LocalSteps.skip(
+                    scope, path, RunEvent.Step.local(StepKind.SKIPPED, "").endedBy(entry.mark()));
             scope.follow(entry.generation());
             return entry.mark().as();
         });
@@ -69,17 +71,12 @@ public final class StepMarks {
      * plain code finds its steps.
      */
     static boolean endTask(Scope scope, RunEvent.Step task, Optional<StepHistory> recorded) {
-        if (recorded.isPresent())
-            return RunCommand.Mark.As.of(recorded.get().began().step()).isPresent();
+        if (recorded.isPresent()) return recorded.get().began().step().mark().isPresent();
         String path = scope.path();
         Optional<Entry> entry = scope.run.marks.find(scope, path);
         if (entry.isEmpty()) return false;
-        var marked = new RunEvent.Step(
-                task.kind(),
-                task.codeHash(),
-                entry.get().mark().detail(),
-                scope.run.history.repeats(path),
-                task.arguments());
+        RunEvent.Step marked = task.withRepeats(scope.run.history.repeats(path))
+                .endedBy(entry.get().mark());
         scope.run.writer.append(scope.begin(path, marked).began(), scope.success(path, Value.NOTHING));
         return true;
     }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The assets that a task declares.
@@ -56,6 +57,6 @@ public record TaskAssets(
     public static Optional<Map<String, String>> versionsIn(RunEvent.Began entry) {
         boolean isEntry = entry.step().kind() == StepKind.VALUE
                 && (entry.path().endsWith(READ) || entry.path().endsWith(MADE));
-        return isEntry ? Optional.of(RunAssets.decode(entry.step().detail())) : Optional.empty();
+        return isEntry ? Optional.of(new TreeMap<>(entry.step().assetVersions())) : Optional.empty();
     }
 }

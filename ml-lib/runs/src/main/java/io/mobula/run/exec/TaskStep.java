@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +64,11 @@ public final class TaskStep {
     private final TaskCache cache;
 
     private TaskStep(
-            Scope scope, RunEvent.Step identity, Policy policy, TaskCode code, Optional<String> recordedInputs) {
+            Scope scope,
+            RunEvent.Step identity,
+            Policy policy,
+            TaskCode code,
+            Optional<Map<String, String>> recordedInputs) {
         this.inputs = new AssetInputs(scope, policy.assets(), recordedInputs);
         this.outputs = new AssetOutputs(scope, policy.assets(), inputs);
         this.scope = scope;
@@ -96,7 +101,7 @@ public final class TaskStep {
         if (undo.isPresent()) own.options = own.options.withoutCache(); // a cached result might have been undone
         if (policy.assets().check().isPresent() || !code.isCacheable()) own.options = own.options.withoutCache();
         Optional<StepHistory> recorded = own.recorded(path, identity, Optional.of(code));
-        Optional<String> recordedInputs = AssetInputs.takeEntries(own, policy.assets());
+        Optional<Map<String, String>> recordedInputs = AssetInputs.takeEntries(own, policy.assets());
         if (StepMarks.endTask(own, identity, recorded)) return StepMarks.placeholder(path);
         Function<Scope, Value> attempts = guarded -> {
             Value result = run(guarded, identity, policy, code, recorded, recordedInputs);
@@ -126,7 +131,7 @@ public final class TaskStep {
             Policy policy,
             TaskCode code,
             Optional<StepHistory> recorded,
-            Optional<String> recordedInputs) {
+            Optional<Map<String, String>> recordedInputs) {
         if (recorded.filter(StepHistory::hasEnded).isPresent()) return result(scope, recorded.get(), identity, code);
         if (scope.lookAhead != null) {
             if (recorded.isEmpty()) {

@@ -1,38 +1,31 @@
 package io.mobula.run.log;
 
 import io.mobula.api.Priority;
+import io.mobula.run.record.Field;
 import java.util.ArrayList;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * The request of a step for a slot. It is stored as the detail of the step's {@link StepKind#POOL} entry, in a form that
- * every release can show as it is: {@code db}, or {@code db [high priority, key acme]}.
+ * The request of a step for a slot.
  *
  * @param key the key by which steps take turns; may be empty
  * @param isForKey whether the request is for one of the slots that the key may use. Those form a pool of their own
  */
-public record PoolTicket(String pool, Priority priority, String key, boolean isForKey) {
-    private static final Pattern DETAIL = Pattern.compile(
-            "([^\\[]*?)(?: \\[(?:(low|high) priority(?:, )?)?(?:(limit of )?key (.*))?])?", Pattern.DOTALL);
-
+public record PoolTicket(
+        @Field(1) String pool,
+        @Field(2) Priority priority,
+        @Field(3) String key,
+        @Field(4) boolean isForKey) {
     /** No name of a user's pool contains this. */
     private static final String BEFORE_KEY = "#";
 
-    public static PoolTicket parse(String detail) {
-        Matcher parts = DETAIL.matcher(detail);
-        if (!parts.matches()) return new PoolTicket(detail, Priority.NORMAL, "", false);
-        return new PoolTicket(
-                parts.group(1),
-                Priority.valueOf(
-                        Objects.requireNonNullElse(parts.group(2), "normal").toUpperCase(Locale.ROOT)),
-                Objects.requireNonNullElse(parts.group(4), ""),
-                parts.group(3) != null);
+    /** The ticket of an entry of the kind {@link StepKind#POOL}. */
+    public static PoolTicket of(StepHistory entry) {
+        return entry.began().step().ticket().orElseThrow();
     }
 
-    public String detail() {
+    /** A text for people, such as {@code db} or {@code db [high priority, key acme]}. */
+    public String describe() {
         var notes = new ArrayList<String>(2);
         if (priority != Priority.NORMAL) notes.add(priority.name().toLowerCase(Locale.ROOT) + " priority");
         if (isForKey || !key.isEmpty()) notes.add((isForKey ? "limit of key " : "key ") + key);

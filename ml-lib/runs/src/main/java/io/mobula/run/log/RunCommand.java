@@ -172,24 +172,12 @@ public sealed interface RunCommand {
             @Field(4) long atMillis) implements RunCommand {
         public enum As {
             DONE,
-            SKIPPED;
-
-            private String prefix() {
-                return "marked as " + name().toLowerCase(Locale.ROOT) + ": ";
-            }
-
-            /** Empty if the step was not ended by a mark. */
-            public static Optional<As> of(RunEvent.Step step) {
-                if (step.kind() != StepKind.TASK && step.kind() != StepKind.SKIPPED) return Optional.empty();
-                return Stream.of(values())
-                        .filter(as -> step.detail().startsWith(as.prefix()))
-                        .findFirst();
-            }
+            SKIPPED
         }
 
-        /** The detail of the steps in the history. */
+        /** The detail of the steps in the history, for people. */
         public String detail() {
-            return as.prefix() + reason;
+            return "marked as " + as.name().toLowerCase(Locale.ROOT) + ": " + reason;
         }
     }
 

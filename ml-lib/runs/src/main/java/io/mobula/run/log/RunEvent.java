@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /** A fact about one step that the decider has written to the run's log. */
 public sealed interface RunEvent {
@@ -23,19 +24,65 @@ public sealed interface RunEvent {
      * @param detail see {@link StepKind}
      * @param repeats how often the step had succeeded before a retry of the run made it run again
      * @param arguments empty for steps without a body, and for those that an early release has recorded
+     * @param ticket present for the kind {@link StepKind#POOL}
+     * @param assetVersions in the entry with the assets that a step has read or made, the version of each
+     * @param mark present if a person has ended the step without running it
      */
     record Step(
             @Field(1) StepKind kind,
             @Field(2) long codeHash,
             @Field(3) String detail,
             @Field(4) int repeats,
-            @Field(5) Optional<StepArguments> arguments) {
+            @Field(5) Optional<StepArguments> arguments,
+            @Field(6) Optional<PoolTicket> ticket,
+            @Field(7) Map<String, String> assetVersions,
+            @Field(8) Optional<RunCommand.Mark.As> mark) {
+        public Step(StepKind kind, long codeHash, String detail, int repeats, Optional<StepArguments> arguments) {
+            this(kind, codeHash, detail, repeats, arguments, Optional.empty(), Map.of(), Optional.empty());
+        }
+
         public Step(StepKind kind, long codeHash, String detail, int repeats) {
             this(kind, codeHash, detail, repeats, Optional.empty());
         }
 
         public Step withRepeats(int count) {
-            return new Step(kind, codeHash, detail, count, arguments);
+            return new Step(kind, codeHash, detail, count, arguments, ticket, assetVersions, mark);
+        }
+
+        public Step endedBy(RunCommand.Mark command) {
+            return new Step(
+                    kind,
+                    codeHash,
+                    command.detail(),
+                    repeats,
+                    arguments,
+                    ticket,
+                    assetVersions,
+                    Optional.of(command.as()));
+        }
+
+        public static Step ofPool(PoolTicket ticket) {
+            return new Step(
+                    StepKind.POOL,
+                    0,
+                    ticket.describe(),
+                    0,
+                    Optional.empty(),
+                    Optional.of(ticket),
+                    Map.of(),
+                    Optional.empty());
+        }
+
+        public static Step ofAssets(Map<String, String> versions) {
+            return new Step(
+                    StepKind.VALUE,
+                    0,
+                    "",
+                    0,
+                    Optional.empty(),
+                    Optional.empty(),
+                    new TreeMap<>(versions),
+                    Optional.empty());
         }
 
         /** A step without a body. */

@@ -14,7 +14,7 @@ public enum StepKind {
     VALUE,
     /** A time limit around other steps. Its detail is the time at which it ends. */
     LIMIT,
-    /** A slot of a pool that is held while other steps run. Its detail is a {@link PoolTicket}. */
+    /** A slot of a pool that is held while other steps run. Its detail describes its {@link PoolTicket} to people. */
     POOL,
     /** A step of a graph that did not run. Its detail says why. */
     SKIPPED;

@@ -65,7 +65,7 @@ public record PoolView(String name, Optional<PoolShares.Size> size, List<Use> us
 
     private static Optional<Use> use(RunSummary run, StepHistory entry) {
         if (entry.kind() != StepKind.POOL || !entry.isOpen()) return Optional.empty();
-        PoolTicket ticket = PoolTicket.parse(entry.began().step().detail());
+        PoolTicket ticket = PoolTicket.of(entry);
         String step = StepPaths.owner(entry.path()).replaceFirst("!run$", "");
         if (PoolTicket.holdsSlot(entry, run.program()))
             // The holder of a key's slot is shown by its entry for the pool itself.

@@ -46,7 +46,7 @@ public record StepView(String path, State state, int attempts, long startedMilli
                 || (step.kind().isGuard() && !waitsForPool && step.failure().isEmpty())) return Optional.empty();
         if (run.state().hasEnded() && !step.hasEnded())
             return Optional.of(in(State.CANCELLED, step, run.changedMillis(), ""));
-        Optional<RunCommand.Mark.As> mark = RunCommand.Mark.As.of(step.began().step());
+        Optional<RunCommand.Mark.As> mark = step.began().step().mark();
         if (mark.isPresent()) {
             State state = mark.get() == RunCommand.Mark.As.DONE ? State.SUCCEEDED : State.SKIPPED;
             return Optional.of(

@@ -4,6 +4,7 @@ import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.mobula.api.Priority;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.TraceContext;
 import io.mobula.run.log.ArtifactUse;
@@ -11,6 +12,7 @@ import io.mobula.run.log.Counter;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.Failure;
+import io.mobula.run.log.PoolTicket;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunId;
@@ -88,6 +90,40 @@ class RunFormatsTest {
         assertBytes(
                 new RunEvent.Began("a", RunEvent.Step.local(StepKind.SIGNAL, "d\0x"), 0, 1, 4),
                 "01 03 00 03 640078 00 00 01 04");
+    }
+
+    @Test
+    void theTicketForAPoolWasItsDetail() {
+        Map.of(
+                        "db", new PoolTicket("db", Priority.NORMAL, "", false),
+                        "db [low priority]", new PoolTicket("db", Priority.LOW, "", false),
+                        "db [high priority, key a]b]", new PoolTicket("db", Priority.HIGH, "a]b", false),
+                        "db [limit of key ]", new PoolTicket("db", Priority.NORMAL, "", true))
+                .forEach((detail, ticket) -> assertStep("a!pool", RunEvent.Step.ofPool(ticket), "06", detail));
+    }
+
+    @Test
+    void theVersionsOfAssetsWereLinesOfADetail() {
+        assertStep("a!read", RunEvent.Step.ofAssets(Map.of("x", "", "y", "1\t2")), "04", "x\t\ny\t1\t2");
+        assertStep("a!made", RunEvent.Step.ofAssets(Map.of("x", "1")), "04", "x\t1");
+        assertStep("a!made", RunEvent.Step.ofAssets(Map.of()), "04", "");
+        assertStep("a!code", RunEvent.Step.local(StepKind.VALUE, "x\t1"), "04", "x\t1");
+    }
+
+    @Test
+    void aMarkWasTheBeginningOfADetail() {
+        var done = new RunCommand.Mark(List.of("a"), RunCommand.Mark.As.DONE, "r", 9);
+        var skipped = new RunCommand.Mark(List.of("a"), RunCommand.Mark.As.SKIPPED, "r", 9);
+        var task = new RunEvent.Step(StepKind.TASK, 0, "", 0, Optional.of(new StepArguments(1, 2, List.of())));
+        assertStep("a", task.endedBy(done), "00", "marked as done: r\0" + "1,2");
+        assertStep("a", RunEvent.Step.local(StepKind.SKIPPED, "").endedBy(skipped), "07", "marked as skipped: r");
+        assertStep("a", RunEvent.Step.local(StepKind.SIGNAL, "marked as done: r"), "03", "marked as done: r");
+    }
+
+    private static void assertStep(String path, RunEvent.Step step, String kind, String detail) {
+        assertTranslates(
+                "01" + text(path) + "01" + kind + "00" + text(detail) + "00 00 01 04",
+                EventBatch.of(new RunEvent.Began(path, step, 0, 1, 4)));
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mobula.api.Priority;
+import io.mobula.run.record.EarlierRecords;
+import io.mobula.run.record.RecordCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -37,13 +39,16 @@ class PoolRecordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "acme", " ", "a] [key b]", "high priority, key x", "a/b%2F#"})
-    void aTicketIsReadAsItWasWritten(String key) {
+    void aTicketIsReadAsItWasWrittenInBothFormats(String key) {
         for (Priority priority : Priority.values())
             for (boolean isForKey : List.of(false, true)) {
                 var ticket = new PoolTicket("the db ", priority, key, isForKey);
-                assertEquals(ticket, PoolTicket.parse(ticket.detail()));
+                var events = EventBatch.of(new RunEvent.Began("a!pool", RunEvent.Step.ofPool(ticket), 0, 1, 4));
+                byte[] today = RecordCodec.bytes(events);
+                assertEquals(events, RecordCodec.read(today, EventBatch.class));
+                assertEquals(events, RecordCodec.read(EarlierRecords.get().toEarlier(today), EventBatch.class));
                 assertFalse(ticket.countedPool().contains("/"));
             }
-        assertEquals("db", new PoolTicket("db", Priority.NORMAL, "", false).detail());
+        assertEquals("db", new PoolTicket("db", Priority.NORMAL, "", false).describe());
     }
 }
