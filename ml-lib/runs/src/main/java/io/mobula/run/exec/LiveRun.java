@@ -102,6 +102,8 @@ public final class LiveRun {
             if (command instanceof RunCommand.Restart) restartsAhead--;
             if (restartsAhead == 0 || command instanceof RunCommand.Send) apply(command);
         }
+        // The cancel of a sweep that a program has held is only in its summary.
+        if (stored.summary().state() == State.CANCELLING) apply(RunCommand.Control.CANCEL);
         commandsRead = commands.all().size();
     }
 
@@ -111,7 +113,7 @@ public final class LiveRun {
         assets.inherit(step);
         leftOut.inherit(step);
         if (PoolTicket.holdsSlot(step, program)) {
-            String pool = PoolTicket.parse(step.began().step().detail()).countedPool();
+            String pool = PoolTicket.of(step).countedPool();
             if (services.pools().inherit(pool, attempt(step))) slots.put(attempt(step), pool);
         }
     }
