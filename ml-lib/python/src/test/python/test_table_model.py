@@ -1,4 +1,5 @@
 import datetime
+import sys
 
 import numpy as np
 import pyarrow as pa
@@ -52,6 +53,9 @@ def test_the_model_reads_the_received_bytes_in_place():
         (np.array(["a", "bc"]), pa.string(), ["a", "bc"]),
         (pa.array(["a", "a"]).dictionary_encode(), pa.string(), ["a", "a"]),
         ([None], pa.int32(), [None]),
+        (pa.chunked_array([[1], [2]]), pa.float64(), [1, 2]),
+        ([{"a": 1}], pa.struct({"a": pa.int8()}), [{"a": 1}]),
+        (pa.array([[("a", 1)]], pa.map_(pa.string(), pa.int64())), pa.map_(pa.string(), pa.int8()), [[("a", 1)]]),
     ],
 )
 def test_values_take_the_declared_type(values, declared, expected):
@@ -70,6 +74,7 @@ def test_values_take_the_declared_type(values, declared, expected):
         ([datetime.datetime(2026, 1, 1, 12)], pa.date32()),
         ([datetime.datetime(2026, 1, 1, 12)], pa.timestamp("us", "UTC")),
         ([{"a": 1, "b": 2}], pa.struct({"a": pa.int64()})),
+        (pa.array([[("a", 7)]], pa.map_(pa.string(), pa.int64())), pa.map_(pa.string(), pa.bool_())),
     ],
 )
 def test_values_that_would_change_are_refused(values, declared):
@@ -90,3 +95,11 @@ def test_values_that_would_change_are_refused(values, declared):
 def test_results_of_another_form_are_refused(result, message):
     with pytest.raises((TypeError, ValueError), match=message):
         mapped(result, x=pa.int64(), y=pa.int64())
+
+
+def test_a_model_that_cannot_work_fails_before_the_first_batch(monkeypatch):
+    with pytest.raises(TypeError, match=r"needs a method __call__\(self, batch\)"):
+        TableModel("builtins:object", {})
+    monkeypatch.setitem(sys.modules, "pyarrow", None)
+    with pytest.raises(ModuleNotFoundError, match=r"need pyarrow\. Add it"):
+        TableModel(f"{__name__}:constant", {})

@@ -1,6 +1,9 @@
 import functools
+import importlib
+import pickle
 import subprocess
 import sys
+import types
 from pathlib import Path
 
 import pytest
@@ -8,7 +11,7 @@ import pytest
 import mobula
 from mobula._flow.code_hash import code_hash
 from mobula._flow.digest import digest
-from mobula._names import target_of
+from mobula._names import folder_of, target_of
 
 MAIN = '''
 import math
@@ -86,3 +89,82 @@ def test_code_without_an_importable_name_is_refused_with_the_remedy():
     for code in (functools.partial(hash_in, 1), Path().exists):
         with pytest.raises(TypeError, match="Give the function itself"):
             target_of(code)
+
+
+def test_hashes_and_digests_are_those_of_the_released_version(tmp_path):
+    """Otherwise the finished steps of stored runs would count as changed. The values come from release f9ca2fbd."""
+    (tmp_path / "model.py").write_text("RATE = 2\ndef fit(x):\n    return x * RATE\n")
+    assert code_hash("model:fit", (tmp_path,)) == "616590d428894359a94318db0deafec1"
+    assert code_hash("builtins:sum", ()) == "70ba09979f5a2066106a17152b5b423d"
+    assert digest(((1, "a", 2.5, None), {"k": [True, b"x"]})) == "9c96b28c3c5865bb55d105eec783dcb4"
+    assert digest({"b", "a"}) == "46261dc669d33c7bab432b2c22cfbeca"
+    assert digest(pickle.PickleBuffer(b"abc")) == "f10efbf4116415d5ebcdfe81350d82b4"
+
+
+@pytest.mark.parametrize(
+    "main",
+    [
+        "from lib.sizes import *\ndef fit(): return N",
+        "import lib.sizes as sizes\ndef fit(): return sizes.N",
+        "def fit():\n from lib import sizes\n return sizes.N",
+        "from lib.deep.up import fit",
+        "try: from lib.sizes import N\nexcept ImportError: N = 0\ndef fit(): return N",
+        "from lib.sizes import N\nALL = []\nALL.append(N)\ndef fit(): return ALL",
+        "if __name__ == '__main__': N = 0\nelse: from lib.sizes import N\ndef fit(): return N",
+    ],
+)
+def test_the_hash_follows_a_constant_through_each_form_of_import(project, main):
+    def hash_with(size):
+        files = {"main.py": main, "lib/sizes.py": f"N = {size}", "lib/deep/up.py": "from ..sizes import N as fit"}
+        return code_hash("main:fit", (project({f"{size}/{name}": text for name, text in files.items()}) / size,))
+
+    assert hash_with("3") == hash_with("0x3") != hash_with("4")
+
+
+@pytest.mark.parametrize(
+    ("files", "module", "folder"),
+    [
+        (["fit.py"], "fit", "."),
+        (["lib/__init__.py"], "lib", "."),
+        (["lib/deep/fit.py", "lib/deep/__init__.py", "lib/__init__.py"], "lib.deep.fit", "."),
+        (["src/fit.py", "pyproject.toml"], "fit", "."),
+        (["src/fit.py"], "fit", "src"),
+    ],
+)
+def test_code_travels_with_the_folder_from_which_it_can_be_imported(project, monkeypatch, files, module, folder):
+    root = project(dict.fromkeys(files, "") | {files[0]: "class Model:\n @classmethod\n def load(cls): pass"})
+    monkeypatch.syspath_prepend(root / "src")
+    code = importlib.import_module(module).Model.load
+    assert (target_of(code), folder_of(code)) == (f"{module}:Model.load", root / folder)
+
+
+def defined_in_main(monkeypatch, file, imported_as=None):
+    main = types.ModuleType("__main__")
+    main.__spec__ = imported_as and importlib.machinery.ModuleSpec(imported_as, None)
+    if file:
+        main.__file__ = file
+    exec("def fit(): pass", vars(main))
+    monkeypatch.setitem(sys.modules, "__main__", main)
+    return main
+
+
+@pytest.mark.parametrize(("imported_as", "target"), [(None, "flows:fit"), ("shop.flows", "shop.flows:fit")])
+def test_code_of_the_main_program_has_the_name_under_which_a_worker_imports_it(monkeypatch, imported_as, target):
+    code = defined_in_main(monkeypatch, "/work/shop/flows.py", imported_as).fit
+    assert (target_of(code), folder_of(code)) == (target, Path("/work" if imported_as else "/work/shop"))
+
+
+@pytest.mark.parametrize("file", [None, "<stdin>", "my-flows.py", "random.py", "mobula.py", "app/__main__.py"])
+def test_a_main_program_that_no_worker_can_import_is_refused(monkeypatch, file):
+    remedy = "Give the file a name such as" if str(file).endswith(".py") else r"Move it into a \.py file"
+    with pytest.raises(TypeError, match=remedy):
+        target_of(defined_in_main(monkeypatch, file).fit)
+
+
+def test_code_whose_name_leads_elsewhere_is_refused(monkeypatch):
+    main = defined_in_main(monkeypatch, "flows.py")
+    earlier, main.fit = main.fit, print
+    with pytest.raises(TypeError, match="stands for something else"):
+        target_of(earlier)
+    with pytest.raises(TypeError, match="belongs to no module"):
+        target_of(str.upper)

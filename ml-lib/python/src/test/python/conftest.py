@@ -1,0 +1,64 @@
+import importlib
+import os
+import sys
+import textwrap
+
+import pytest
+from control_api import ControlApi, Document
+from java_side import JavaSide
+
+from mobula._flow.code_hash import project_roots
+from mobula._worker import libraries, targets
+
+
+@pytest.fixture(autouse=True)
+def own_environment(monkeypatch, tmp_path):
+    """Keeps the tests away from the cluster of the person who runs them."""
+    for name in [name for name in os.environ if name.startswith("MOBULA_")]:
+        monkeypatch.delenv(name)
+    monkeypatch.setenv("MOBULA_DIR", str(tmp_path))
+
+
+@pytest.fixture
+def project(monkeypatch, tmp_path):
+    """Writes files into a folder that is the working folder and on the module path, as in a worker."""
+    folder = tmp_path.resolve() / "project"
+    folder.mkdir()
+    monkeypatch.chdir(folder)
+    monkeypatch.syspath_prepend(folder)
+    project_roots.cache_clear()
+    before = set(sys.modules)
+
+    def write(files):
+        for name, text in files.items():
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            (folder / name).write_text(textwrap.dedent(text))
+        importlib.invalidate_caches()
+        return folder
+
+    yield write
+    for name in set(sys.modules) - before:
+        if str(getattr(sys.modules[name], "__file__", "")).startswith(str(folder)):
+            del sys.modules[name]
+
+
+@pytest.fixture
+def java(monkeypatch, project):
+    monkeypatch.setattr(libraries, "listeners", [])
+    monkeypatch.setattr(targets, "_folder_after_imports", None)
+    with JavaSide() as java:
+        yield java
+
+
+@pytest.fixture(scope="session")
+def document(pytestconfig):
+    return Document(pytestconfig.rootpath / "console/control-api/src/main/resources/io/mobula/controlapi/openapi")
+
+
+@pytest.fixture
+def server(monkeypatch, tmp_path, document):
+    with ControlApi(document) as server:
+        monkeypatch.setenv("MOBULA_ADDRESS", server.url)
+        (tmp_path / "token").write_text("secret\n")
+        yield server
+    assert server.violations == []

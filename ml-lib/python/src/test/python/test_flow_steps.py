@@ -1,0 +1,209 @@
+"""The function of a workflow, and the steps for which it asks Java."""
+
+import pytest
+from java_side import Blob, Failure, JavaException, PythonValue, stored
+
+HEAD = """\
+import asyncio, concurrent.futures, typing
+from datetime import timedelta
+import mobula
+
+def add(a, b=0): return a + b
+async def later(a): return await asyncio.sleep(0, a)
+
+@mobula.workflow
+def inner(w, x): return w.task("inner", add, x)
+"""
+FAILED = {"number": 2, "code": "STEP_FAILED", "message": "No age", "step": "fit", "types": ["KeyError", "LookupError"]}
+
+
+@pytest.fixture
+def run(java, project):
+    """Runs a workflow with this body. All steps get the same answer."""
+
+    def call(body, value=None, answer=None):
+        lines = "".join(f"\n    {line}" for line in body.splitlines())
+        project({"flows.py": f"{HEAD}\n@mobula.workflow\ndef flow(w):{lines}"})
+
+        def respond(kind, first, *_):
+            if kind == "rethrow":
+                raise JavaException(first)
+            return answer or {"value": value}
+
+        java.answer = respond
+        return java.call("mobula._worker.flow:run", "flows:flow", "flow-1", None)
+
+    return call
+
+
+def given_options(ask):
+    return {name: value for name, value in ask[1]["options"].items() if value is not None}
+
+
+def test_a_task_travels_by_name_and_its_arguments_lead_to_the_call(java, run):
+    assert run("return [w.run_id, w.task('sum', add, (1,), b=(2,))]", 7) == ["flow-1", 7]
+
+    [(_, request, arguments)] = java.asks
+    assert (request["kind"], request["name"], request["call"]["target"]) == ("task", "sum", "flows:add")
+    result = java.call("mobula._worker.flow:task", "flows:add", Blob("pickle", stored(arguments.value)))
+    assert result == PythonValue("tuple", (1, 2))
+
+
+def test_a_map_sends_each_item_with_a_digest_that_equal_items_share(java, run):
+    run("w.map('all', iter([5, 6, 5]), add, 10)")
+
+    [(_, request, arguments, *items)] = java.asks
+    first, second, third = request["call"]["itemDigests"]
+    assert first == third != second
+    sums = [java.call("mobula._worker.flow:task", "flows:add", arguments.value, item.value) for item in items]
+    assert sums == [15, 16, 15]
+
+
+def test_an_async_task_is_awaited(java, run):
+    run("pass")
+    assert java.call("mobula._worker.flow:task", "flows:later", [[3], {}]) == 3
+
+
+def test_a_called_workflow_adds_its_steps_to_the_run(java, run):
+    assert run("return inner(w, 1)", 9) == 9
+    assert [ask[1]["name"] for ask in java.asks] == ["inner"]
+
+
+def test_options_add_up_and_leave_the_earlier_steps_object_alone(java, run):
+    run(
+        "slow = w.options(retries=5, timeout=timedelta(hours=1), retry_delay=0.25, where='zone=a')\n"
+        "large = slow.options(retries=0, cpus=2, gpus=0.5, memory_bytes=9, resources={'x': 1}, concurrency=3)\n"
+        "large.map('a', [], add)\n"
+        "slow.task('b', add)\n"
+        "w.task('c', add)"
+    )
+    slow = {"retries": 5, "timeoutMillis": 3_600_000, "retryDelayMillis": 250, "where": "zone=a"}
+    more = {"retries": 0, "cpus": 2, "gpus": 0.5, "memoryBytes": 9, "resources": {"x": 1}, "concurrency": 3}
+    assert [given_options(ask) for ask in java.asks] == [slow | more, slow, {}]
+
+
+@pytest.mark.parametrize(
+    ("step", "kind", "millis"),
+    [
+        ("sleep('a', 1.1)", "sleep", 1100),
+        ("sleep('a', 0.0001)", "sleep", 1),
+        ("sleep('a', timedelta(days=3))", "sleep", 259_200_000),
+        ("signal('a')", "signal", None),
+        ("signal('a', timeout=0)", "signal", 0),
+    ],
+)
+def test_a_wait_is_never_shorter_than_its_time(java, run, step, kind, millis):
+    run(f"w.{step}")
+    assert [(ask[1]["kind"], ask[1]["name"], ask[1]["millis"]) for ask in java.asks] == [(kind, "a", millis)]
+
+
+@pytest.mark.parametrize(
+    ("step", "recorded", "expected"),
+    [
+        ("now().isoformat()", 1_000_000_000_001, "2001-09-09T01:46:40.001000+00:00"),
+        ("random()", -(2**63), 0.0),
+        ("random()", 2**52, 0.5),
+        ("random()", -1, 0.9999999999999999),
+        ("patched('new')", False, False),
+        ("signal('approve')", {"by": "ann"}, {"by": "ann"}),
+    ],
+)
+def test_a_recorded_value_gives_the_same_result_in_every_replay(run, step, recorded, expected):
+    assert run(f"return w.{step}", recorded) == expected
+
+
+def test_a_failed_step_can_be_caught_with_its_facts(run):
+    body = "try: w.task('fit', add)\nexcept mobula.StepFailed as e: return [e.code, e.step, e.types, str(e)]"
+    assert run(body, answer=FAILED) == ["STEP_FAILED", "fit", ["KeyError", "LookupError"], "No age [STEP_FAILED]"]
+
+
+def test_a_failed_step_that_is_not_caught_ends_the_run_with_the_exception_of_java(run):
+    with pytest.raises(JavaException) as caught:
+        run("w.task('fit', add)", answer=FAILED)
+    assert caught.value.number == FAILED["number"]
+
+
+@pytest.mark.parametrize(
+    ("body", "message"),
+    [
+        ("w.options(concurrency=2).task('a', add)", "concurrency, which only a map can use"),
+        ("w.options(retries=1).sleep('a', 1)", "The sleep a has options"),
+        ("w.map('a', {1, 2}, add)", "are a set, whose order differs"),
+        ("w.task('a', inner, 1)", "Call it with `w` as its first argument"),
+        ("w.task('a', add, w)", "A task cannot start steps"),
+        ("w.task('a', lambda: 1)", "A lambda cannot be imported"),
+        ("with concurrent.futures.ThreadPoolExecutor() as pool: pool.submit(w.now).result()", "own thread"),
+        ("raise mobula.StepFailed('OWN', 'Of the user', 'a', [])", r"StepFailed: Of the user \[OWN]"),
+    ],
+)
+def test_a_wrong_use_fails_before_java_hears_of_a_step(java, run, body, message):
+    with pytest.raises(Failure, match=message):
+        run(body)
+    assert java.asks == []
+
+
+@pytest.mark.parametrize(
+    ("code", "expected"),
+    [
+        ("{'a': [1, None]}", {"a": [1, None]}),
+        ("b'a'", PythonValue("bytes", b"a")),
+        ("[float('inf')]", PythonValue("list", [float("inf")])),
+        ("{1: 2}", PythonValue("dict", {1: 2})),
+    ],
+)
+def test_a_result_is_pickled_if_a_download_as_json_would_change_it(run, code, expected):
+    assert run(f"return {code}") == expected
+
+
+@pytest.mark.parametrize("future", ["", "from __future__ import annotations\n"])
+def test_inputs_have_the_types_of_their_annotations(java, project, future):
+    parameters = "a: str, b: int, c: float, d: bool, e: list[str], f: dict[str, int], g, h: list[int] | None, i: bytes"
+    project({"flows.py": f"{future}{HEAD}\n@mobula.workflow\ndef flow(w, {parameters}, j=3, *, k=(1,)): pass"})
+
+    inputs = java.call("mobula._worker.flow:describe", "flows:flow")["inputs"]
+
+    assert "".join(one["name"] for one in inputs) == "abcdefghijk"
+    assert [one["type"] for one in inputs] == ["TEXT", "INTEGER", "NUMBER", "BOOLEAN", "LIST", "OBJECT", *["ANY"] * 5]
+    assert [(one["required"], one["fallback"]) for one in inputs[-3:]] == [(True, None), (False, 3), (False, None)]
+
+
+@pytest.mark.parametrize(
+    ("code", "place", "message"),
+    [
+        ("x = 1\ny = = 2", ("flows.py", 2, 5), "SyntaxError: invalid syntax"),
+        ("\nimport lib.tools", ("lib/tools.py", 3, 1), "JSONDecodeError: Expecting value"),
+        ("import missing_library", ("flows.py", 1, 1), "ModuleNotFoundError: No module named 'missing_library'"),
+        ("eval('1 +')", ("flows.py", 1, 1), "SyntaxError: invalid syntax"),
+        ("import mobula\n@mobula.workflow\nasync def flow(w): pass", ("flows.py", 2, 1), "must be a plain function"),
+        ("import mobula\n@mobula.workflow\ndef flow(w): yield", ("flows.py", 2, 1), "must be a plain function"),
+        ("import mobula\n@mobula.workflow\ndef flow(): pass", ("flows.py", 2, 1), "must take `w`"),
+        ("import mobula\n@mobula.workflow\ndef flow(w, *days): pass", ("flows.py", 2, 1), "inputs with names"),
+        ("import mobula\nmobula.connect()", ("flows.py", 2, 1), 'under `if __name__ == "__main__":`'),
+    ],
+)
+def test_a_failed_import_is_a_mistake_at_the_innermost_line_of_the_project(java, project, server, code, place, message):
+    project({"flows.py": code, "lib/__init__.py": "", "lib/tools.py": "import json\n\njson.loads('')"})
+
+    mistake = java.call("mobula._worker.flow:describe", "flows:flow")["mistake"]
+
+    assert (mistake["file"], mistake["line"], mistake["column"]) == place
+    assert message in mistake["message"]
+
+
+@pytest.mark.parametrize(("name", "message"), [("add", "Put @mobula.workflow before"), ("other", "has no 'other'")])
+def test_a_name_that_is_no_workflow_has_no_line(java, project, name, message):
+    project({"flows.py": HEAD})
+    with pytest.raises(Failure, match=message):
+        java.call("mobula._worker.flow:describe", f"flows:{name}")
+
+
+@pytest.mark.parametrize("kind", ["def", "async def"])
+def test_a_step_of_a_file_runs_in_its_own_folder(java, project, kind):
+    project(
+        {
+            "steps.py": f"from pathlib import Path\n{kind} read(name): return Path(name).read_text()",
+            "copy/a.txt": "own",
+            "a.txt": "shared",
+        }
+    )
+    assert java.call("mobula._worker.step:run", "steps:read", "copy", {"name": "a.txt"}) == "own"

@@ -1,0 +1,144 @@
+"""Requests as arguments and results as answers, as docs/python-serving.md describes them."""
+
+import dataclasses
+import functools
+import json
+from typing import Optional
+from urllib.parse import parse_qs
+
+import numpy as np
+import pytest
+
+import mobula
+from mobula import BadInput, Form, Media
+from mobula._worker.routes import Query, body_of, read_body, write_result
+
+
+@dataclasses.dataclass
+class Score:
+    label: str
+    weights: object
+
+
+def method(parameters):
+    names = {"mobula": mobula, "Media": Media, "Form": Form, "Optional": Optional}
+    exec(f"def method({parameters}): pass", names)
+    return names["method"]
+
+
+def arguments(parameters, query):
+    given = {name: texts if len(texts) > 1 else texts[0] for name, texts in parse_qs(query, True).items()}
+    return Query("find", method(parameters)).arguments(given)
+
+
+@pytest.mark.parametrize(
+    ("parameters", "batched", "kind"),
+    [
+        ("body", False, "JSON"),
+        ("body: dict[str, bytes]", False, "JSON"),
+        ("body: bytes, scale=1", False, "BYTES"),
+        ("body: 'mobula.Media'", False, "MEDIA"),
+        ("body: Form | None", False, "FORM"),
+        ("body: Optional[Form]", False, "FORM"),
+        ("body: Form | Media", False, "JSON"),
+        ("body: 'OnlyForTypeCheckers'", False, "JSON"),
+        ("body: 'Media', other: 'OnlyForTypeCheckers' = None", False, "MEDIA"),
+        ("bodies: 'list[Media]'", True, "MEDIA"),
+        ("bodies: list", True, "JSON"),
+    ],
+)
+def test_the_annotation_chooses_the_body(parameters, batched, kind):
+    plain = method(parameters)
+    decorated = functools.wraps(plain)(lambda *_: None)
+    assert [body_of("predict", one, batched=batched) for one in (plain, decorated)] == [kind, kind]
+
+
+@pytest.mark.parametrize("parameters", ["", "body, other", "*, body"])
+def test_a_method_for_post_takes_one_argument(parameters):
+    with pytest.raises(TypeError, match=r"predict\(.*\) must take one argument"):
+        body_of("predict", method(parameters), batched=False)
+
+
+@pytest.mark.parametrize(
+    ("parameters", "query", "expected"),
+    [
+        ("a, b=1, c=0.5, d=False, e=None", "a=1&b=2&c=3&d=true&e=4", {"a": "1", "b": 2, "c": 3.0, "d": True, "e": "4"}),
+        ("a: int, b: 'int | None' = None", f"a=-007&b={10**30}", {"a": -7, "b": 10**30}),
+        ("a: list[float]", "a=1e-3&a=.5&a=-2.", {"a": [0.001, 0.5, -2.0]}),
+        ("a: list[int], b: list, c: list[str]", "a=1&b=2", {"a": [1], "b": ["2"], "c": []}),
+        ("a: list[int] | None = None, *rest, b: bool = True", "b=false", {"b": False}),
+        ("a: int, **others", "a=1&b=&c=2&c=3", {"a": 1, "b": "", "c": ["2", "3"]}),
+    ],
+)
+def test_the_parameters_of_a_query_take_the_types_of_the_method(parameters, query, expected):
+    assert repr(arguments(parameters, query)) == repr(expected)
+
+
+@pytest.mark.parametrize(
+    ("parameters", "query", "message"),
+    [
+        ("a, b=1", "a=1&c=1", r'"c" is unknown: the route has \[a, b]'),
+        ("**others", "self=1", '"self" is unknown'),
+        ("a", "", '"a" is missing'),
+        ("a", "a=1&a=2", '"a" is repeated'),
+        *(("a: int", f"a={text}", "a whole number") for text in ("", "1.0", "1_0", "+1", "٣", "1%0A")),
+        *(("a: float", f"a={text}", "a number") for text in ("nan", "inf", "1e999", "1,5", ".")),
+        *(("a: list[bool]", f"a=true&a={text}", "true or false") for text in ("1", "no")),
+    ],
+)
+def test_a_wrong_query_is_bad_input(parameters, query, message):
+    with pytest.raises(BadInput, match=message):
+        arguments(parameters, query)
+
+
+@pytest.mark.parametrize("parameters", ["a: dict", "a: list[bytes]", "a: int | str", "a: 'Unknown'", "a, /"])
+def test_a_parameter_that_no_query_can_fill_fails_the_deploy(parameters):
+    with pytest.raises(TypeError, match="cannot fill the parameter a of find"):
+        Query("find", method(parameters))
+
+
+def test_a_form_gives_its_fields_by_name():
+    heads = [["tag", None, "text/plain"], ["photo", "a.png", "image/png"], ["tag", None, ""], ["note", None, ""]]
+    form = read_body("FORM", heads, iter([b"a", b"\x89PNG", b"b", "é".encode()]))
+
+    assert (form.text("note"), form.file("photo")) == ("é", Media("image/png", b"\x89PNG"))
+    assert [part.content.data for part in form.all("tag")] == [b"a", b"b"]
+    assert [part.file_name for part in form.all("photo")] == ["a.png"]
+    for name, problem in {"tag": "repeated", "other": "missing", "photo": "not text in UTF-8"}.items():
+        with pytest.raises(BadInput, match=f'"{name}" is {problem}'):
+            form.text(name)
+
+
+@pytest.mark.parametrize(
+    ("result", "expected"),
+    [
+        (None, None),
+        ({"é": ("😀", "\ud800", 10**30)}, {"é": ["😀", "\ud800", 10**30]}),
+        ([np.eye(2, dtype=np.float32), np.int8(3), np.True_], [[[1, 0], [0, 1]], 3, True]),
+        (Score("a", [Score("b", np.ones(1))]), {"label": "a", "weights": [{"label": "b", "weights": [1]}]}),
+    ],
+)
+def test_an_answer_is_json_in_utf_8(result, expected):
+    kind, content = write_result(result)
+    assert (kind, json.loads(content.decode())) == (b"JSON", expected)
+
+
+@pytest.mark.parametrize(
+    ("result", "kind"),
+    [
+        (b"\0\xff", b"application/octet-stream"),
+        (bytearray(b"\0\xff"), b"application/octet-stream"),
+        (Media("image/png", np.uint8([0, 255])), b"image/png"),
+    ],
+)
+def test_bytes_are_sent_unchanged(result, kind):
+    assert write_result(result) == [kind, b"\0\xff"]
+
+
+@pytest.mark.parametrize(
+    ("result", "message"),
+    [(np.array([np.nan]), "Out of range"), ({"a": {1}}, "of type set"), ([b"a"], "of type bytes")],
+)
+def test_an_answer_that_json_lacks_is_refused(result, message):
+    with pytest.raises(TypeError, match=f"cannot be written as JSON: .*{message}"):
+        write_result(result)
