@@ -64,6 +64,11 @@ def test_a_file_is_named_by_its_path_in_the_uploaded_folder(server, flows, folde
     assert start.files()[name] == deploy.files()[name] == b"name: daily"
 
 
+def test_a_file_outside_the_uploaded_folder_is_refused_with_the_argument_to_change(flows):
+    with pytest.raises(ValueError, match=r"daily.yaml is not in the uploaded folder .*shop\. .*connect\(folder="):
+        mobula.connect(folder="shop").start_file("files/daily.yaml")
+
+
 def test_a_long_upload_says_what_it_waits_for_and_then_prints_its_notes(server, flows, monkeypatch, capsys):
     running = {"id": "job-1", "state": "running", "output": ["Resolving", "Building"]}
     done = STARTED | {"notes": ["A warning"], "output": ["A warning", "Started letters-1"]}

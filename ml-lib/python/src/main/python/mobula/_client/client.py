@@ -145,7 +145,7 @@ class Client:
         file = Path(workflow).resolve(strict=True)
         folder = (self._upload_folder or file.parent).resolve()
         if not file.is_relative_to(folder):
-            raise ValueError(f"{file} is not in the project {folder}. Move it, or give connect() another project")
+            raise ValueError(f"{file} is not in the uploaded folder {folder}. Move it, or change connect(folder=…)")
         return folder, file.relative_to(folder).as_posix()
 
     def _upload(self, action: str, folder: Path, file: str, extra: Mapping[str, bytes], /, **query: str | None) -> Any:
