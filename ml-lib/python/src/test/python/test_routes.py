@@ -67,6 +67,7 @@ def test_a_method_for_post_takes_one_argument(parameters):
         ("a: list[float]", "a=1e-3&a=.5&a=-2.", {"a": [0.001, 0.5, -2.0]}),
         ("a: list[int], b: list, c: list[str]", "a=1&b=2", {"a": [1], "b": ["2"], "c": []}),
         ("a: list[int] | None = None, *rest, b: bool = True", "b=false", {"b": False}),
+        ("a=[], b=[1], c=['x']", "a=one&b=2&b=3", {"a": ["one"], "b": [2, 3]}),
         ("a: int, **others", "a=1&b=&c=2&c=3", {"a": 1, "b": "", "c": ["2", "3"]}),
     ],
 )

@@ -82,7 +82,7 @@ class Query:
         for each in named:
             wanted = _annotation(method, each)
             if wanted is each.empty:
-                wanted = type(each.default) if type(each.default) in _WANTED else str
+                wanted = _type_of(each.default)
             is_list = (typing.get_origin(wanted) or wanted) is list
             element = next(iter(typing.get_args(wanted)), str) if is_list else wanted
             if element not in _WANTED or each.kind is each.POSITIONAL_ONLY:
@@ -108,6 +108,14 @@ class Query:
                     raise BadInput(f'Parameter "{name}" is missing')
                 arguments[name] = []
         return arguments
+
+
+def _type_of(default: Any) -> Any:
+    """The type of a parameter without an annotation."""
+    if type(default) is list:
+        element = type(default[0]) if default else str
+        return types.GenericAlias(list, element if element in _WANTED else str)
+    return type(default) if type(default) in _WANTED else str
 
 
 def _converted(name: str, text: str, wanted: type) -> Any:
