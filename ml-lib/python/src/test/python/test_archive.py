@@ -42,6 +42,8 @@ def repository(tmp_path_factory):
         "#1\n\n\\!a\na b  \nend\\ \na+b",
         "\ufefftop\r\né.*\r\n",
         "[!x]1.txt\n[z-a]*.log",
+        "[[:lower:]][[:digit:]].txt\n[[:punct:]t][![:alpha:]]\na[[:space:]]b\n[[:nothing:]]*",
+        "/a[!x]z\n/s[+-9]top",
         "**/c\ns/*\n!s/data",
         "s/\n!s/top\na*z\n/*/data",
         "*\n!*/\n!z",

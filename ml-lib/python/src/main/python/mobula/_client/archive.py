@@ -19,8 +19,23 @@ _NEVER = (
 )
 _ALWAYS = ("pyproject.toml", "requirements.txt", ".python-version", "uv.lock", "uv.toml")
 _MARKS_OF_ENVIRONMENTS = ("pyvenv.cfg", "conda-meta", "CACHEDIR.TAG")
-_GLOB_PARTS = re.compile(r"(?<![^/])\*\*(?:/|$)|\[.[^]]*]|\\?.", re.DOTALL)
+_GLOB_PARTS = re.compile(r"(?<![^/])\*\*(?:/|$)|\[(?:\[:\w+:]|.)(?:\[:\w+:]|[^]])*]|\\?.", re.DOTALL)
 _WILDCARDS = {"**/": "(?:.*/)?", "**": ".+", "*": "[^/]*", "?": "[^/]"}
+_CLASSES = {
+    "[:alnum:]": "0-9A-Za-z",
+    "[:alpha:]": "A-Za-z",
+    "[:blank:]": r" \t",
+    "[:cntrl:]": r"\x00-\x1f\x7f",
+    "[:digit:]": "0-9",
+    "[:graph:]": "!-~",
+    "[:lower:]": "a-z",
+    "[:print:]": " -~",
+    "[:punct:]": r"!-/:-@\[-`{-~",
+    "[:space:]": r" \t-\r",
+    "[:upper:]": "A-Z",
+    "[:xdigit:]": "0-9A-Fa-f",
+    "[": r"\[",
+}
 
 
 class _Rule(NamedTuple):
@@ -90,15 +105,15 @@ def _parse(base: Path, lines: Iterable[str]) -> Iterator[_Rule]:
         if line.strip() and not line.startswith("#"):
             written = re.sub(r"(?<!\\) +$", "", line).removeprefix("!")
             glob = written.removesuffix("/")
-            regex = _GLOB_PARTS.sub(_translate, glob.removeprefix("/") if "/" in glob else f"**/{glob}")
-            with suppress(re.error):  # as in Git, a range such as [z-a] matches nothing
+            with suppress(re.error, KeyError):  # as in Git, [z-a] and an unknown class match nothing
+                regex = _GLOB_PARTS.sub(_translate, glob.removeprefix("/") if "/" in glob else f"**/{glob}")
                 yield _Rule(base, re.compile(regex, re.DOTALL), written.endswith("/"), line.startswith("!"))
 
 
 def _translate(part: re.Match[str]) -> str:
     text = part.group()
     if len(text) > 2 and text.startswith("["):
-        return "[" + re.sub("^!", "^", text[1:]).replace("[", r"\[")
+        return "(?!/)[" + re.sub(r"\[(:\w+:])?", lambda name: _CLASSES[name.group()], re.sub("^!", "^", text[1:]))
     return _WILDCARDS.get(text) or re.escape(text[-1])
 
 

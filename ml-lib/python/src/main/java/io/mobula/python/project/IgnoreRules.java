@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -18,6 +20,9 @@ final class IgnoreRules {
             (".git .hg .svn .venv .env .mobula __pycache__ *.pyc .mypy_cache .pytest_cache .ruff_cache .tox .nox"
                             + " .ipynb_checkpoints node_modules .idea .vscode .DS_Store")
                     .split(" "));
+
+    private static final Pattern RANGE = Pattern.compile("(?s)\\[(?:\\[:\\w+:]|.)(?:\\[:\\w+:]|[^]])*]");
+    private static final Pattern CLASS_OR_BRACKET = Pattern.compile("\\[(?::(\\w+):])?");
 
     /** @param base the folder of the rule's file */
     private record Rule(Path base, Pattern path, boolean onlyFolders, boolean includes) {}
@@ -80,7 +85,7 @@ final class IgnoreRules {
             try {
                 all.add(new Rule(base, Pattern.compile(regex, Pattern.DOTALL), onlyFolders, line.startsWith("!")));
             } catch (PatternSyntaxException matchesNothing) {
-                // Git treats a range such as [z-a] in the same way.
+                // Git treats a range such as [z-a], and an unknown class, in the same way.
             }
         }
         return new IgnoreRules(all);
@@ -91,17 +96,17 @@ final class IgnoreRules {
         for (int i = 0; i < glob.length(); i++) {
             char next = glob.charAt(i);
             boolean startsName = i == 0 || glob.charAt(i - 1) == '/';
-            int rangeEnd = next == '[' ? glob.indexOf(']', i + 2) : -1;
+            Matcher range = RANGE.matcher(glob).region(i, glob.length());
             if (startsName && glob.startsWith("**/", i)) {
                 regex.append("(?:.*/)?");
                 i += 2;
             } else if (startsName && glob.substring(i).equals("**")) return regex + ".+";
             else if (next == '*') regex.append("[^/]*");
             else if (next == '?') regex.append("[^/]");
-            else if (rangeEnd > 0) {
-                String range = glob.substring(i + 1, rangeEnd).replaceFirst("^!", "^");
-                regex.append('[').append(range.replace("[", "\\[")).append(']');
-                i = rangeEnd;
+            else if (range.lookingAt()) {
+                String rest = range.group().substring(1).replaceFirst("^!", "^");
+                regex.append("(?!/)[").append(CLASS_OR_BRACKET.matcher(rest).replaceAll(IgnoreRules::withinRange));
+                i = range.end() - 1;
             } else {
                 char plain = next == '\\' && i + 1 < glob.length() ? glob.charAt(++i) : next;
                 regex.append(plain < 128 && !Character.isLetterOrDigit(plain) ? "\\" : "")
@@ -109,5 +114,13 @@ final class IgnoreRules {
             }
         }
         return regex.toString();
+    }
+
+    /** Java's name for a class such as {@code [:digit:]}, or else a plain bracket. */
+    private static String withinRange(MatchResult found) {
+        String name = found.group(1);
+        if (name == null) return Matcher.quoteReplacement("\\[");
+        String javaName = name.equals("xdigit") ? "XDigit" : Character.toUpperCase(name.charAt(0)) + name.substring(1);
+        return Matcher.quoteReplacement("\\p{" + javaName + "}");
     }
 }
