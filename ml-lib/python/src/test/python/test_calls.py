@@ -161,14 +161,13 @@ def test_a_thread_cannot_ask_after_its_call_has_ended(java):
         ask("save")
 
 
-@pytest.mark.parametrize(
-    "rest", [b"", b"\0\0\0", struct.pack(">II", 0, 9) + b"[", struct.pack(">II", 3, 2) + b"[5][]abcd"]
-)
-def test_the_worker_ends_wherever_the_connection_ends(java, rest):
-    java.socket.sendall(rest)
+@pytest.mark.parametrize("size", [0, 3, 9, 20, -1])
+def test_a_call_that_is_cut_off_ends_the_worker_and_does_not_run(java, folder, size):
+    head, body = b"[5]", b'["os:mkdir", "drop", ["made"], {}]'
+    java.socket.sendall((struct.pack(">II", len(head), len(body)) + head + body + b"12345")[:size])
     java.socket.shutdown(socket.SHUT_WR)
     java.worker.join(60)
-    assert not java.worker.is_alive()
+    assert not java.worker.is_alive() and not (folder / "made").exists()
 
 
 @pytest.mark.parametrize(
