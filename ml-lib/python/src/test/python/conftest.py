@@ -1,7 +1,9 @@
 import importlib
 import os
+import socket
 import sys
 import textwrap
+import threading
 
 import pytest
 from control_api import ControlApi, Document
@@ -9,6 +11,7 @@ from java_side import JavaSide
 
 from mobula._flow.code_hash import project_roots
 from mobula._worker import libraries, targets
+from mobula._worker.calls import Calls
 
 
 @pytest.fixture(autouse=True)
@@ -44,10 +47,17 @@ def project(monkeypatch, tmp_path):
 
 @pytest.fixture
 def java(monkeypatch, project):
+    """Calls a worker that runs on a thread of the test."""
     monkeypatch.setattr(libraries, "listeners", [])
     monkeypatch.setattr(targets, "_folder_after_imports", None)
-    with JavaSide() as java:
-        yield java
+    ours, theirs = socket.socketpair()
+    java = JavaSide(ours)
+    java.worker = threading.Thread(target=Calls(theirs).run, daemon=True)
+    java.worker.start()
+    yield java
+    java.close()
+    java.worker.join(60)
+    theirs.close()
 
 
 @pytest.fixture(scope="session")

@@ -1,16 +1,12 @@
-"""Java's end of the connection to a worker. The worker runs on a thread of the test."""
+"""Java's end of the connection to a worker."""
 
 import json
 import pickle
-import socket
 import struct
-import threading
 from decimal import Decimal
 from typing import Any, NamedTuple
 
 import numpy as np
-
-from mobula._worker.calls import Calls
 
 TAG = "\0"
 
@@ -63,7 +59,7 @@ def loaded(content):
 
 
 class JavaSide:
-    def __init__(self):
+    def __init__(self, connection):
         self.answer = lambda kind, *values: None
         self.asks = []
         self.imported = []
@@ -71,20 +67,13 @@ class JavaSide:
         self.rooms = []
         self.place = None
         """The loan with which a request for room is answered: its number, file, offset and size."""
-        self.socket, self._other_end = socket.socketpair()
+        self.socket = connection
         self.socket.settimeout(60)
-        self._reader = self.socket.makefile("rb")
-        self.worker = threading.Thread(target=Calls(self._other_end).run, daemon=True)
+        self._reader = connection.makefile("rb")
 
-    def __enter__(self):
-        self.worker.start()
-        return self
-
-    def __exit__(self, *_):
+    def close(self):
         self._reader.close()
         self.socket.close()
-        self.worker.join(60)
-        self._other_end.close()
 
     def call(self, target, /, *arguments, form="exact", **keywords):
         self._send([target, form, arguments, keywords])
