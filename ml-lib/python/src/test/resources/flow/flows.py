@@ -77,6 +77,32 @@ def draws(w):
 
 
 @mobula.workflow
+def strays(w, folder, replay):
+    if Path(folder, "died").exists():
+        return eval(replay)
+    w.sleep("first", 0)
+    Path(folder, "died").touch()
+    os.kill(os.getpid(), signal.SIGKILL)
+
+
+@mobula.workflow
+def always_dies(w):
+    os.kill(os.getpid(), signal.SIGKILL)
+
+
+def hang():
+    threading.Event().wait()
+
+
+@mobula.workflow
+def times_out(w):
+    try:
+        w.options(retries=0, timeout=0.05).task("hang", hang)
+    except mobula.StepFailed as failure:
+        return [w.patched("new"), failure.code, failure.types]
+
+
+@mobula.workflow
 def uncaught(w, folder):
     w.options(retries=0).task("fail", fail, folder)
 

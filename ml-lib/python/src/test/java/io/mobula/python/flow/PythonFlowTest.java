@@ -25,6 +25,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PythonFlowTest {
     private static final Signal<String> GO = Signal.of("go", String.class);
@@ -109,6 +111,31 @@ class PythonFlowTest {
         assertContains(
                 "asks for the task 'draw' with other arguments",
                 failure("draws", Map.of()).getMessage());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            None                 | it returns, where it had asked for the sleep 'first'
+            w.sleep('other', 0)  | it asks for the sleep 'other', where
+            w.signal('first', 0) | it asks for the signal 'first', where
+            """)
+    void aReplayThatTakesAnotherStepOrNoneFails(String replay, String difference) throws IOException {
+        assertContains(
+                difference,
+                failure("strays", Map.of("folder", folder.toString(), "replay", replay))
+                        .getMessage());
+    }
+
+    @Test
+    void aFunctionThatKillsEveryWorkerFailsItsRun() throws IOException {
+        assertContains("signal 9", failure("always_dies", Map.of()).getMessage());
+    }
+
+    @Test
+    void aNewRunIsPatchedAndAStepThatTimesOutHasNoPythonTypes() throws IOException {
+        assertEquals(
+                List.of(true, "STEP_TIMED_OUT", List.of()),
+                workflows.start(load("times_out"), Map.of()).result());
     }
 
     @Test

@@ -135,6 +135,15 @@ class EnvironmentsTest extends ProjectFolders {
     }
 
     @Test
+    void aVersionFileMayHaveComments() throws Exception {
+        write("ml/requirements.txt", LOCAL + "greet");
+        PackedProject plain = pack("ml");
+        String found = new Uv(variables, "find", _ -> {}).run(folder, "python", "find", "--show-version", "--system");
+        write("ml/.python-version", "# pinned\n\n" + found.strip().replaceFirst("^(\\d+\\.\\d+).*", "$1") + "\n");
+        assertEquals(plain.environment(), pack("ml").environment());
+    }
+
+    @Test
     void badRequirementsFailAtOnceWithTheReason() throws IOException {
         wheel("2.0");
         write("ml/requirements.txt", LOCAL + "greet==1.0\ngreet==2.0");

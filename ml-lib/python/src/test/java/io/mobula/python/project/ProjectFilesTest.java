@@ -3,6 +3,7 @@ package io.mobula.python.project;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
@@ -72,6 +73,7 @@ class ProjectFilesTest extends ProjectFolders {
     void aScriptIsAProjectOfOneFile() throws IOException {
         write("other.py", "");
         assertEquals(Set.of("a.py"), names(write("a.py", "")));
+        assertEquals(Set.of("a.ipynb"), names(write("a.ipynb", "")));
     }
 
     @Test
@@ -93,8 +95,24 @@ class ProjectFilesTest extends ProjectFolders {
     }
 
     @Test
+    void refusesTooManyFilesWithTheFoldersThatHaveMost() throws IOException {
+        write("ml/a.py", "");
+        for (int i = 0; i < 200; i++) write("images/" + i, "");
+        Path data = Files.createDirectory(folder.resolve("ml/data"));
+        Files.createSymbolicLink(data.resolve("dangling"), folder.resolve("gone"));
+        for (int i = 0; i < 100; i++) Files.createSymbolicLink(data.resolve("part-" + i), folder.resolve("images"));
+
+        assertRefused(
+                () -> Python.project(folder.resolve("ml")), "more than 20,000 files", "data/ (20,000 files), ./ (1");
+    }
+
+    @Test
     void refusesWhatIsNoProject() throws IOException {
         assertRefused(() -> Python.project(folder.resolve("none")), "it does not exist");
+        assertRefused(() -> Python.project(write("notes.txt", "")), "neither a folder nor a file that ends with .py");
+        assertThrows(IllegalArgumentException.class, () -> Python.project(folder, " "));
+        assertThrows(
+                IllegalArgumentException.class, () -> Python.project(folder).preload("sklearn/svm"));
         Files.createSymbolicLink(folder.resolve("self"), folder);
         assertRefused(() -> Python.project(folder), "the link self leads to a folder that contains it");
     }

@@ -5,16 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.python.Python;
+import io.mobula.python.PythonException;
+import io.mobula.python.PythonModel;
 import io.mobula.run.mlflow.TestMlflow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300)
 class MlflowEntryTest extends ServingFixture {
@@ -25,6 +30,14 @@ class MlflowEntryTest extends ServingFixture {
                 deployments:
                   %s: {python: "%s", model: "models:/%2$s@champion", mlflow: "%s", post: {/%2$s: predict}}
                 """.formatted(interpreter, name, python, server.uri()));
+    }
+
+    /** Without any deployment, a deploy that fails would end the listener. */
+    @BeforeAll
+    void deployAnother(@TempDir Path empty) {
+        var _ = Python.project(empty, "python3")
+                .service("builtins:object")
+                .deploy(serve.deployment("other", PythonModel.class));
     }
 
     @Test
@@ -45,6 +58,32 @@ class MlflowEntryTest extends ServingFixture {
             var refusal = assertThrows(UncheckedIOException.class, () -> command("deploy", ready));
             assertTrue(String.valueOf(refusal.getMessage()).contains("no file MLmodel"), refusal::getMessage);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            model: digits@champion        | MLmodel                                  | needs a model such as models:/
+            model: ./model, with: {a: 1}  | MLmodel                                  | takes no arguments
+            model: ./model                | requirements.txt                         | It has no file MLmodel
+            model: ./model                | MLmodel                                  | It has no requirements.txt
+            model: ./model                | MLmodel requirements.txt python_env.yaml | found for Python 3.99 in
+            """)
+    void anEntryThatMlflowCannotServeIsRefusedWithTheReason(
+            String keys, String files, String reason, @TempDir Path folder) throws IOException {
+        Path model = Files.createDirectory(folder.resolve("model"));
+        for (String name : files.split(" ", -1))
+            Files.writeString(model.resolve(name), name.endsWith(".yaml") ? "python: 3.99.1\n" : "");
+        Path file = Files.writeString(folder.resolve("serve.yaml"), "deployments: {a: {python: mlflow, " + keys + "}}");
+
+        String outcome;
+        try {
+            outcome = command("deploy", file);
+        } catch (UncheckedIOException | PythonException refusal) {
+            outcome = String.valueOf(refusal.getMessage());
+        }
+        assertTrue(outcome.contains(reason), outcome);
+        assertTrue(serve.status().deployments().stream()
+                .noneMatch(one -> one.name().equals("a")));
     }
 
     @Test

@@ -175,6 +175,24 @@ class PythonSweepTest {
     }
 
     @Test
+    void aPausedTrialContinuesItsRunInMlflowAndAFailedOneSaysWhy() throws IOException {
+        String experiment = TestMlflow.unique("sweep");
+        try (var server = new TestMlflow()) {
+            var code = CODE.trainable("trials:climb").mlflow(server.uri(), experiment);
+            over(2, 1, "text").scheduler(Scheduler.asha(2, 1, 2)).concurrency(1).fit(mobula, "paused", code);
+
+            List<TestMlflow.Logged> runs = server.runs(experiment);
+            assertEquals(
+                    List.of("paused FINISHED", "trial-00 FINISHED", "trial-01 FINISHED", "trial-02 FAILED"),
+                    runs.stream().map(run -> run.name() + " " + run.status()).toList());
+            assertEquals("4.0", runs.get(1).metrics().get("reported.height"));
+            assertEquals("1.0", runs.get(2).metrics().get("reported.height"));
+            String note = String.valueOf(runs.getLast().tags().get("mobula.note"));
+            assertTrue(note.contains("ufunc 'add'"), note);
+        }
+    }
+
+    @Test
     @EnabledIfSystemProperty(named = "tests.python.models", matches = ".+")
     @EnabledIfSystemProperty(named = "tests.mlflow", matches = ".+")
     void callsOfMlflowsOwnClientLandInTheRunOfTheTrial() throws IOException {
