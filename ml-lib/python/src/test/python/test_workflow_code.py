@@ -1,5 +1,5 @@
 import functools
-import importlib
+import importlib.machinery
 import pickle
 import subprocess
 import sys
@@ -150,8 +150,8 @@ def defined_in_main(monkeypatch, file, imported_as=None):
 
 @pytest.mark.parametrize(("imported_as", "target"), [(None, "flows:fit"), ("shop.flows", "shop.flows:fit")])
 def test_code_of_the_main_program_has_the_name_under_which_a_worker_imports_it(monkeypatch, imported_as, target):
-    code = defined_in_main(monkeypatch, "/work/shop/flows.py", imported_as).fit
-    assert (target_of(code), folder_of(code)) == (target, Path("/work" if imported_as else "/work/shop"))
+    code = defined_in_main(monkeypatch, "/code/shop/flows.py", imported_as).fit
+    assert (target_of(code), folder_of(code)) == (target, Path("/code" if imported_as else "/code/shop"))
 
 
 @pytest.mark.parametrize("file", [None, "<stdin>", "my-flows.py", "random.py", "mobula.py", "app/__main__.py"])
