@@ -53,6 +53,8 @@ final class Databases {
         settings.setProperty("force_compression", "uncompressed");
         // Most blocks are temporary. The code that keeps a file forces it to the disk itself.
         settings.setProperty("fsync_mode", "none");
+        // This optimizer makes the CSV reader parse a cell as the target of a later cast, instead of its column's type.
+        settings.setProperty("disabled_optimizers", "type_pushdown");
         try {
             var database = (DuckDBConnection) new DuckDBDriver().connect("jdbc:duckdb:", settings);
             try (Statement statement = database.createStatement()) {
