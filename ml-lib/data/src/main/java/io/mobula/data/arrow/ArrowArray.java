@@ -106,17 +106,12 @@ public record ArrowArray(long address) {
     /** The rows that are null, counted from {@code from}. */
     public BitSet nulls(long from, int count) {
         if (Native.getLong(address + NULL_COUNT) == 0 || buffer(0) == 0) return new BitSet();
-        BitSet bits = bits(0, from, count);
-        bits.flip(0, count);
-        return bits;
-    }
-
-    /** Some bits of a buffer, counted from {@code from}. */
-    public BitSet bits(int buffer, long from, int count) {
         long first = offset() + from;
         int skipped = (int) (first % Byte.SIZE);
-        byte[] bytes = Native.bytes(buffer(buffer) + first / Byte.SIZE, Math.ceilDiv(skipped + count, Byte.SIZE));
-        return BitSet.valueOf(bytes).get(skipped, skipped + count);
+        byte[] valid = Native.bytes(buffer(0) + first / Byte.SIZE, Math.ceilDiv(skipped + count, Byte.SIZE));
+        BitSet bits = BitSet.valueOf(valid).get(skipped, skipped + count);
+        bits.flip(0, count);
+        return bits;
     }
 
     private long buffer(int index) {

@@ -53,7 +53,6 @@ public final class ColumnReader {
         String format = type.format();
         return switch (format) {
             case "n" -> new Object[count];
-            case "b" -> booleans(array.bits(1, from, count));
             case "c" -> type.isExtension("arrow.bool8") ? booleans(bytes()) : bytes();
             case "s" -> shorts();
             case "i" -> ints();
@@ -159,12 +158,6 @@ public final class ColumnReader {
 
     private long[] longs(int perValue) {
         return array.values(perValue * Long.BYTES, from, count).toArray(JAVA_LONG_UNALIGNED);
-    }
-
-    private boolean[] booleans(BitSet bits) {
-        boolean[] values = new boolean[count];
-        for (int i = 0; i < count; i++) values[i] = bits.get(i);
-        return values;
     }
 
     private boolean[] booleans(byte[] bytes) {
