@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.error.CodedException;
 import java.util.List;
 import org.apache.arrow.vector.BigIntVector;
+import org.apache.arrow.vector.DecimalVector;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VarCharVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
@@ -86,5 +87,35 @@ class ArrowFunctionsTest extends TableFixture {
         String message =
                 assertThrows(CodedException.class, () -> table.count(mobula)).getMessage();
         assertTrue(message.contains("--add-opens=java.base/java.nio=ALL-UNNAMED"), message);
+    }
+
+    @Test
+    void timesKeepTheirUnitAndTypesWithoutAVectorAreRefused() {
+        DataTable one = ids().limit(1);
+        String times = "{s: TIMESTAMP_S '2024-01-31 12:00:01', ms: TIMESTAMP_MS '2024-01-31 12:00:01.002'}";
+        DataTable table = one.withColumn("v", times);
+
+        assertEquals(
+                query("SELECT 0::BIGINT, " + times + "::VARCHAR"),
+                writtenRows(table.mapArrow(table.schema(mobula), 1, ArrowFunctionsTest::unchanged)
+                        .withColumn("v", "v::VARCHAR")));
+        for (String value : List.of("[1::HUGEINT]", "'a'::ENUM('a')", "union_value(n := 1)"))
+            assertFails(
+                    TABLE_BAD_COLUMN,
+                    () -> one.withColumn("v", value)
+                            .mapArrow(TEXT, 1, (_, _) -> 0)
+                            .schema(mobula),
+                    "the column v");
+    }
+
+    @Test
+    void aDecimalWithMoreDigitsThanItsColumnIsRefused() {
+        var prices = new Schema(List.of(new Column("price", "DECIMAL(4,2)")));
+        DataTable table = ids().mapArrow(prices, 10, (_, out) -> {
+            ((DecimalVector) out.getVector("price")).setSafe(0, 10_000L);
+            return 1;
+        });
+
+        assertFails(TABLE_BAD_VALUE, () -> table.count(mobula), "100.00 has too many digits");
     }
 }

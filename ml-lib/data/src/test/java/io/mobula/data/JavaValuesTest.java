@@ -87,6 +87,7 @@ class JavaValuesTest extends TableFixture {
             new Value("VARCHAR[][]", "[[], ['a']]", List.of(List.of(), List.of("a"))),
             new Value("DOUBLE[]", "[]", List.of()),
             new Value("FLOAT[2]", "[0.5, 2]", List.of(0.5f, 2f)),
+            new Value("BOOLEAN[1]", "[true]", List.of(true)),
             new Value("MAP(INTEGER, VARCHAR[])", "MAP {1: ['a']}", Map.of(1, List.of("a"))),
             new Value(
                     "STRUCT(a DATE, b STRUCT(c BIGINT))",
@@ -363,5 +364,25 @@ class JavaValuesTest extends TableFixture {
 
         TableException failure = assertFails(TABLE_FUNCTION_FAILED, () -> table.count(mobula), "no weights");
         assertTrue(failure.cause(IOException.class).isPresent());
+    }
+
+    @Test
+    void aColumnOfOnlyNullsAndAMapOfBooleansAreRead() {
+        DataTable table = TWO.withColumn("v", "NULL").withColumn("m", "MAP {id = 1: id = 2}");
+
+        assertEquals(
+                "[{id=1, v=null, m={true=false}}, {id=2, v=null, m={false=true}}]",
+                table.toList(mobula, Row.class).toString());
+    }
+
+    record Text(String text) {}
+
+    @Test
+    void resultsAbove64MebibytesAreDividedAndStayWithTheirRows() {
+        DataTable table = TWO.withColumns(
+                        Id.class, Text.class, row -> new Text("x".repeat(row.id() == 1 ? 64 << 20 : 5)))
+                .withColumn("text", "strlen(text)");
+
+        assertEquals("[[1, 67108864], [2, 5]]", writtenRows(table).toString());
     }
 }

@@ -240,4 +240,57 @@ public class TableAssetsTest extends FormatFixture {
                 TableAssets.read(catalog.find("days_old").orElseThrow().csv("dates", "day-first"))
                         .count(mobula));
     }
+
+    @Test
+    void aTableStepAppliesItsKeysInTheOrderOfTheManual() {
+        save("visits.jsonl", "{\"id\":1,\"n\":1}\n{\"id\":1,\"n\":2}\n{\"id\":2,\"n\":3}\n{\"id\":3,\"n\":4}\n");
+        save("towns.csv", "id,town\n1,Bern\n3,Graz\n");
+        Path file = Path.of(save("w.yaml", """
+                name: visited
+                catalog: {assets: {visits: visits.jsonl, towns: towns.csv, visited: {path: out, format: parquet}}}
+                steps:
+                  visited:
+                    table:
+                      sort: town DESC
+                      distinct: true
+                      select: town
+                      where: n < 40
+                      add: {n: n * 10, town: upper(town)}
+                      join: {asset: towns, on: [id], kind: left}
+                      read: visits
+                    produces: visited
+                """));
+
+        var _ = Workflows.on(mobula).start(WorkflowFile.load(file), Map.of()).result();
+
+        assertEquals(
+                "[[BERN], [null]]",
+                query("FROM '" + path("out/*.parquet") + "'").toString());
+    }
+
+    @Test
+    void aTableIsNotSavedWhereItsEntryWouldReadItWrongly() {
+        Workflow<Void, Long> saves = Workflow.define(
+                "saves",
+                Void.class,
+                (w, _) -> w.task("save")
+                        .retry(Retry.none())
+                        .produces("refused")
+                        .run(() -> TableAssets.save("refused", DataTable.of(List.of(new Sale("Bern", 1))))));
+        AssetLocation out = AssetLocation.of("out");
+        Map<String, AssetLocation> entries = Map.of(
+                "a folder of parts", AssetLocation.of("out.csv"),
+                "Remove all CSV options", out.format(AssetLocation.Format.CSV).csv("delimiter", ";"),
+                "its format is bytes", out.format(AssetLocation.Format.BYTES));
+
+        entries.forEach((cause, entry) -> {
+            Catalog catalog = Catalog.at(folder.toString()).with("refused", entry);
+            var refusal = assertThrows(
+                    RuntimeException.class,
+                    () -> Workflows.on(mobula)
+                            .start(saves.catalog(catalog), null)
+                            .result());
+            assertTrue(String.valueOf(refusal.getMessage()).contains(cause), refusal::toString);
+        });
+    }
 }
