@@ -74,11 +74,11 @@ class JdbcEdgesTest extends FormatFixture {
             statement.execute("CREATE SCHEMA s; CREATE TABLE s.t(other TEXT DEFAULT 'kept', at_ms TIMESTAMP_MS,"
                     + " at_ns TIMESTAMP_NS, share DOUBLE, id INTEGER)");
             String rows = "SELECT range AS ID, '-inf'::DOUBLE AS share, TIMESTAMP '2024-01-31 12:00:00.001' AS at_ms,"
-                    + " TIMESTAMP_NS '2024-01-31 12:00:00.000001' AS at_ns FROM range(1001)";
+                    + " TIMESTAMP_NS '2024-01-31 12:00:00.000001' AS at_ns FROM range(3)";
             DataTable table = DataTable.parquet(parquet("in.parquet", rows));
             DataTable finer = table.withColumn("at_ms", "at_ms + to_microseconds(1)");
 
-            assertEquals(1001, table.writeJdbc(mobula, Jdbc.url(url), "s.t", Jdbc.Mode.REPLACE));
+            assertEquals(3, table.writeJdbc(mobula, Jdbc.url(url), "s.t", Jdbc.Mode.REPLACE));
             assertFails(
                     TableException.Code.TABLE_QUERY_FAILED,
                     () -> finer.writeJdbc(mobula, Jdbc.url(url), "s.t", Jdbc.Mode.REPLACE),
@@ -91,7 +91,24 @@ class JdbcEdgesTest extends FormatFixture {
             try (ResultSet same = statement.executeQuery("SELECT (SELECT count(*) FROM s.t), count(*) FROM (" + rows
                     + " INTERSECT SELECT id, share, at_ms, at_ns FROM s.t WHERE other = 'kept')")) {
                 same.next();
-                assertEquals(List.of(1001, 1001), List.of(same.getInt(1), same.getInt(2)));
+                assertEquals(List.of(3, 3), List.of(same.getInt(1), same.getInt(2)));
+            }
+        }
+    }
+
+    @Test
+    void aWriteOfSeveralBatchesHasEachRowOnce() throws SQLException {
+        String url = "jdbc:sqlite:" + path("shop.db");
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE t(id INTEGER)");
+
+            DataTable.parquet(parquet("in.parquet", "FROM range(2001) t(id)"))
+                    .writeJdbc(mobula, Jdbc.url(url), "t", Jdbc.Mode.REPLACE);
+
+            try (ResultSet counts = statement.executeQuery("SELECT count(*), count(DISTINCT id) FROM t")) {
+                counts.next();
+                assertEquals(List.of(2001, 2001), List.of(counts.getInt(1), counts.getInt(2)));
             }
         }
     }

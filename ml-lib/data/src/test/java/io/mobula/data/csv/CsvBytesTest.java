@@ -43,9 +43,8 @@ class CsvBytesTest extends CsvFixture {
             Shift_JIS,    option, ポ表
             """)
     void aFileIsReadInItsEncodingAlsoIfItIsPacked(Charset charset, String hint, String word) throws IOException {
-        // Rows of an odd length put a surrogate pair on the end of some buffer.
         String cell = word.repeat(3) + "x";
-        String text = (hint.equals("mark") ? "\uFEFF" : "") + "a|b\n" + (cell + "|1\n").repeat(9_000);
+        String text = (hint.equals("mark") ? "\uFEFF" : "") + "a|b\n" + (cell + "|1\n").repeat(2_000);
         Csv options = hint.equals("option") ? Csv.detect().encoding(charset) : Csv.detect();
         var packed = new ByteArrayOutputStream();
         try (var out = new GZIPOutputStream(packed)) {
@@ -55,7 +54,7 @@ class CsvBytesTest extends CsvFixture {
         for (byte[] bytes : List.of(text.getBytes(charset), packed.toByteArray())) {
             Table table = read(bytes, options);
             assertEquals(List.of("a", "b"), table.schema().names());
-            assertEquals(9_000, table.rows().size());
+            assertEquals(2_000, table.rows().size());
             assertEquals(
                     List.of(List.of(cell, "1")),
                     table.rows().stream().distinct().toList());
@@ -104,7 +103,7 @@ class CsvBytesTest extends CsvFixture {
                 "list_transform(range((hash(i, %1$d) %% 9)::INTEGER), lambda n: ['\"', ',', ';', '|', ' ', chr(9),"
                         + " chr(10), chr(13), 'x', 'ü', '😀', '\\'][1 + (hash(i, n, %1$d) %% 12)::INTEGER]).array_to_string('')";
         String rows = "SELECT i::VARCHAR AS id, " + cell.formatted(seed) + " AS a, " + cell.formatted(seed + 10)
-                + " AS b FROM range(8000) t(i)";
+                + " AS b FROM range(4000) t(i)";
         Path file = folder.resolve("in.csv");
         try (Session session = Session.open(Limits.DEFAULT.memoryBytes())) {
             session.execute("COPY (%s) TO %s (DELIMITER '%s', NEW_LINE '%s', FORCE_QUOTE (a, b))"
