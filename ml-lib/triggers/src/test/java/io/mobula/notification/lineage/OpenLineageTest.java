@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -289,6 +290,22 @@ class OpenLineageTest {
             command(0, "stop");
             assertEquals("null", command(0, "--json").strip());
         }
+    }
+
+    @Test
+    void theCommandSaysWhyEventsWaitAndAnotherTargetGetsThem() throws IOException {
+        assertTrue(command(0, "status").startsWith("No events are sent."));
+        command(0, "set", folder.toString());
+        runShop();
+        assertTrue(command(1, "flush").contains("Further events wait. The file cannot be written"));
+
+        command(0, "set", file.toString(), "--namespace", "team");
+        assertEquals(
+                Collections.nCopies(6, "team"),
+                events().stream().map(event -> text(event, "/job/namespace")).toList());
+        assertEquals(
+                file + " has got 6 events in namespace team.",
+                command(0, "status").strip());
     }
 
     @Test
