@@ -112,6 +112,19 @@ class ExportsTest {
         assertFalse(html(results(0)).contains("<svg"));
     }
 
+    @Test
+    void theReportOfALargeSweepSaysWhatItLeavesOut() throws IOException {
+        String page = html(results(IntStream.generate(() -> 2).limit(250).toArray()));
+        for (String part : List.of(
+                "The curves show 84 of 250 trials.",
+                "<p>50 more are left out.",
+                "<h2>Importance</h2>",
+                "<tr><th>rate<td><progress")) assertTrue(page.contains(part), part);
+        assertEquals(
+                1 + 200,
+                page.lines().filter(line -> line.startsWith("<tr><td>")).count());
+    }
+
     private String html(Results<Config, Epoch> results) throws IOException {
         results.toHtml(folder.resolve("report.html"));
         return Files.readString(folder.resolve("report.html"));

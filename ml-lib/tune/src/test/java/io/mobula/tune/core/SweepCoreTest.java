@@ -13,7 +13,10 @@ import io.mobula.tune.Standings;
 import io.mobula.tune.core.Pruning.Pace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests single decisions of {@link SweepCore}. */
@@ -79,6 +82,88 @@ class SweepCoreTest {
         assertEquals(
                 List.of("stop 1", "1 DIVERGED", "finish ALL_ENDED"),
                 happens(report(1, 1, Double.POSITIVE_INFINITY, true)));
+    }
+
+    @Test
+    void aTaskThatWasGivenUpIsStoppedAndChangesNothing() {
+        start(rules(1, 1, new Pruning.None(), RetryRule.NONE));
+        assertEquals(
+                List.of("start 0 run 2 attempt 2 from 0"),
+                happens(new Event.TrialFailed(0, 1, Event.Failure.LOST, "no answer", 0)));
+        SweepState before = state;
+        assertEquals(List.of(), happens(new Event.TrialBegan(0, 1, 0)));
+        assertEquals(List.of("stop 0"), happens(report(0, 1, 9, true)));
+        assertEquals(List.of(), happens(new Event.TrialEnded(0, 1, 0)));
+        assertEquals(List.of(), happens(new Event.TrialFailed(0, 1, Event.Failure.THREW, "late", 0)));
+        assertEquals(before.trials().get(0), state.trials().get(0));
+        assertEquals(
+                List.of("0 LOST", "finish ALL_ENDED"),
+                happens(new Event.TrialFailed(0, 2, Event.Failure.LOST, "no answer", 0)));
+    }
+
+    @Test
+    void aRepeatedReportIsAnsweredAgainAndCountsOnce() {
+        start(rules(2, 2, new Pruning.Halving(4, 1, 2, Pace.LOCKSTEP), RetryRule.NONE));
+        assertEquals(List.of("pause 0"), happens(report(0, 1, 1, true)));
+        assertEquals(List.of("pause 0"), happens(report(0, 1, 1, true)));
+        assertEquals(1, state.reports());
+    }
+
+    /** Continues the sweep as another process would, in which no trial has a task yet. */
+    private void takeOver(SweepRules rules) {
+        List<TrialState> started = IntStream.range(0, state.nextFresh())
+                .mapToObj(state.trials()::get)
+                .toList();
+        state = SweepState.resumed(rules, started, rules.trials(), 0);
+    }
+
+    @Test
+    void aWaitingTrialKeepsItsTaskInATakeoverOnlyIfItHasNoCheckpointAndThereIsRoom() {
+        var halving = new Pruning.Halving(4, 1, 2, Pace.LOCKSTEP);
+        start(rules(4, 4, halving, RetryRule.NONE));
+        happens(report(0, 1, 1, true));
+        happens(report(1, 1, 4, false));
+        happens(report(2, 1, 2, false));
+        takeOver(new SweepRules(4, 4, policy(halving), RetryRule.NONE, limits(OptionalLong.empty(), 1)));
+
+        var held = new Phase.Ready(Phase.WaitMode.HELD);
+        assertEquals(Optional.empty(), state.withTask(0, held));
+        state = state.withTask(1, held).orElseThrow();
+        assertEquals(Optional.empty(), state.withTask(2, held));
+        state = state.withTask(3, new Phase.Running(0)).orElseThrow();
+
+        assertEquals(List.of(), happens(new Event.Opened(0)));
+        assertEquals(
+                Set.of("0 PRUNED", "2 PRUNED", "continue 1", "continue 3"),
+                Set.copyOf(happens(report(3, 1, 3, false))));
+    }
+
+    @Test
+    void aResumedSweepWhoseReportsAreSpentStartsNothing() {
+        start(rules(1, 1, new Pruning.None(), RetryRule.NONE));
+        happens(report(0, 1, 1, true));
+        var oneReport = new Limits(OptionalLong.empty(), OptionalLong.of(1), OptionalLong.empty(), 1, 64);
+        takeOver(new SweepRules(1, 1, policy(new Pruning.None()), RetryRule.NONE, oneReport));
+        assertEquals(List.of("0 CANCELLED", "finish REPORTS_SPENT"), happens(new Event.Opened(0)));
+        assertEquals(List.of(), happens(new Event.Ticked(SECOND)));
+        assertEquals(OptionalLong.empty(), state.nextWakeNanos());
+    }
+
+    @Test
+    void aRunningTrialWithoutATimeLimitOutlastsThePauseOfAnother() {
+        start(rules(2, 2, new Pruning.None(), new RetryRule(1, List.of(), SECOND, 2, 0, Long.MAX_VALUE)));
+        happens(report(1, 1, 1, false));
+        happens(new Event.TrialFailed(0, 1, Event.Failure.THREW, "boom", 0));
+        assertEquals(List.of("stop 0"), happens(report(0, 1, 9, true)), "the failed task may not continue");
+        assertEquals(OptionalLong.of(SECOND), state.nextWakeNanos());
+        assertEquals(List.of("start 0 run 2 attempt 2 from 0"), happens(new Event.Ticked(SECOND)));
+    }
+
+    @Test
+    void aReportThatLeavesAGapIsNeverRecorded() {
+        start(rules(1, 1, new Pruning.None(), RetryRule.NONE));
+        for (int iteration : List.of(0, 2))
+            assertThrows(InvariantViolation.class, () -> happens(report(0, iteration, 1, false)));
     }
 
     @Test
