@@ -129,7 +129,7 @@ final class SpaceCodec {
             case Domain.Real real -> number >= rounded(leaf, real.min()) && number <= rounded(leaf, real.max());
             case Domain.Steps(int min, int max, int step) ->
                 number >= min && number <= max && (number - min) % step == 0;
-            case Domain.LogWhole whole -> number >= whole.min() && number <= whole.max();
+            case Domain.LogWhole whole -> number >= whole.min() && number <= whole.max() && number == Math.rint(number);
             case Domain.Values<?> _ -> false;
         };
     }

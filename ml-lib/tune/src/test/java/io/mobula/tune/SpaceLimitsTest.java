@@ -27,7 +27,7 @@ class SpaceLimitsTest {
     void aValueIsStoredExactlyOrRefused() {
         assertBounds(Domain.uniform(-1, 1), List.of(-1.0, 0.1, 1.0), List.of(-1.001, 1.001, Double.NaN, "0"));
         assertBounds(Domain.range(-3, 9, 4), List.of(-3, 1, 9), List.of(-7, 13, 0, 1.5));
-        assertBounds(Domain.logRange(2, 64), List.of(2, 3, 64), List.of(1, 65));
+        assertBounds(Domain.logRange(2, 64), List.of(2, 3, 64), List.of(1, 65, 2.5));
         assertBounds(Domain.choice("a", "b"), List.of("a", "b"), List.of("c", 0));
     }
 
