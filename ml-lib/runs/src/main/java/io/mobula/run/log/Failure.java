@@ -58,7 +58,7 @@ public record Failure(
         static final Thrown NONE = new Thrown(List.of(), "", Value.NOTHING);
 
         public Thrown {
-            stack = shorten(stack, MOST_STACK_CHARS);
+            stack = ShortText.of(stack, MOST_STACK_CHARS);
         }
 
         OptionalLong retryAfterMillis() {
@@ -70,7 +70,7 @@ public record Failure(
     }
 
     public Failure {
-        message = shorten(message, MOST_MESSAGE_CHARS);
+        message = ShortText.of(message, MOST_MESSAGE_CHARS);
     }
 
     public Failure(String step, Reason reason, String message) {
@@ -142,9 +142,5 @@ public record Failure(
     /** The step and the message, for example {@code step load: java.io.IOException: no such file}. */
     public String describe() {
         return step.isEmpty() ? message : "step " + step + ": " + message;
-    }
-
-    private static String shorten(String text, int mostChars) {
-        return text.length() <= mostChars ? text : text.substring(0, mostChars - 1) + "…";
     }
 }

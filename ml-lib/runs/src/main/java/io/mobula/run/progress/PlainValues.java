@@ -3,6 +3,7 @@ package io.mobula.run.progress;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.run.log.ShortText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.InaccessibleObjectException;
@@ -95,7 +96,6 @@ public final class PlainValues {
 
     /** Secrets are masked first, because a cut could leave a part of one that the mask does not know. */
     private static String shorten(String given, int mostChars) {
-        String text = SecretMask.ofProcess().apply(given);
-        return text.length() <= mostChars ? text : text.substring(0, mostChars - 1) + "…";
+        return ShortText.of(SecretMask.ofProcess().apply(given), mostChars);
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.run.view;
 
+import io.mobula.run.log.ShortText;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -19,10 +20,8 @@ public final class Words {
         return state.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Cuts a long text between two characters, and marks the cut. */
+    /** See {@link ShortText#of}. */
     public static String shorten(String text, int mostChars) {
-        if (text.length() <= mostChars) return text;
-        int end = mostChars - 1;
-        return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "…";
+        return ShortText.of(text, mostChars);
     }
 }
