@@ -116,7 +116,7 @@ record AssetTables(Console console, Instant now) {
         Stream<String> reasons = all.stream().map(reason -> switch (reason.kind()) {
             case CHECK_FAILED -> "check '" + reason.subject() + "' has failed";
             case INPUT_CHANGED -> "input " + reason.subject() + " has a newer version";
-            case CODE_CHANGED -> "its step has other code or locations in the registered workflow  " + reason.subject();
+            case CODE_CHANGED -> "its step has other code or locations in the registered workflow " + reason.subject();
             case TOO_OLD ->
                 reason.subject().isEmpty()
                         ? "it is older than " + maxAge.map(Words::time).orElse("its limit")
