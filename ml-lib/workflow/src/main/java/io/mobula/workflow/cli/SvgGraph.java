@@ -91,10 +91,14 @@ final class SvgGraph {
         var labels = new HashMap<String, Label>();
         graph.nodes().forEach(node -> labels.put(node.path(), new Label()));
         Set<String> paths = labels.keySet();
-        for (StepStatus step : steps)
+        for (StepStatus step : steps) {
+            // A condition has also succeeded if it is false, so only its step tells the outcome.
+            if (step.path().endsWith("!when") && (step.state() == State.SUCCEEDED || step.state() == State.CACHED))
+                continue;
             for (String path = StepPaths.label(step.path()); !path.isEmpty(); path = StepPaths.parent(path, paths))
                 if (paths.contains(path))
                     Objects.requireNonNull(labels.get(path)).states.merge(step.state(), 1, Integer::sum);
+        }
         for (Graph.Node node : graph.nodes()) {
             Label label = Objects.requireNonNull(labels.get(node.path()));
             label.title = StepPaths.title(node.path(), paths)
