@@ -1,0 +1,129 @@
+package io.mobula.workflow.file.kind;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The texts that a driver gets, by the manual's rules for scripts. A ¦ stands between two calls of the driver. */
+class SqlScriptTest {
+    private static String calls(SqlDialect dialect, String script) throws SqlFailure {
+        return SqlScript.divide(SqlText.parse(script), 1, dialect).stream()
+                .map(part -> part.text().text().strip())
+                .collect(Collectors.joining(" ¦ "));
+    }
+
+    private static void assertRefused(String reason, SqlFailure failure) {
+        assertTrue(failure.getMessage().contains(reason), failure::getMessage);
+        assertFalse(failure.retryMayHelp());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '~', textBlock = """
+            OTHER → DELETE FROM a; INSERT INTO a VALUES (';') → DELETE FROM a ¦ INSERT INTO a VALUES (';')
+            OTHER → BEGIN; DELETE FROM a; COMMIT; → BEGIN ¦ DELETE FROM a ¦ COMMIT
+            ORACLE → DELETE FROM a; DELETE FROM b → DELETE FROM a ¦ DELETE FROM b
+            DUCKDB → SELECT 1 /* a /* b; */ c; */; SELECT 2 → SELECT 1 /* a /* b; */ c; */ ¦ SELECT 2
+            DUCKDB → SELECT 1 /* a /* b */; SELECT 2 → SELECT 1 /* a /* b */ ¦ SELECT 2
+            POSTGRES → DO $a$ BEGIN x; END $a$;; SELECT E'\\';' → DO $a$ BEGIN x; END $a$ ¦ SELECT E'\\';'
+            SQLITE → SELECT [a;b] FROM t; SELECT 2; -- end → SELECT [a;b] FROM t ¦ SELECT 2
+            MYSQL → DELETE FROM a; DELETE FROM b; # end → DELETE FROM a; DELETE FROM b;
+            """)
+    void aScriptIsDividedAtTheEndsOfItsStatements(SqlDialect dialect, String script, String calls) throws SqlFailure {
+        assertEquals(calls, calls(dialect, script));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '~', textBlock = """
+            OTHER → SELECT 1;
+            OTHER → SELECT 'a;b' FROM t
+            OTHER → SELECT 'it\\'s'
+            OTHER → BEGIN DELETE FROM a; DELETE FROM b; END;
+            OTHER → DECLARE n INT; BEGIN IF n > 0 THEN DELETE FROM a; END IF; END
+            OTHER → CREATE PROCEDURE p() BEGIN SELECT CASE WHEN a THEN 1 END; BEGIN CALL q(); END; END p;
+            ORACLE → BEGIN a(q'[it's]'); b; END;
+            ORACLE → DELETE FROM a; BEGIN b; END;
+            MYSQL → DELETE FROM a; DELETE FROM b
+            SQL_SERVER → DECLARE @n INT; DELETE FROM a; SELECT @n
+            SQLITE → CREATE TRIGGER t AFTER INSERT ON a BEGIN DELETE FROM b; DELETE FROM c
+            """)
+    void aBlockAndATextThatTheServerDividesStayWhole(SqlDialect dialect, String script) throws SqlFailure {
+        assertEquals(script, calls(dialect, script));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '~', textBlock = """
+            DELETE FROM a; BEGIN DELETE FROM b; END
+            BEGIN DELETE FROM a; END; DELETE FROM b
+            CREATE TABLE a (n INT); BEGIN DELETE FROM b; END
+            BEGIN DELETE FROM a; DELETE FROM b
+            INSERT INTO a VALUES ('it\\'s'); DELETE FROM b
+            SELECT 1 # first; DELETE FROM b
+            """)
+    void anUnknownDatabaseGetsNoScriptWithUnclearEnds(String script) {
+        assertRefused(
+                "Give \"run\" a list with one statement for each item",
+                assertThrows(SqlFailure.class, () -> calls(SqlDialect.OTHER, script)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', textBlock = """
+            DUCKDB → once[DELETE FROM a] each[CALL b(:n), CALL c(:n, :day)] once[CALL d(:day)]
+            POSTGRES → each[DELETE FROM a, CALL b(:n), CALL c(:n, :day), CALL d(:day)]
+            MYSQL → each[DELETE FROM a; CALL b(:n); CALL c(:n, :day); CALL d(:day)]
+            """)
+    void theDatabaseDecidesWhichStatementsRepeatForABatch(SqlDialect dialect, String plan) throws SqlFailure {
+        SqlText script = SqlText.parse("DELETE FROM a; CALL b(:n); CALL c(:n, :day); CALL d(:day)");
+        var work = new SqlSession.Work(List.of(script), Map.of("day", 1L), List.of(Map.of("n", 2L)), true, 10);
+        assertEquals(
+                plan,
+                SqlPlan.of(work, dialect).stream()
+                        .map(group -> (group.repeats() ? "each" : "once")
+                                + group.parts().stream()
+                                        .map(part -> part.text().text().strip())
+                                        .toList())
+                        .collect(Collectors.joining(" ")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '~', textBlock = """
+            a IN (:ids) → a IN (?, ?) → [1, 2]
+            a IN (:n, :ids::int) → a IN (?, ?::int, ?::int) → [7, 1, 2]
+            a IN (:ids::jsonb) → a IN (?::jsonb) → [[1, 2]]
+            a IN (1 + :ids) → a IN (1 + ?) → [[1, 2]]
+            a IN (SELECT f(:ids)) → a IN (SELECT f(?)) → [[1, 2]]
+            a[1:n] = ':n') AND :n → a[1:n] = ':n') AND ? → [7]
+            """)
+    void onlyAnItemOfInSpreadsAList(String text, String sql, String values) throws SQLException {
+        SqlText.Bound bound = SqlText.parse(text).bind(Map.of("ids", List.of(1, 2)), Map.of("n", 7));
+        assertEquals(sql, bound.sql());
+        assertEquals(values, bound.values().toString());
+    }
+
+    @Test
+    void eachParameterNeedsExactlyOneValue() {
+        SqlText text = SqlText.parse("a IN (:n)");
+        assertRefused("both", assertThrows(SqlFailure.class, () -> text.bind(Map.of("n", 1), Map.of("n", 2))));
+        assertRefused("has no field n", assertThrows(SqlFailure.class, () -> text.bind(Map.of(), Map.of("m", 2))));
+        assertRefused("is empty", assertThrows(SqlFailure.class, () -> text.bind(Map.of("n", List.of()), Map.of())));
+    }
+
+    @Test
+    void theCountOfABatchIsUnknownIfThatOfOneItemIs() {
+        assertEquals(Arrays.asList(5L, null, null), Arrays.asList(count(2, 3), count(2, -2), count(-2, 3)));
+    }
+
+    private static Long count(long first, long second) {
+        return SqlResult.sum(List.of(SqlResult.ofChange(first), SqlResult.ofChange(second)))
+                .count();
+    }
+}
