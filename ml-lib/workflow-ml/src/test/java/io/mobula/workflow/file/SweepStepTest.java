@@ -133,6 +133,12 @@ class SweepStepTest extends FileTests {
             space: {a: 1}, scheduler: {asha: 9, interval: 2} → "interval" is unknown here
             space: {a: 1}, scheduler: {population-based: 9, interval: 2, change: b} → cannot change b
             space: {a: 1}, scheduler: {asha: 9}, repeats: 2 → "repeats"
+            space: {a: 1}, scheduler: {asha: 9, hyper-band: 9} → a scheduler needs exactly one of the keys
+            space: {a: 1}, repeats: 0 → repeats is 0
+            space: {a: 1}, patience: 0 → patience is 0
+            space: {a: 1}, seed: 0.5 → seed is 0.5, which is too large or not a whole number
+            space: {a: 1}, retry: -1 → times is -1
+            space: {a: 1}, goal: null → goal must be a number
             space: {a: 1}, budget: 0s → budget is
             space: {a: 1}, mlflow: mlruns → must look like http://localhost:5000
             space: {a: 1}, experiment: x → needs "mlflow"

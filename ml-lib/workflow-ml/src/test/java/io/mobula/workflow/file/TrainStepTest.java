@@ -88,6 +88,8 @@ class TrainStepTest extends FileTests {
             train: {python: "model:train", workers: 2, gpus: 0.5}       | cannot share a GPU
             train: {python: "model:train", workers: 2, cpus: 2, resources: {cpu: 1}} | "cpu" has two amounts
             train: {python: "model:train", workers: 2}, gpus: 1         | Indent it below "train"
+            train: {script: [], workers: 2}                             | needs the name of a script
+            train: {script: other.py, workers: 2}                       | has no file "other.py"
             train: {script: "model.py --fast", workers: 2}              | Write arguments as a list
             train: {script: model.py, with: {a: 1}, workers: 2}         | in a list after its name
             """)
