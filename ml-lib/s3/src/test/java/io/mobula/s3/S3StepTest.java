@@ -1,0 +1,123 @@
+package io.mobula.s3;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.files.s3.MemoryS3Server;
+import io.mobula.trigger.files.SeaweedServer;
+import io.mobula.workflow.WorkflowException;
+import io.mobula.workflow.Workflows;
+import io.mobula.workflow.file.WorkflowFile;
+import io.mobula.workflow.file.WorkflowFileException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The step {@code s3}, with a server in memory. */
+class S3StepTest {
+    private static MemoryS3Server server;
+    private static Mobula mobula;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void start(@TempDir Path journal) throws IOException {
+        server = new MemoryS3Server();
+        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(journal));
+        mobula.secrets().set("id", SeaweedServer.ACCESS_KEY);
+        mobula.secrets().set("key", SeaweedServer.SECRET_KEY);
+    }
+
+    @AfterAll
+    static void stop() {
+        mobula.close();
+        server.close();
+    }
+
+    private Path file(String steps) throws IOException {
+        String access = "endpoint: '" + server.endpoint() + "', credentials: {key-id: id, key: key}";
+        return Files.writeString(
+                folder.resolve("w.yaml"),
+                "name: job\ninputs: {up: {type: text, default: ..}}\ndefaults: {retry: 0}\nsteps:\n"
+                        + steps.indent(2).replace("ACCESS", access).replace("FOLDER", folder.toString()));
+    }
+
+    private Object run(String steps) throws IOException {
+        return Workflows.on(mobula)
+                .start(WorkflowFile.load(file(steps)), Map.of())
+                .result();
+    }
+
+    private static void assertFails(Class<? extends RuntimeException> type, String part, Executable action) {
+        String message = String.valueOf(assertThrows(type, action).getMessage());
+        assertTrue(message.contains(part), message);
+    }
+
+    @Test
+    void aFileComesBackByteForByte() throws IOException {
+        byte[] bytes = {0, -1, '\r', '\n'};
+        Files.write(folder.resolve("in"), bytes);
+        assertEquals(Map.of("url", "s3://bucket/copy/b", "name", "b", "size", 4L), run("""
+                put: {s3: {put: "s3://bucket/copy/a +é", file: FOLDER/in, region: eu-central-1, ACCESS}}
+                get: {s3: {get: "${{ steps.put.url }}", ACCESS}}
+                again: {s3: {put: s3://bucket/copy/b, content: "${{ steps.get }}", ACCESS}}
+                save: {s3: {get: "${{ steps.again.url }}", file: FOLDER/new/out, ACCESS}}
+                """));
+        assertArrayEquals(bytes, Files.readAllBytes(folder.resolve("new/out")));
+    }
+
+    @Test
+    void aStarIsPartOfANameAndDeletesOnlyThatFile() throws IOException {
+        assertEquals(List.of(Map.of("url", "s3://bucket/stars/a", "name", "a", "size", 7L)), run("""
+                plain: {s3: {put: s3://bucket/stars/a, content: {n: 1}, ACCESS}}
+                star: {s3: {put: "s3://bucket/stars/*", content: x, ACCESS}}
+                delete: {s3: {delete: "s3://bucket/stars/*", ACCESS}, after: [plain, star]}
+                missing: {s3: {delete: s3://bucket/stars/none, ACCESS}}
+                list: {s3: {list: s3://bucket/stars/, ACCESS}, after: [delete, missing]}
+                """));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '`', textBlock = """
+            get: s3://bucket/none, file: FOLDER/out → it does not exist
+            put: s3://bucket/none, file: FOLDER/out → This node has no file
+            list: "s3://bucket/in/*.csv" → * is part of the name, and no pattern
+            get: "s3://bucket/in/${{ input.up }}/a" → cannot have ".." as a part
+            get: s3://bucket/a, file: "FOLDER/in/${{ input.up }}/out" → cannot have ".." as a part
+            """)
+    void aStepFailsWithItsCauseAndWritesNothing(String settings, String cause) {
+        assertFails(WorkflowException.class, cause, () -> run("a: {s3: {" + settings + ", ACCESS}}"));
+        assertFalse(Files.exists(folder.resolve("out")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '`', textBlock = """
+            get: s3://b/a, put: s3://b/a → exactly one of the keys get, put, list, delete
+            put: s3://b/a → exactly one of the keys content, file
+            get: s3://b/a, content: x → "content" belongs to "put"
+            delete: s3://b/a, file: /a → "file" belongs to "get" or "put"
+            delete: s3://b → "delete" needs the URL of one file
+            get: s3://b/in/ → "get" needs the URL of one file
+            get: s3://b/a, file: a → "file" must be an absolute path
+            get: s3://b/a, file: /in/ → "file" names a folder
+            list: s3://b/, endpoint: "http://me:word@localhost" → without a user, a password or a query
+            """)
+    void wrongSettingsAreFoundWithoutARun(String settings, String mistake) {
+        assertFails(WorkflowFileException.class, mistake, () -> WorkflowFile.load(file("a: {s3: {" + settings + "}}")));
+    }
+}
