@@ -2,6 +2,8 @@ package io.mobula.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
@@ -12,18 +14,26 @@ import io.mobula.files.FileSystem;
 import io.mobula.files.Location;
 import io.mobula.files.s3.MemoryS3Server;
 import io.mobula.trigger.files.SeaweedServer;
+import io.mobula.workflow.Artifact;
+import io.mobula.workflow.ArtifactStore;
+import io.mobula.workflow.Workflows;
+import io.mobula.workflow.file.WorkflowFile;
 import io.mobula.workflow.spi.StorageModule;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The file system that tables and catalogs find for {@code s3://}. */
+/** The file system that tables, stores and steps find for {@code s3://}. */
 class S3StorageTest {
     private final Properties before = (Properties) System.getProperties().clone();
     private final MemoryS3Server server;
@@ -54,6 +64,35 @@ class S3StorageTest {
         List<FileEntry> parts = files().list(Location.of(out));
         assertEquals(1, parts.size(), parts::toString);
         assertEquals("{\"a\":\"x\",\"b\":1}\n{\"a\":\"y\",\"b\":2}\n", text(files().open(parts.getFirst(), 0)));
+    }
+
+    @Test
+    void aStoreListsOnlyItsOwnFilesAndDeletesOnlyOldOnes() throws IOException {
+        var store = (S3Store) ArtifactStore.at("s3://bucket/folder/store");
+        write("store-other/a", "of another store");
+        Artifact<Integer> number = store.saveJson("number", 123);
+        String key = number.location().substring(store.toString().length());
+        assertEquals(
+                List.of(key), store.listKeys("").stream().map(one -> one.key()).toList());
+        assertFalse(store.deleteIfOlder(key, Instant.EPOCH));
+        assertEquals(123, number.load());
+        assertTrue(store.deleteIfOlder(key, Instant.MAX));
+        assertEquals(OptionalLong.empty(), store.size(key));
+    }
+
+    @Test
+    void aStepWithoutAServerUsesThatOfItsProcessAndListsNoFolders(@TempDir Path local) throws IOException {
+        write("in/a", "text");
+        files().write(Location.of("s3://bucket/folder/in/empty/"), _ -> {});
+        Path file = Files.writeString(
+                local.resolve("w.yaml"), "{name: job, steps: {a: {retry: 0, s3: {list: 's3://bucket/folder/in/'}}}}");
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(local.resolve("journal")))) {
+            assertEquals(
+                    List.of(Map.of("url", "s3://bucket/folder/in/a", "name", "a", "size", 4L)),
+                    Workflows.on(mobula)
+                            .start(WorkflowFile.load(file), Map.of())
+                            .result());
+        }
     }
 
     private static FileSystem files() {

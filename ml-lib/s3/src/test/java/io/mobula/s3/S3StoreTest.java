@@ -35,6 +35,17 @@ public class S3StoreTest {
         }
     }
 
+    public static final class BrokenProvider implements AwsCredentialsProvider {
+        public BrokenProvider() throws IOException {
+            throw new IOException("secret-key cannot be read");
+        }
+
+        @Override
+        public AwsCredentials resolveCredentials() {
+            throw new AssertionError("No instance exists");
+        }
+    }
+
     private static S3Store store(String address) {
         return S3Store.of(URI.create(address), "us-east-1");
     }
@@ -87,6 +98,10 @@ public class S3StoreTest {
             String none = message(
                     IOException.class, () -> store.credentials(NoKeys.class).saveJson("number", 1));
             assertTrue(none.contains("NoKeys has no credentials in this process"), none);
+            String broken = message(
+                    IOException.class,
+                    () -> store.credentials(BrokenProvider.class).saveJson("number", 1));
+            assertTrue(broken.contains("no credentials in this process (java.io.IOException)"), broken);
         } finally {
             server.stop(0);
         }
