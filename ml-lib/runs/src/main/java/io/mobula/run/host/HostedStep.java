@@ -8,6 +8,7 @@ import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.MaskedStream;
 import io.mobula.api.spi.OutputTap;
 import io.mobula.api.spi.PrintableError;
+import io.mobula.api.spi.Projects;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Tracer;
 import io.mobula.run.core.AttemptId;
@@ -77,7 +78,7 @@ final class HostedStep {
         if (!hasBegun()
                 && task.state() == Future.State.FAILED
                 && task.outcome() instanceof Outcome.Failure<Void>(PlacementException error)
-                && "quota".equals(error.context().get("limit")))
+                && isOverQuota(error))
             return Optional.of(Failure.ofRefusal(id.path(), String.valueOf(error.getMessage())));
         return Optional.empty();
     }
@@ -182,5 +183,10 @@ final class HostedStep {
                         ? ending
                         : new Ending.Failed(stopped);
         return new Result(counted, output.takeRest(), artifacts, usage.filter(_ -> announced), assets);
+    }
+
+    /** The nodes of release {@code f9ca2fbd} name the quota only in the message. */
+    private static boolean isOverQuota(PlacementException error) {
+        return "quota".equals(error.context().get("limit")) || error.detail().contains(Projects.QUOTA_REASON);
     }
 }
