@@ -14,7 +14,10 @@ import io.mobula.run.log.StepCache;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.workflow.catalog.CacheFiles;
+import io.mobula.workflow.folder.Pruner;
+import io.mobula.workflow.folder.StoreKeys;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -22,11 +25,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -164,13 +171,75 @@ class PruneTest {
         age();
         String id = refusal().replaceFirst(".*--retire (\\w+).*", "$1");
         assertTrue(isStored(foreign) && isStored(unnamed));
+        assertEquals(2, assets.prune(Prune.of(store).retire(id).dryRun()).snapshots());
+        assertTrue(refusal().contains(id), "a dry run retires no journal");
         assertEquals(2, assets.prune(Prune.of(store).retire(id)).snapshots());
+        assertEquals(0, assets.prune(Prune.of(store)).snapshots(), "the journal stays retired");
 
         FolderSnapshot later = save(store, "later");
         age();
         Files.writeString(folder.resolve("folders/indexes/" + ArtifactStore.key(own.id())), "damaged");
         assertThrows(WorkflowException.class, () -> assets.prune(Prune.of(store)));
         assertTrue(isStored(later));
+    }
+
+    /** Prunes while another writer works: it acts just before the prune first calls this method of the store. */
+    private Prune.Result pruneWhile(String method, Executable writer) throws IOException {
+        var hasActed = new AtomicBoolean();
+        var keys = (StoreKeys) Proxy.newProxyInstance(
+                StoreKeys.class.getClassLoader(), new Class<?>[] {StoreKeys.class}, (_, called, arguments) -> {
+                    if (called.getName().equals(method) && !hasActed.getAndSet(true)) writer.execute();
+                    return called.invoke(store.keys(), arguments);
+                });
+        return new Pruner(keys, RunStorage.of(mobula), Instant.now().minus(Duration.ofDays(1)), false).run(Set.of());
+    }
+
+    @Test
+    void keepsAnOldSnapshotThatARunGetsDuringThePrune() throws IOException {
+        commit(assets.folder(Asset.named("named-meanwhile"), store), "own");
+        FolderSnapshot input = save(store, "named meanwhile");
+        age();
+        Workflow<FolderSnapshot, Integer> workflow = Workflow.durable("late", FolderSnapshot.class, (_, _) -> 1);
+
+        Prune.Result pruned = pruneWhile(
+                "get",
+                () -> assertEquals(
+                        1, Workflows.on(mobula).start(workflow, input).result()));
+
+        assertEquals(new Prune.Result(0, 0, 0, 2), pruned);
+        assertTrue(isStored(input));
+    }
+
+    @Test
+    void keepsAnOldFileThatANewSnapshotGetsDuringThePrune() throws IOException {
+        commit(assets.folder(Asset.named("reused-meanwhile"), store), "own");
+        FolderSnapshot unnamed = save(store, "reused meanwhile");
+        FolderFile file = unnamed.files().getFirst();
+        age();
+        var young = new AtomicReference<FolderSnapshot>();
+
+        pruneWhile(
+                "deleteIfOlder",
+                () -> young.set(FolderSnapshot.empty(store)
+                        .with(change -> change.add(new FolderFile("other", file.sha256(), file.sizeBytes())))));
+
+        assertFalse(isStored(unnamed));
+        assertTrue(isStored(young.get()));
+    }
+
+    @Test
+    void stopsIfAnotherJournalBeginsToUseTheStoreDuringThePrune(@TempDir Path otherHome) throws IOException {
+        commit(assets.folder(Asset.named("joined-meanwhile"), store), "own");
+        FolderSnapshot unnamed = save(store, "joined meanwhile");
+        age();
+
+        try (Mobula other = Mobula.connect(ConnectOptions.embedded().withDirectory(otherHome))) {
+            VersionedFolder foreign = Assets.on(other).folder(Asset.named("foreign"), store);
+            var refused =
+                    assertThrows(WorkflowException.class, () -> pruneWhile("get", () -> commit(foreign, "foreign")));
+            assertEquals(WorkflowException.Code.STORE_NOT_PRUNED, refused.code());
+        }
+        assertTrue(isStored(unnamed));
     }
 
     private String refusal() {

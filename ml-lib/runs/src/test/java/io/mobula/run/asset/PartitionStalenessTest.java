@@ -189,6 +189,29 @@ class PartitionStalenessTest {
     }
 
     @Test
+    void replacingTheOnlyNameOfASetIsAChangeEvenIfTheVersionsAreEqual() {
+        var sets = new PartitionStore(journal);
+        declare("raw", new PartitionSet.Added("shops"));
+        sets.addNames("shops", List.of("a"));
+        record("raw", named("a"), "1");
+        make("total", Optional.empty(), "raw", ALL);
+
+        sets.removeNames("shops", List.of("a"));
+        sets.addNames("shops", List.of("b"));
+        record("raw", named("b"), "1");
+
+        assertEquals(RAW_CHANGED, reasons("total", Optional.empty()));
+    }
+
+    /** An earlier step of the same run passes that version on, and it must not look like a change. */
+    @Test
+    void aReaderOfItsOwnDaySeesTheVersionOfThatDay() {
+        recordRawDays(2);
+        List<String> read = reader().mapped("raw", InputMapping.MATCHING, day(2));
+        assertEquals(Optional.of("1"), Staleness.version(read, day(2), reader()));
+    }
+
+    @Test
     void anInputByPathFollowsTheFileOfItsOwnPartitionIfThatHasAVersion() {
         record("raw", Optional.empty(), "1");
         record("raw", named("eu"), "1");

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.spi.Transaction;
+import io.mobula.journal.FolderJournal;
 import io.mobula.run.asset.StoredFileState;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.asset.VersionReport;
@@ -13,14 +15,17 @@ import io.mobula.run.log.StepCache;
 import io.mobula.run.log.Value;
 import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.ArtifactStore.StoredKey;
 import io.mobula.workflow.Prune;
 import io.mobula.workflow.folder.PruneRules.Decision;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PruneRulesTest {
     private static final Instant LIMIT = Instant.ofEpochMilli(1_000);
@@ -78,6 +83,20 @@ class PruneRulesTest {
         List<StoredKey> all = List.of(blob(1, OLD), blob(2, OLD), blob(3, OLD), blob(4, OLD));
         for (byte[] record : List.of(today, EarlierRecords.get().toEarlier(today)))
             assertEquals(new Decision(all.subList(0, 3), all.subList(3, 4)), RULES.decide(all, namedIn(record)));
+    }
+
+    @Test
+    void bothTheHeadersAndTheRecordsOfAJournalKeepWhatTheyName(@TempDir Path folder) {
+        var needed = new NamedHashes();
+        try (var files = FolderJournal.open(folder)) {
+            RecordJournal journal = RecordJournal.ofPrivate(files);
+            journal.commit(new Transaction()
+                    .setHeader("header", hash(1).getBytes(UTF_8))
+                    .append("record", hash(2).getBytes(UTF_8)));
+            needed.addAll(journal);
+        }
+        List<StoredKey> all = List.of(blob(1, OLD), blob(2, OLD), blob(3, OLD));
+        assertEquals(new Decision(all.subList(0, 2), all.subList(2, 3)), RULES.decide(all, needed));
     }
 
     @Test
