@@ -167,6 +167,36 @@ class SetOrderTest {
     }
 
     @Test
+    void anArrayInTheOrderOfASetStopsTheRunUntilItsUserKeepsIt() throws Exception {
+        Run<String> run = continueInOtherOrder((w, _) -> {
+            Set<Name> names = names();
+            String[] texts = w.task("all", () -> names.stream().map(Name::text).toArray(String[]::new));
+            int letters = 0;
+            for (Name name : names) letters += name.text().length();
+            return String.join(" ", texts) + " " + letters + " " + w.signal(GO);
+        });
+        WorkflowException stop = assertThrows(WorkflowException.class, () -> run.result(Duration.ofMinutes(1)));
+        assertEquals(WorkflowException.Code.STEP_CODE_CHANGED, stop.code());
+        run.retryKeeping("all");
+        assertEquals("ann bob cy 8 1", finish(run));
+    }
+
+    @Test
+    void aTaskWithoutAResultMayGetItsSetInAnotherOrder() throws Exception {
+        Trace trace = Trace.in(folder);
+        Run<String> run = continueInOtherOrder((w, _) -> {
+            Set<Name> names = names();
+            w.task("greet", () -> {
+                for (Name name : names) trace.note(name.text());
+            });
+            return "done " + w.signal(GO);
+        });
+        assertEquals("done 1", finish(run));
+        assertEquals(List.of(), warnings(run));
+        assertEquals(List.of("ann", "bob", "cy"), trace.words());
+    }
+
+    @Test
     void aListThatNothingPairsWithItsSetGivesOnlyAWarning() throws Exception {
         Run<String> run = continueInOtherOrder((w, _) -> {
             Set<Name> names = names();
