@@ -102,7 +102,7 @@ public final class Replay {
                 .detail()
                 .lines()
                 .map(line -> line.split(" ", 2))
-                .collect(Collectors.toMap(words -> words[0], words -> words.length > 1 ? words[1] : ""));
+                .collect(Collectors.toMap(words -> words[0], words -> words[1]));
     }
 
     /** The steps whose code has changed and whose results the latest retry has kept, without the numbers of items. */
@@ -110,7 +110,6 @@ public final class Replay {
         return history.stream()
                 .filter(entry -> entry.path().equals(ACCEPTED))
                 .flatMap(entry -> readAccepted(entry.began()).values().stream())
-                .filter(path -> !path.isEmpty())
                 .map(StepPaths::label)
                 .distinct()
                 .sorted()
