@@ -1,11 +1,16 @@
 package io.mobula.workflow;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
+import io.mobula.run.cli.TextTerminal;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,13 +18,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The inputs of a cached step that are not among its arguments. */
+/** What decides about a hit besides the code and the arguments of a cached step. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CacheKeyTest {
     private static final Cache DAY = Cache.forTime(Duration.ofDays(1));
@@ -28,6 +34,7 @@ class CacheKeyTest {
 
     private static final class Settings {
         static int factor;
+        static IntSupplier rule = () -> 0;
     }
 
     private Mobula mobula;
@@ -71,6 +78,21 @@ class CacheKeyTest {
     }
 
     @Test
+    void aStaticLambdaThatCanChangeCountsByItsIdentityAndIsReported() {
+        Task<Integer> body = () -> Settings.rule.getAsInt();
+        Settings.rule = () -> 1;
+        assertEquals(List.of("1", "1 cached"), List.of(run(body), run(body)));
+        Settings.rule = () -> 2;
+        Run<Object> run = finished((w, _) -> w.task("step").cache(DAY).run(body));
+        assertEquals(2, run.result());
+
+        var log = new StringWriter();
+        var terminal = new TextTerminal(new PrintWriter(log), new PrintWriter(log), mobula);
+        assertEquals(0, new RunsCommand().run(List.of("logs", run.id()), terminal));
+        assertTrue(log.toString().contains("reuses results only within one process"), log.toString());
+    }
+
+    @Test
     void onlyTheSystemPropertyThatAStepNamesCounts() {
         Task<String> body = () -> System.getProperty(RATE);
         System.setProperty(RATE, "1");
@@ -107,5 +129,27 @@ class CacheKeyTest {
                 return map.size();
             }));
         assertEquals(List.of("2", "2", "2 cached"), results);
+    }
+
+    @Test
+    void aSharedResultIsAMissIfItsArtifactHasGone(@TempDir Path folder, @TempDir Path otherHome) throws IOException {
+        Path artifacts = folder.resolve("artifacts");
+        ArtifactStore store = ArtifactStore.folder(artifacts);
+        Workflow<Void, String> workflow = Workflow.<Void, String>durable(
+                        "sharing",
+                        (w, _) -> w.task("fit")
+                                .cache(DAY)
+                                .run(() -> store.write("model", out -> out.write(7))
+                                        .sha256()))
+                .catalog(Catalog.at(folder.toString()).store("shared").shareCache());
+        Path model = artifacts.resolve(
+                ArtifactStore.key(Workflows.on(mobula).start(workflow, null).result()));
+        Files.delete(model);
+
+        try (Mobula other = Mobula.connect(ConnectOptions.embedded().withDirectory(otherHome))) {
+            var _ = Workflows.on(other).start(workflow, null).result();
+        }
+
+        assertArrayEquals(new byte[] {7}, Files.readAllBytes(model));
     }
 }
