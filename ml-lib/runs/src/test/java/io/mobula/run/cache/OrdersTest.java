@@ -11,9 +11,11 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,6 +88,12 @@ class OrdersTest {
             assertTrue(showsOrderIfWalked(result), result.toString());
         for (Object result : List.of(3, Set.of(1, 2), new TreeSet<>(Set.of(1, 2)), new TreeMap<>(Map.of(1, 2))))
             assertFalse(showsOrderIfWalked(result), result.toString());
+    }
+
+    @Test
+    void aLinkedMapABufferAndARefCountAsSequences() {
+        for (Object result : List.of(new LinkedHashMap<>(Map.of(1, 2)), ByteBuffer.allocate(2), mobula.put(1)))
+            assertTrue(showsOrderIfWalked(result), result.toString());
     }
 
     @Test
