@@ -81,7 +81,7 @@
                   </excludes>
                 </configuration>
               </execution>
-              <!-- Tests that compute for long use the optimising compiler. They get their own JVMs, because the search for races rewrites classes. `./mobula verify` runs them in parallel with the other tests. -->
+              <!-- Tests that compute for long use the optimising compiler. They get their own JVMs, because the search for races rewrites classes. The full `./mobula verify` runs them in parallel with the other tests. -->
               <execution>
                 <id>searches</id>
                 <phase>none</phase>

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 
 /**
  * A {@link VersionReport} on its way from a step's host to the run's decider, and nowhere else. The two may be of
- * different releases, so this record cannot gain components. It carries the later facts of a body as metadata whose keys
- * begin with a tab, which the key of a user cannot contain.
+ * different releases, so it keeps the form that {@code f9ca2fbd} reads (ADR 101): some facts of a body are metadata whose
+ * keys begin with a tab, which the key of a user cannot contain.
  */
 public record AssetReport(String version, Map<String, String> metadata, List<CheckResult> checks) {
     private static final String PATH = "\tlocation";

@@ -52,7 +52,7 @@ public record Failure(
      * An exception in a form that can be shown without its class.
      *
      * @param types the names of its class and superclasses, and then marks. A step host sends this class to a decider that
-     *     may be of release {@code f9ca2fbd}, so it can gain no component. The journal has the marks as fields
+     *     may be of release {@code f9ca2fbd}, which looks for the marks here. The journal has the marks as fields
      */
     public record Thrown(List<String> types, String stack, Value exception) {
         static final Thrown NONE = new Thrown(List.of(), "", Value.NOTHING);
