@@ -94,6 +94,8 @@ class FolderCommandsTest extends OneSession {
 
     @Test
     void aPruneDeletesTheFilesOfADeletedBranchOnlyAfterTheGraceAndNotInADryRun() throws IOException {
+        // The other tests share the journal, and a prune keeps all contents that it names.
+        Files.writeString(folder.resolve("second/new"), "only in this test");
         assets("branch NAME try");
         assets("commit NAME ./second --replace --branch try");
         assertEquals("new", files("try"));
