@@ -41,7 +41,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Moves three control nodes to the {@link NextRelease} under load. This JVM stays a driver of the old release. */
 @Tag("upgrade")
 @Tag("slow")
-@EnabledIfSystemProperty(named = "tests.product", matches = ".+", disabledReason = "Run it with: mobula verify --part upgrade")
+@EnabledIfSystemProperty(
+        named = "tests.product",
+        matches = ".+",
+        disabledReason = "Run it with: mobula verify --part upgrade")
 class UpgradeProcessIT {
     private static final String OLD = TestCluster.CLASS_PATH;
     private static final String[] UPGRADE = {"cluster", "upgrade", "--deadline", "5m"};

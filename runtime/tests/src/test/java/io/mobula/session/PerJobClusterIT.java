@@ -1,9 +1,9 @@
 package io.mobula.session;
 
-import org.junit.jupiter.api.Tag;
 import io.mobula.api.ConnectOptions;
 import java.nio.file.Path;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
