@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a listener says about its deployments, over HTTP, over gRPC and to the dashboard. */
+/** Tests a listener's answers about its deployments: over HTTP, over gRPC and to the dashboard. */
 class EndpointsTest extends SharedServeFixture {
     private static final String TOKEN = "0123456789abcdef";
     private static final ModelSignature WORDS =

@@ -24,7 +24,6 @@ import java.util.function.UnaryOperator;
  */
 @CheckReturnValue
 public abstract sealed class Policies<S extends Policies<S>> permits GraphPolicies, CodeTask, CodeMap, CodeBlock {
-
     Policies() {}
 
     abstract S change(UnaryOperator<Policy> how);

@@ -40,7 +40,6 @@ record VersionContents(
         var files = new LinkedHashMap<String, byte[]>();
         ZoneId zone = workflow.parsed().map(LoadedDefinition.Parsed::zone).orElse(ZoneOffset.UTC);
         if (workflow.function() instanceof LoadedDefinition loaded) {
-
             // A name that begins with a null character is no file, but a packed part such as a Python project.
             loaded.files()
                     .forEach((path, bytes) ->

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What decides about a hit besides the code and the arguments of a cached step. */
+/** Tests the parts of a step's cache key other than its code and its arguments. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CacheKeyTest {
     private static final Cache DAY = Cache.forTime(Duration.ofDays(1));

@@ -101,7 +101,7 @@ public final class ClusterJournal implements Journal, AutoCloseable {
     private CompletableFuture<Void> watch(Watch watch) {
         // The leader ends a watch after its longest wait. This limit is for times without a leader.
         return connection
-                .ask(Protocol.WATCH, watch::writeTo)
+                .ask(Protocol.WATCH, encodeNameAndNumber(watch.name(), watch.number()))
                 .orTimeout(2 * Watches.LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS)
                 .handle((_, _) -> null);
     }

@@ -8,7 +8,9 @@ import java.util.concurrent.CompletableFuture;
  * knows only streams answers the watch of a folder at once.
  */
 sealed interface Watch {
-    void writeTo(Encoder out);
+    String name();
+
+    long number();
 
     CompletableFuture<Void> beginIn(SegmentStore store);
 
@@ -20,9 +22,8 @@ sealed interface Watch {
 
     record OfStream(String name, long version) implements Watch {
         @Override
-        public void writeTo(Encoder out) {
-            out.putText(name);
-            out.putLong(version);
+        public long number() {
+            return version;
         }
 
         @Override
@@ -31,16 +32,15 @@ sealed interface Watch {
         }
     }
 
-    record OfFolder(String folder, long transaction) implements Watch {
+    record OfFolder(String name, long transaction) implements Watch {
         @Override
-        public void writeTo(Encoder out) {
-            out.putText(folder);
-            out.putLong(~transaction);
+        public long number() {
+            return ~transaction;
         }
 
         @Override
         public CompletableFuture<Void> beginIn(SegmentStore store) {
-            return store.changedIn(folder, transaction);
+            return store.changedIn(name, transaction);
         }
     }
 }

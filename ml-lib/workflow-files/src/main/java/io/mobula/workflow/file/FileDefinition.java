@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record FileDefinition(String main, Map<String, byte[]> files, Class<?> owner, String exampleInput)
         implements Workflow.Definition<Object, Object>, LoadedDefinition {
-    private record ParsedFile(FileModel model) implements Parsed, Workflow.Definition<Object, Object>, KeepsDecimals {
+    record ParsedFile(FileModel model) implements Parsed, Workflow.Definition<Object, Object>, KeepsDecimals {
         @Override
         public Out<Object> wire(Wiring w, Out<Object> input) {
             return model.wire(w, input);
@@ -47,16 +47,12 @@ record FileDefinition(String main, Map<String, byte[]> files, Class<?> owner, St
 
     @Override
     public Out<Object> wire(Wiring w, Out<Object> input) {
-        return model().wire(w, input);
+        return parse().wire(w, input);
     }
 
     @Override
-    public Parsed parse() {
-        return new ParsedFile(model());
-    }
-
-    private FileModel model() {
+    public ParsedFile parse() {
         var reader = new WorkflowReader(FileSet.stored(files), new ProgramLoader(owner.getClassLoader()));
-        return reader.readMain(Path.of(main));
+        return new ParsedFile(reader.readMain(Path.of(main)));
     }
 }

@@ -184,9 +184,10 @@ final class Digester {
     /** Leaves out the fields that have no value, so that a class may get more fields. */
     void fields(Encoder out, Object value, List<FieldAccessor> accessors) {
         for (FieldAccessor field : accessors) {
-            if (!field.isSet(value)) continue;
+            Object part = field.value(value);
+            if (!field.isSet(part)) continue;
             out.name(field.name());
-            part(out, field.value(value));
+            part(out, part);
         }
     }
 

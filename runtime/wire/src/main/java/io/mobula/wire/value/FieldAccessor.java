@@ -63,8 +63,8 @@ final class FieldAccessor {
         return emptyValue;
     }
 
-    boolean isSet(Object of) {
-        Object value = value(of);
+    /** Whether this value of the field is neither null nor its {@link #emptyValue}. */
+    boolean isSet(@Nullable Object value) {
         return value != null && !Objects.equals(emptyValue, value);
     }
 

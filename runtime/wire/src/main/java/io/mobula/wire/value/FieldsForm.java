@@ -72,7 +72,7 @@ abstract class FieldsForm extends Form {
     }
 
     private Shape shapeOf(Object value) {
-        for (FieldAccessor field : added) if (field.isSet(value)) return withAdded;
+        for (FieldAccessor field : added) if (field.isSet(field.value(value))) return withAdded;
         return withoutAdded;
     }
 }
