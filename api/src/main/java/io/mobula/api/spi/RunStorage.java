@@ -44,8 +44,8 @@ public interface RunStorage {
     long storedBytes(ProjectName project);
 
     /**
-     * Announces records that a started run is about to write, because the journal accepts those beyond the project's limits.
-     * Failure: {@code DURABLE_STORE_FULL}. Cost: one read for many small records.
+     * Checks that the project's limits have room for records that started runs are about to write. The journal itself
+     * accepts those beyond the limits. Failure: {@code DURABLE_STORE_FULL}. Cost: one read.
      */
     default void checkRoomForRecords(long bytes) {}
 

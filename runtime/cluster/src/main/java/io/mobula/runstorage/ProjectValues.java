@@ -12,19 +12,15 @@ import io.mobula.journal.ClusterJournal;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Saves the values of a project's runs only if its quota and its share have room, so that a refused value takes no disk space. Thread safety: any thread. */
 final class ProjectValues implements DurableValues {
     /** No stored file has this hash. */
     private static final String NEW_FILE = "0".repeat(64);
 
-    private static final long RECORD_BYTES_PER_CHECK = 256 << 10;
-
     private final DurableValues files;
     private final ClusterJournal journal;
     private final ProjectName project;
-    private final AtomicLong uncheckedBytes = new AtomicLong();
 
     ProjectValues(DurableValues files, ClusterJournal journal, ProjectName project) {
         this.files = files;
@@ -41,9 +37,7 @@ final class ProjectValues implements DurableValues {
 
     /** Implements {@link io.mobula.api.spi.RunStorage#checkRoomForRecords}. */
     void checkRoomForRecords(long bytes) {
-        if (uncheckedBytes.addAndGet(bytes) < RECORD_BYTES_PER_CHECK) return;
-        requireRoom(NEW_FILE, RECORD_BYTES_PER_CHECK);
-        uncheckedBytes.set(0);
+        requireRoom(NEW_FILE, bytes);
     }
 
     private void requireRoom(String sha256, long sizeBytes) {

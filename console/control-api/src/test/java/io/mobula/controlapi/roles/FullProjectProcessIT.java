@@ -218,7 +218,8 @@ class FullProjectProcessIT {
         long before = allowMore(MIB);
         var run = Workflows.on(sales).start(TeamWork.MANY_ZEROS, List.copyOf(Collections.nCopies(2_000, 15_000)));
         awaitShown(run.id(), "mobula project set sales --storage");
-        assertTrue(storedBytes() < before + 25 * MIB);
+        long added = storedBytes() - before;
+        assertTrue(added < 12 * MIB, added + " of the results' 30,000,000 bytes");
 
         teams.run(TwoTeams.TOKEN, "project set sales --storage none").ok();
         assertEquals(2_000, run.result().size());

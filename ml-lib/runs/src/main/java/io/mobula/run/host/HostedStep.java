@@ -35,9 +35,6 @@ final class HostedStep {
     /** The time after which a body is reported as running. Shorter bodies need no journal record for that. */
     private static final long ANNOUNCE_MILLIS = 300;
 
-    /** About the size of the events of one attempt, without its result. */
-    private static final long EVENT_BYTES = 256;
-
     private static final long SAVE_RETRY_MILLIS = 5_000;
     private static final int MOST_CAUSES = 100;
 
@@ -84,7 +81,7 @@ final class HostedStep {
     }
 
     /** Runs the body on this thread and saves its result. Reports a failure and then rethrows it, so that the task fails too. */
-    void run(RunStorage storage, Tracer tracer, Consumer<Ending> ended) throws Exception {
+    void run(RunStorage storage, RecordRoom room, Tracer tracer, Consumer<Ending> ended) throws Exception {
         thread = Thread.currentThread();
         var values = Values.waitingForNodes(storage, work.program().getClassLoader());
         var tracker =
@@ -110,7 +107,7 @@ final class HostedStep {
             });
             artifacts = tracker.uses();
             assets = tracker.reports();
-            ended.accept(new Ending.Succeeded(save(values, value)));
+            ended.accept(new Ending.Succeeded(save(values, room, value)));
         } catch (Exception | Error thrown) {
             artifacts = tracker.usesAfterFailure();
             ended.accept(new Ending.Failed(LostProcess.in(thrown)
@@ -133,11 +130,11 @@ final class HostedStep {
     }
 
     /** Waits for room on the disk, because the body has had its effect and must not run again. */
-    private Value save(Values values, @Nullable Object value) {
+    private Value save(Values values, RecordRoom room, @Nullable Object value) {
         while (true) {
             try {
                 Value saved = values.save(value, "the result of step " + id.path());
-                values.storage().checkRoomForRecords(EVENT_BYTES + saved.saved().bytes().length);
+                room.require(saved);
                 return saved;
             } catch (ObjectStoreFullException full) {
                 if (stopped != null) throw full;

@@ -78,6 +78,7 @@ final class StepHost implements AutoCloseable {
     private final Mobula mobula = Mobula.current();
     private final ActorContext context = ActorContext.current();
     private final RunStorage storage = RunStorage.of(mobula);
+    private final RecordRoom room = new RecordRoom(storage::checkRoomForRecords, this::results);
     private final Tracer tracer = Tracer.of(mobula);
     private final StepTable<Work, Result> table = new StepTable<>(new Tasks());
     private final Map<Long, HostedStep> steps = new HashMap<>();
@@ -133,7 +134,7 @@ final class StepHost implements AutoCloseable {
             movedMillis = now();
             projectLimit = Optional.empty();
         }
-        step.run(storage, tracer, ending -> end(ticket, ending));
+        step.run(storage, room, tracer, ending -> end(ticket, ending));
     }
 
     private synchronized void end(long ticket, Ending ending) {

@@ -13,6 +13,7 @@ import io.mobula.run.core.AttemptId;
 import io.mobula.run.core.Demand;
 import io.mobula.run.log.Ending;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -37,8 +38,10 @@ class HostedStepTest {
         var step = new HostedStep(new AttemptId("nightly-1", "fit", 1, 1), work, mobula.submit(() -> {}));
         step.task.get();
         var endings = new ArrayList<Ending>();
-        Exception failure =
-                assertThrows(Exception.class, () -> step.run(RunStorage.of(mobula), Tracer.of(mobula), endings::add));
+        Exception failure = assertThrows(
+                Exception.class,
+                () -> step.run(
+                        RunStorage.of(mobula), new RecordRoom(_ -> {}, List::of), Tracer.of(mobula), endings::add));
         assertEquals(1, endings.size());
         assertInstanceOf(Ending.Failed.class, endings.getFirst());
         return failure;
