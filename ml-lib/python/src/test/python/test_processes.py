@@ -63,7 +63,7 @@ def parent(project, role):
     script = "import sys\nfrom mobula._worker.processes import main\nmain(*sys.argv[1:])"
     folder = project({"home/start.py": script, "work.py": WORK, "slow.py": "print('mobula started 1')"})
     command = [sys.executable, "-Bu", "home/start.py", role, str(folder), "?missing_library", "slow"]
-    variables = os.environ | {"PYTHONPATH": str(Path(mobula.__file__).parents[1])}
+    variables = os.environ | {"PYTHONPATH": str(Path(mobula.__file__).parents[1]), "PYTHONUNBUFFERED": "1"}
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
     with subprocess.Popen(command, env=variables, text=True, **pipes) as process, contextlib.ExitStack() as cleanup:
         yield Parent(process, cleanup)
