@@ -1,9 +1,8 @@
 package io.mobula.trigger.files;
 
+import io.mobula.call.TestPorts;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,24 +42,18 @@ public record SeaweedServer(Process process, URI endpoint, Path log) {
         words.addAll(List.of("-master.telemetry=false", "-master.peers=none", "-master.volumeSizeLimitMB=1024"));
         words.addAll(List.of("-volume.max=20", "-volume.minFreeSpace=0"));
         words.addAll(List.of("-filer.localSocket=filer.sock", "-s3.localSocket=s3.sock"));
-        var ports = new ArrayList<ServerSocket>();
-        try {
-            for (String part : List.of("s3", "master", "volume", "filer"))
-                for (String kind : List.of("port", "port.grpc")) {
-                    ports.add(new ServerSocket(0, 1, InetAddress.ofLiteral(HOST)));
-                    words.add("-" + part + "." + kind + "=" + ports.getLast().getLocalPort());
-                }
-        } finally {
-            for (ServerSocket port : ports) port.close();
-        }
+        int port = TestPorts.free();
+        words.addAll(List.of("-s3.port=" + port, "-s3.port.grpc=" + TestPorts.free()));
+        for (String part : List.of("master", "volume", "filer"))
+            for (String kind : List.of("port", "port.grpc"))
+                words.add("-" + part + "." + kind + "=" + TestPorts.free());
         Path log = folder.resolve("log");
         var builder = new ProcessBuilder(words).directory(folder.toFile());
         builder.environment().clear();
         builder.environment().put("HOME", folder.toString());
         Process process =
                 builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        return new SeaweedServer(
-                process, URI.create("http://" + HOST + ":" + ports.getFirst().getLocalPort()), log);
+        return new SeaweedServer(process, URI.create("http://" + HOST + ":" + port), log);
     }
 
     public void stop() throws InterruptedException {
