@@ -18,6 +18,7 @@ import io.mobula.tune.SearchSpace;
 import io.mobula.tune.Trainable;
 import io.mobula.tune.progress.SweepProgress;
 import io.mobula.tune.progress.TrialRow;
+import io.mobula.workflow.Trace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +54,7 @@ class StoredSweepTest {
     }
 
     @Test
-    void aSweepAndATrainingRunOfTheLastReleaseShowTheirProgressAndContinue(@TempDir Path folder) throws IOException {
+    void aSweepAndATrainingRunOfTheLastReleaseShowTheirProgressAndContinue(@TempDir Path folder) throws Exception {
         StoredData.unpack("4427cfea-progress.zip", folder);
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
             RecordJournal journal = RecordJournal.of(RunStorage.of(mobula));
@@ -77,6 +78,9 @@ class StoredSweepTest {
             assertEquals(List.of(3, 3), trained.values());
             assertEquals(6, trained.reports().size());
 
+            // The end of a run waits only briefly for the last write of its progress.
+            Trace.until(() -> sweep.refresh(journal).orElseThrow().totals().ended() >= 8
+                    && training.refresh(journal).orElseThrow().headline().done() >= 6);
             assertEquals(8, sweep.refresh(journal).orElseThrow().totals().ended());
             assertArrayEquals(
                     new double[] {32, 16, 8, 4, 2, 1},

@@ -83,13 +83,19 @@ class LibraryRunsTest {
         return text.toString();
     }
 
+    /** The end of a run waits only briefly for the last write of its progress. */
+    private void awaitProgress(String part, String... arguments) throws InterruptedException {
+        Trace.until(() -> runs(arguments).contains(part));
+    }
+
     private static void assertContains(String text, String... parts) {
         for (String part : parts) assertTrue(text.contains(part), text);
     }
 
     @Test
-    void showAndLogsDescribeTheTrialsOfASweep() {
+    void showAndLogsDescribeTheTrialsOfASweep() throws InterruptedException {
         sweep();
+        awaitProgress("3 of 3 trials have ended", "show", "sweep.s-1");
         assertContains(
                 runs("show", "sweep.s-1"),
                 "3 of 3 trials have ended; last recorded: 2 completed, 1 failed",
@@ -106,8 +112,9 @@ class LibraryRunsTest {
     }
 
     @Test
-    void showAndLogsDescribeTheAttemptsOfATrainingRun() {
+    void showAndLogsDescribeTheAttemptsOfATrainingRun() throws InterruptedException {
         failTraining();
+        awaitProgress("at io.mobula.workflow.LibraryRunsTest", "logs", "train.t-1");
         assertContains(runs("show", "train.t-1"), "Step 1 with 1 rank: {x=7}", "Newest checkpoint: step 1");
         assertContains(
                 runs("logs", "train.t-1"),
