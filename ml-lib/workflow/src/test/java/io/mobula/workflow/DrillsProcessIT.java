@@ -9,6 +9,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills and stops parts of a cluster under live runs. Each test prints the cost of its fault. */
@@ -34,6 +36,7 @@ class DrillsProcessIT {
     private static final int NODES = 4;
     private static final int MANY_RUNS = 10_000;
     private static final int THREADS = 200;
+    private static final Duration ARRIVAL_LIMIT = Duration.ofMinutes(4);
 
     private static Path dir;
     private static TestCluster cluster;
@@ -205,6 +208,7 @@ class DrillsProcessIT {
     }
 
     @Test
+    @Timeout(600)
     void tenThousandRunsContinueAfterEverythingWasKilled() throws Exception {
         String arrivals = folder.resolve("arrivals").toString();
         Workflow<Integer, Integer> workflow = Drill.waiting(arrivals);
@@ -212,13 +216,13 @@ class DrillsProcessIT {
         try (Mobula mobula = cluster.connect()) {
             ids = inThreads(i -> Workflows.on(mobula).start(workflow, i).id());
         }
-        Trace.until(() -> new File(arrivals).length() >= MANY_RUNS);
+        Trace.until(ARRIVAL_LIMIT, () -> new File(arrivals).length() >= MANY_RUNS);
         cluster.killAll();
         Files.delete(Path.of(arrivals));
         long startMillis = System.currentTimeMillis();
         start(dir);
         long upMillis = System.currentTimeMillis();
-        Trace.until(() -> new File(arrivals).length() >= MANY_RUNS);
+        Trace.until(ARRIVAL_LIMIT, () -> new File(arrivals).length() >= MANY_RUNS);
         System.out.printf(
                 Locale.ROOT,
                 "Drill, everything killed with %,d runs: the nodes are up after %.1f s, all runs wait again after %.1f s%n",

@@ -62,9 +62,13 @@ public record Trace(String folder) {
     }
 
     public static void until(BooleanSupplier condition) throws InterruptedException {
+        until(LIMIT, condition);
+    }
+
+    static void until(Duration limit, BooleanSupplier condition) throws InterruptedException {
         long startNanos = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - startNanos > LIMIT.toNanos())
+            if (System.nanoTime() - startNanos > limit.toNanos())
                 throw new AssertionError("The condition did not become true");
             Thread.sleep(5);
         }
