@@ -7,6 +7,8 @@ import static io.mobula.data.TableException.Code.TABLE_OUTPUT_EXISTS;
 import static io.mobula.data.TableException.Code.TABLE_QUERY_FAILED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.resource.Bytes;
 import io.mobula.data.sql.Session;
@@ -46,6 +48,12 @@ class FileEdgesTest extends FormatFixture {
         assertFails(TABLE_NO_FILES, () -> DataTable.files(path("out")).count(mobula), "It does not exist");
         assertFails(
                 TABLE_NO_FILES, () -> DataTable.files(path("out/*")).count(mobula), path("out") + " does not exist");
+    }
+
+    @Test
+    void aPatternForFoldersIsNotTakenForOneOfFiles() {
+        var refused = assertThrows(IllegalArgumentException.class, () -> DataTable.files(path("in") + "/*/"));
+        assertTrue(refused.getMessage().contains("Write " + path("in") + "/*/** for"), refused.getMessage());
     }
 
     /** {@code RemoteFilesTest} has the storage of {@code folder://}. */

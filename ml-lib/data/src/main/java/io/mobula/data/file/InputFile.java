@@ -5,6 +5,7 @@ import io.mobula.files.Location;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -24,9 +25,13 @@ public interface InputFile extends Serializable {
     /** The pattern in a form that means the same in every process. */
     static String absolute(String pattern) {
         if (pattern.isBlank()) throw new IllegalArgumentException("The path of a table must not be blank");
-        return Location.of(pattern).isUrl()
-                ? pattern
-                : Path.of(pattern).toAbsolutePath().toString();
+        if (Location.of(pattern).isUrl()) return pattern;
+        Path path = Path.of(pattern); // drops a slash at the end, so that the pattern would select files
+        if (pattern.matches("(?s).*[*?].*/") && !Files.exists(path))
+            throw new IllegalArgumentException(
+                    "The pattern %s ends with a slash, so it selects no files. Write %s** for the files in those folders"
+                            .formatted(pattern, pattern));
+        return path.toAbsolutePath().toString();
     }
 
     /** The whole path or address. */
