@@ -160,6 +160,15 @@ public record ClusterFolder(Path dir) {
         return initialise(UUID.randomUUID(), newToken());
     }
 
+    /** Creates a cluster unless the folder has one. */
+    void initialiseIfNew() {
+        if (!isInitialised()) initialise();
+        else if (Files.notExists(token()) && Files.notExists(nodes()))
+            throw new CommandFailed(
+                    "%s exists, but its folder has no cluster yet. Move the file away, run `mobula cluster init`, and add your settings to the new cluster.conf."
+                            .formatted(conf()));
+    }
+
     /** Like {@link #initialise()}, for a cluster that is restored from a backup. */
     public UUID initialise(UUID id, String token) {
         if (isInitialised() || Files.exists(token())) {

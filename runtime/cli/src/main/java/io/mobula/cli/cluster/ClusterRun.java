@@ -57,7 +57,7 @@ public final class ClusterRun {
     /** Returns when the cluster has stopped. */
     public void run() throws InterruptedException {
         ClusterFolder folder = request.folder();
-        if (!folder.isInitialised()) folder.initialise();
+        folder.initialiseIfNew();
         SupervisorLock lock = SupervisorLock.tryTake(folder).orElseThrow(() -> alreadyRuns(folder));
         try (lock) {
             SupervisorState.delete(folder); // left by a supervisor that was killed

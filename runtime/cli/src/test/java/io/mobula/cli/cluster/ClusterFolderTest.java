@@ -42,6 +42,20 @@ class ClusterFolderTest {
     }
 
     @Test
+    void settingsThatWereWrittenBeforeTheFirstStartAreNoCluster() throws IOException {
+        ClusterFolder folder = new ClusterFolder(dir);
+        Files.writeString(folder.conf(), "mobula.api.port = off");
+        CommandFailed refused = assertThrows(CommandFailed.class, folder::initialiseIfNew);
+        assertTrue(refused.getMessage().contains("mobula cluster init"), refused.getMessage());
+
+        Files.delete(folder.conf());
+        folder.initialiseIfNew();
+        String token = Tokens.read(folder.token());
+        folder.initialiseIfNew();
+        assertEquals(token, Tokens.read(folder.token()));
+    }
+
+    @Test
     void twoClustersShareNeitherIdNorToken() {
         ClusterFolder one = new ClusterFolder(dir.resolve("1"));
         ClusterFolder two = new ClusterFolder(dir.resolve("2"));
