@@ -45,6 +45,9 @@ public final class CellRef<T extends @Nullable Object>
     private transient RefRegistry.@Nullable Hold hold;
     private volatile boolean released;
 
+    /** The unfinished tasks and calls that have captured this handle. */
+    private transient int openTasks;
+
     public CellRef(Cell cell, MobulaSession session) {
         this.cell = cell;
         this.session = session;
@@ -84,9 +87,30 @@ public final class CellRef<T extends @Nullable Object>
     }
 
     @Override
-    public synchronized void release() {
+    public void release() {
         released = true;
-        if (hold != null) hold.run();
+        endHoldIfUnused();
+    }
+
+    /** Delays the effect of {@link #release} until a task has ended, because no message pins the ref while the task waits. */
+    public void holdUntilEndOf(Cell task) {
+        countTasks(1);
+        task.onEnd(_ -> {
+            countTasks(-1);
+            if (released) endHoldIfUnused();
+        });
+    }
+
+    private synchronized void countTasks(int change) {
+        openTasks += change;
+    }
+
+    private void endHoldIfUnused() {
+        RefRegistry.Hold unused;
+        synchronized (this) {
+            unused = openTasks == 0 ? hold : null;
+        }
+        if (unused != null) unused.run();
     }
 
     @Override

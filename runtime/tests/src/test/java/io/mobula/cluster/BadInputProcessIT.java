@@ -188,6 +188,24 @@ class BadInputProcessIT {
     }
 
     @Test
+    void aWaitingTaskKeepsTheValueOfARefThatIsReleased() throws Exception {
+        String gate = dir.resolve("gate").toString();
+        ObjectRef<Void> first = mobula.submit(() -> {
+            while (!Files.exists(Path.of(gate))) Thread.sleep(10);
+        });
+        ObjectRef<byte[]> direct = mobula.put(new byte[1 << 20]);
+        List<ObjectRef<String>> nested = List.of(mobula.put("abc"));
+        ObjectRef<Integer> sum = mobula.task()
+                .after(first)
+                .submit(() -> direct.get().length + nested.getFirst().get().length());
+
+        direct.release();
+        nested.getFirst().release();
+        Files.createFile(Path.of(gate));
+        assertEquals((1 << 20) + 3, sum.get(LIMIT));
+    }
+
+    @Test
     void aReleasedRefIsRefusedWhereItWasReleased() {
         ObjectRef<byte[]> ref = mobula.put(new byte[1 << 20]);
         ref.release();

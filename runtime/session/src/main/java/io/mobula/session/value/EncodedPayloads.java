@@ -216,6 +216,7 @@ public final class EncodedPayloads implements Payloads {
         return new Prepared(work, List.of(), List.of(), more);
         var refs = new LinkedHashSet<>(captured);
         refs.addAll(dependencyRefs);
+        for (Object kept : work.kept()) if (kept instanceof CellRef<?> handle) handle.holdUntilEndOf(result);
         Port<RefEvent> table = runtime().process().core().refs();
         for (RefKey ref : refs) {
             if (ref.owner().equals(runtime().self())) continue;
