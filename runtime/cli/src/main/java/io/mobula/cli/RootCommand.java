@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
             "  mobula run First.java",
             "  mobula submit app.jar",
             "",
-            "`mobula demo` shows tasks, tuning, training and serving on a small cluster. In a clone of the source code there are also `mobula example`, `bench`, `install`, `package`, `test` and `verify`; run each with --help.",
+            "`mobula demo` shows tasks, tuning, training and serving on a small cluster. In a clone of the source code there are also `mobula example`, `bench`, `install`, `package`, `site`, `test` and `verify`; run each with --help.",
             "",
             "`mobula --with MODULES COMMAND` adds optional modules to a program or a workflow file: data, s3, xgboost, onnx or djl, separated by commas.",
             "",

@@ -1,0 +1,26 @@
+"""The reference of the Python package. Sphinx reads the signatures and docstrings of the names that it exports."""
+
+import mobula
+from manual.markdown import fenced
+from manual.sources import GeneratedPage
+
+
+def page() -> GeneratedPage:
+    """Names each export, because `automodule` would miss those that the package imports at their first use."""
+    names = sorted(mobula.__all__, key=lambda name: (_kind(name) != "function", _kind(name), name))
+    text = (
+        "# Python API\n\n"
+        "These are the names that the package `mobula` exports. [Mobula from Python](python-client.md) explains them."
+    )
+    directives = [".. currentmodule:: mobula\n"]
+    for name in names:
+        members = "" if _kind(name) == "function" else "   :members:\n   :undoc-members:\n"
+        directives.append(f".. auto{_kind(name)}:: {name}\n{members}")
+    return GeneratedPage("Python API", "python-api.md", f"{text}\n\n" + fenced("{eval-rst}", "\n".join(directives)))
+
+
+def _kind(name: str) -> str:
+    export = getattr(mobula, name)
+    if not isinstance(export, type):
+        return "function"
+    return "exception" if issubclass(export, BaseException) else "class"
