@@ -92,11 +92,9 @@ class PagesTest {
     @Test
     void theFirstProgramPrintsWhatTheReadmeSays(@TempDir Path folder) throws Exception {
         Page readme = Page.read("README.md");
-        Matcher output = Pattern.compile("It prints `(.*?)`").matcher(readme.text());
-        assertTrue(output.find());
         try (var terminal = Terminal.withTestClasses(folder)) {
             terminal.save("First.java", readme.blocks("java").getFirst());
-            terminal.run(new Command("./mobula run First.java", List.of(output.group(1))));
+            terminal.run(readme.commands().getFirst());
         }
     }
 
@@ -141,11 +139,24 @@ class PagesTest {
         assertEquals("nightly", WorkflowFile.load(file).name());
     }
 
+    /** {@code DefinitionsProcessIT} runs the program of that page on a cluster. */
     @Test
-    void theWorkflowOfTheReadmeCompiles(@TempDir Path folder) throws IOException {
-        String field = Page.read("README.md").blocks("java").get(1);
-        String imports = "import io.mobula.workflow.Workflow; import java.util.List; ";
-        compile(folder.resolve("Page.java"), imports + "class Page {" + field + "}");
+    void thePythonProgramOfTheReadmeIsTheOneOfThePythonPage() throws IOException {
+        Page readme = Page.read("README.md");
+        Page python = Page.read("docs/python-client.md").firstSection();
+        assertEquals(python.blocks("python"), readme.blocks("python"));
+        assertEquals(python.commands().getFirst(), readme.commands().getLast());
+    }
+
+    @Test
+    void theIndexHasTheProgramsOfTheReadmeAndAFileThatLoads(@TempDir Path folder) throws IOException {
+        Page readme = Page.read("README.md");
+        Page index = Page.read("docs/index.md");
+        assertEquals(readme.blocks("java"), index.blocks("java"));
+        assertEquals(readme.blocks("python"), index.blocks("python"));
+        Path file = Files.writeString(
+                folder.resolve("nightly.yaml"), index.blocks("yaml").getFirst());
+        assertEquals("nightly", WorkflowFile.load(file).name());
     }
 
     /** The blocks are fragments: their statics become fields, and their other lines the body of a method. */
