@@ -10,7 +10,7 @@ from docutils.transforms import Transform
 gc.set_threshold(200_000)  # The trees of all pages stay alive, so frequent collections only cost time.
 
 project = html_title = "Mobula"
-extensions = ["myst_parser", "sphinx_design", "sphinx.ext.autodoc"]
+extensions = ["myst_parser", "sphinx_design", "sphinx.ext.autodoc", "sphinx.ext.napoleon"]
 source_suffix = {".md": "markdown"}
 
 # A page must mean the same here as on a forge.
