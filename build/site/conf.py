@@ -1,6 +1,7 @@
 """The settings of Sphinx. `manual.build` gives it the pages."""
 
 import gc
+import re
 from pathlib import Path
 from typing import Any
 
@@ -66,7 +67,16 @@ def drop_field_numbers(_app: Any, _kind: str, _name: str, _member: object, _opti
     lines[:] = [line for line in lines if not line.startswith("Alias for field number")]
 
 
+def mend_signature(_app: Any, _kind: str, _name: str, *rest: Any) -> tuple[str | None, str | None]:
+    """Autodoc writes a `ParamSpec` as `~P`, which Sphinx then cannot parse."""
+    *_, signature, result = rest
+    if signature:
+        signature = re.sub(r"(\w*args): ~typing\.~P\b", r"\1: P.\1", signature).replace("~P", "P")
+    return signature, result
+
+
 def setup(app: Any) -> None:
+    app.connect("autodoc-process-signature", mend_signature)
     app.connect("autodoc-process-docstring", drop_field_numbers)
     app.connect("html-page-context", share_sidebar, priority=400)  # before the theme reads it
     app.add_transform(GitHubAnchors)
