@@ -44,9 +44,10 @@ class TutorialsProcessIT {
         assumeTrue(
                 untilNight.isNegative() || untilNight.toMinutes() > 10,
                 "The trigger of the last tutorial would start a run that its page does not show");
-        Page first = tutorial("laptop-to-cluster");
+        Page first = Page.read("docs/guides/scale.md");
         try (var terminal = Terminal.withBuild(folder)) {
             terminal.copyTutorials();
+            terminal.save("Primes.java", first.blocks("java").get(1));
             try {
                 String printed =
                         terminal.run(first.from("Start a cluster").commands().getFirst());

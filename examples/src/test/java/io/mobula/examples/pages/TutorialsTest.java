@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TutorialsTest {
     @ParameterizedTest
     @CsvSource({
-        "laptop-to-cluster.md, Primes.java",
         "sweep-that-survives.md, Wave.java",
         "model-in-service.md, Rents.java",
         "nightly-pipeline.md, Nightly.java"
