@@ -16,7 +16,10 @@ import io.mobula.api.resource.Resources;
  * @param <B> the type of these options
  */
 public interface RemoteOptions<B extends RemoteOptions<B>> {
-    /** A name for logs, metrics and errors. It need not be unique. Default: the method that contains the body. */
+    /**
+     * A name for logs, metrics and errors. The name of a task need not be unique; its default is the method that
+     * contains the body. The name of an actor must be unique in its namespace, and an actor has none by default.
+     */
     B name(String name);
 
     /** The number of CPU cores; fractions are allowed. Default 1 for tasks, 0 for actors. */

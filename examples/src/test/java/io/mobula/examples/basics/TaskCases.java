@@ -139,7 +139,8 @@ final class TaskCases {
             for (int frame = 0; !context.isCancelled(); frame++) render(frame);
         });
         search.cancel();
-        IO.println("the search is " + search.state());
+        if (search.outcome() instanceof Outcome.Failure<Void> failure)
+            IO.println(failure.error().code());
     }
 
     private static void stream(Mobula mobula) {
@@ -155,7 +156,7 @@ final class TaskCases {
 
     private static void future(Mobula mobula) {
         CompletableFuture<Integer> answer = mobula.submit(() -> 6 * 7).toCompletableFuture();
-        answer.thenAcceptAsync(value -> IO.println("the answer is " + value)).join();
+        answer.thenAccept(value -> IO.println("the answer is " + value)).join();
     }
 
     private static void isolated(Mobula mobula) {
