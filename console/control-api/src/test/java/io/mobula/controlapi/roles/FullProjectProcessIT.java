@@ -218,8 +218,10 @@ class FullProjectProcessIT {
         long before = allowMore(MIB);
         var run = Workflows.on(sales).start(TeamWork.MANY_ZEROS, List.copyOf(Collections.nCopies(2_000, 15_000)));
         awaitShown(run.id(), "mobula project set sales --storage");
-        long added = storedBytes() - before;
-        assertTrue(added < 12 * MIB, added + " of the results' 30,000,000 bytes");
+        long limit = (before + MIB) * 11 / 10;
+        long beyond = storedBytes() - limit;
+        // A check passes if the journal does not answer in time, and the events of waiting steps need no room.
+        assertTrue(beyond < 6 * MIB, beyond + " bytes beyond " + limit);
 
         teams.run(TwoTeams.TOKEN, "project set sales --storage none").ok();
         assertEquals(2_000, run.result().size());
