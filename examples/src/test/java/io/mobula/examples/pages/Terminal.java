@@ -15,7 +15,7 @@ import java.util.Map;
 
 /**
  * Runs the commands of a page with bash, as its reader does, and compares their output with the page. The working
- * folder and the Mobula folder are temporary, and a free port replaces 8000.
+ * folder, the Mobula folder and {@code /tmp/sales} are temporary, and a free port replaces 8000.
  */
 final class Terminal implements AutoCloseable {
     private static final String RUN = "./mobula run";
@@ -54,9 +54,13 @@ final class Terminal implements AutoCloseable {
         variables.put(variable, value);
     }
 
+    void unset(String variable) {
+        variables.remove(variable);
+    }
+
     void save(String file, String text) throws IOException {
         Files.createDirectories(folder.resolve(file).getParent());
-        Files.writeString(folder.resolve(file), withFreePort(text));
+        Files.writeString(folder.resolve(file), localised(text));
     }
 
     /** Copies the programs and the data of the tutorials into the working folder. */
@@ -96,7 +100,7 @@ final class Terminal implements AutoCloseable {
     }
 
     private Process start(String line) throws IOException {
-        var builder = new ProcessBuilder("bash", "-c", withFreePort(line).replace(RUN + " ", run + " "))
+        var builder = new ProcessBuilder("bash", "-c", localised(line).replace(RUN + " ", run + " "))
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("MOBULA_"));
@@ -107,8 +111,9 @@ final class Terminal implements AutoCloseable {
         return process;
     }
 
-    private String withFreePort(String text) {
-        return text.replaceAll("\\b8000\\b", port);
+    private String localised(String text) {
+        return text.replaceAll("\\b8000\\b", port)
+                .replace("/tmp/sales", folder.resolve("sales").toString());
     }
 
     @Override

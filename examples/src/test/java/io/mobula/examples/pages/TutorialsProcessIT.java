@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.mobula.examples.pages.Guide.Language;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -16,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Follows the parts of the tutorials that kill a program or need a cluster, command by command. */
 @Tag("drill")
@@ -28,22 +32,66 @@ class TutorialsProcessIT {
     @TempDir
     Path folder;
 
-    @Test
-    void aKilledSweepEndsWithTheSameWinner() throws Exception {
-        Page page = tutorial("sweep-that-survives");
+    @ParameterizedTest
+    @EnumSource
+    void anInterruptedSweepEndsWithTheSameWinner(Language language) throws Exception {
+        followToTheEnd(Guide.SWEEP, language);
+        assertTrue(Files.size(folder.resolve(language == Language.JAVA ? "best.bin" : "best.pkl")) > 0);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCanaryIsPromotedAndTakenBack(Language language) throws Exception {
+        followToTheEnd(Guide.SERVE, language);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFailedNightIsRepaired(Language language) throws Exception {
+        Duration untilNight = Duration.between(LocalTime.now(ZoneId.of("Europe/Berlin")), LocalTime.of(2, 31));
+        assumeTrue(
+                untilNight.isNegative() || untilNight.toMinutes() > 10,
+                "The trigger would start a run that the page does not show");
+        followToTheEnd(Guide.PIPELINE, language);
+    }
+
+    /** Types all commands that a guide has for one language. The guide starts and stops its own cluster. */
+    private void followToTheEnd(Guide guide, Language language) throws Exception {
         try (var terminal = Terminal.withBuild(folder)) {
-            terminal.copyTutorials();
-            follow(terminal, page.from("Run it").firstSection());
-            follow(terminal, page.from("Interrupt it").firstSection());
+            guide.copyTo(terminal);
+            terminal.set(
+                    "PYTHONPATH",
+                    Page.ROOT.resolve("ml-lib/python/src/main/python").toString());
+            terminal.set("PYTHONDONTWRITEBYTECODE", "1");
+            try {
+                String printed = "";
+                for (Command command : guide.commands(language)) printed = type(terminal, command, printed);
+            } finally {
+                terminal.shows(new Command("./mobula cluster down", List.of())); // in case a command has failed
+            }
         }
+    }
+
+    /** Returns the output of the command. An {@code export} takes its address from the output before it. */
+    private static String type(Terminal terminal, Command command, String before) throws Exception {
+        String line = command.line();
+        if (line.startsWith("export MOBULA_ADDRESS=")) {
+            Matcher address = Pattern.compile("export MOBULA_ADDRESS=(\\S+)").matcher(before);
+            assertTrue(address.find(), before);
+            terminal.set("MOBULA_ADDRESS", address.group(1));
+        } else if (line.equals("unset MOBULA_ADDRESS")) {
+            terminal.unset("MOBULA_ADDRESS");
+        } else if (command.isInterrupted()) {
+            terminal.runUntilShown(command).destroyForcibly().waitFor();
+        } else {
+            if (line.startsWith("./mobula runs show") || line.startsWith("cat ")) repeatUntilShown(terminal, command);
+            return terminal.run(command);
+        }
+        return "";
     }
 
     @Test
     void allTutorialsWorkOnOneCluster() throws Exception {
-        Duration untilNight = Duration.between(LocalTime.now(ZoneId.of("Europe/Berlin")), LocalTime.of(2, 31));
-        assumeTrue(
-                untilNight.isNegative() || untilNight.toMinutes() > 10,
-                "The trigger of the last tutorial would start a run that its page does not show");
         Page first = tutorial("laptop-to-cluster");
         try (var terminal = Terminal.withBuild(folder)) {
             terminal.copyTutorials();
@@ -57,11 +105,6 @@ class TutorialsProcessIT {
 
                 follow(terminal, first.from("Run it on the cluster").firstSection());
                 follow(terminal, first.from("Look around").firstSection());
-                follow(terminal, tutorial("sweep-that-survives").from("Let the cluster finish it"));
-                follow(terminal, tutorial("model-in-service").from("Keep it running"));
-                Page nightly = tutorial("nightly-pipeline");
-                terminal.run(nightly.commands().getFirst()); // copies the data
-                follow(terminal, nightly.from("Schedule it"));
             } finally {
                 follow(terminal, first.from("Stop the cluster"));
             }

@@ -19,7 +19,7 @@ static final Workflow<String, String> NIGHTLY = Workflow.define("nightly", Strin
 });
 
 static void main(String[] arguments) {
-    String sales = Path.of("sales").toAbsolutePath().toString();
+    String sales = "/tmp/sales";
     try (Mobula mobula = Mobula.connect()) {
         if (arguments[0].equals("schedule")) {
             Triggers.on(mobula).set(Trigger.cron("nights", "30 2 * * *", ZONE), NIGHTLY, sales);

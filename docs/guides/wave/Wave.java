@@ -12,7 +12,7 @@ record Config(
 /** The metric that a trial reports after each epoch. */
 record Fit(double error) {}
 
-/** The trainable. It starts from its checkpoint if it has one, and saves one with each report. */
+/** Trains one model. It starts from its checkpoint if it has one, and saves one with each report. */
 static void train(Config config, Trial<Fit> trial) throws InterruptedException {
     double[] heights = trial.checkpoint(double[].class).orElseGet(() -> new double[config.bumps()]);
     for (int epoch = trial.iteration(); epoch < EPOCHS; epoch++) {
@@ -26,17 +26,19 @@ static void train(Config config, Trial<Fit> trial) throws InterruptedException {
     }
 }
 
-static void main(String[] arguments) {
+static void main(String[] arguments) throws IOException {
     var tuner = Tuner.over(SearchSpace.of(Config.class))
             .minimize(Fit::error)
             .trials(Integer.parseInt(arguments[0]))
             .scheduler(Scheduler.asha(EPOCHS, 1, 3)) // keeps the best third after 1 and after 3 epochs
-            .seed(1)
-            .resume();
-    if (List.of(arguments).contains("detached")) tuner = tuner.detached();
+            .seed(1);
+    tuner = List.of(arguments).contains("local") ? tuner.resume() : tuner.detached();
 
     try (Mobula mobula = Mobula.connect()) {
-        var best = tuner.fit(mobula, "wave", (config, trial) -> train(config, trial)).best();
+        var results = tuner.fit(mobula, "wave", (config, trial) -> train(config, trial));
+        results.toCsv(Path.of("trials.csv"));
+        results.saveCheckpoint(Path.of("best.bin"));
+        var best = results.best();
         IO.println("%s has %d bumps and an error of %.4f"
                 .formatted(best.id(), best.config().bumps(), best.last().error()));
     }
