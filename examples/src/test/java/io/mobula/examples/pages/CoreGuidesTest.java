@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CoreGuidesTest {
     private static final Path CASES = Page.ROOT.resolve("examples/src/test/java/io/mobula/examples/basics");
 
-    /** {@link TutorialsProcessIT} follows the part of {@code scale.md} that needs a cluster. */
+    /** {@link GuidesProcessIT} follows the part of {@code scale.md} that needs a cluster. */
     @ParameterizedTest
     @CsvSource({
         "scale.md, 0, Primes.java",

@@ -15,7 +15,7 @@ import java.util.Map;
 
 /**
  * Runs the commands of a page with bash, as its reader does, and compares their output with the page. The working
- * folder and the Mobula folder are temporary, and a free port replaces 8000.
+ * folder, the Mobula folder and {@code /tmp/sales} are temporary, and a free port replaces 8000.
  */
 final class Terminal implements AutoCloseable {
     private static final String RUN = "./mobula run";
@@ -54,17 +54,13 @@ final class Terminal implements AutoCloseable {
         variables.put(variable, value);
     }
 
-    void save(String file, String text) throws IOException {
-        Files.createDirectories(folder.resolve(file).getParent());
-        Files.writeString(folder.resolve(file), withFreePort(text));
+    void unset(String variable) {
+        variables.remove(variable);
     }
 
-    /** Copies the programs and the data of the tutorials into the working folder. */
-    void copyTutorials() throws IOException {
-        try (var files = Files.walk(Page.ROOT.resolve("docs/tutorials"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList())
-                save(Page.ROOT.relativize(file).toString(), Files.readString(file));
-        }
+    void save(String file, String text) throws IOException {
+        Files.createDirectories(folder.resolve(file).getParent());
+        Files.writeString(folder.resolve(file), localised(text));
     }
 
     /** Runs a command and returns its output, which must have the lines that the page shows. */
@@ -96,7 +92,7 @@ final class Terminal implements AutoCloseable {
     }
 
     private Process start(String line) throws IOException {
-        var builder = new ProcessBuilder("bash", "-c", withFreePort(line).replace(RUN + " ", run + " "))
+        var builder = new ProcessBuilder("bash", "-c", localised(line).replace(RUN + " ", run + " "))
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("MOBULA_"));
@@ -107,8 +103,9 @@ final class Terminal implements AutoCloseable {
         return process;
     }
 
-    private String withFreePort(String text) {
-        return text.replaceAll("\\b8000\\b", port);
+    private String localised(String text) {
+        return text.replaceAll("\\b8000\\b", port)
+                .replace("/tmp/sales", folder.resolve("sales").toString());
     }
 
     @Override
