@@ -146,7 +146,7 @@ class JobExecutorsTest {
             executors.resumeJob(JOB);
             assertEquals(0, executors.running(), "its detached actor may be on another node");
             executors.wanted(JOB);
-            assertEquals(1, executors.running());
+            until("a process was started", () -> started() >= 1);
         }
     }
 

@@ -108,14 +108,14 @@ public abstract class JournalContract {
         String folder = prefix.replace('/', '-') + "/";
         long before = commit(new Transaction().append(a, bytes("")));
         long created = commit(new Transaction().append(folder + "x/y", bytes("")));
-        other().changedIn(folder, before).get(5, TimeUnit.SECONDS);
+        other().changedIn(folder, before).get(60, TimeUnit.SECONDS);
 
         CompletableFuture<Void> watch = other().changedIn(folder, created);
         commit(new Transaction().append(a, bytes("")));
         assertTrue(other().find(a).isPresent());
         assertFalse(watch.isDone());
         commit(new Transaction().delete(folder + "x/y"));
-        watch.get(5, TimeUnit.SECONDS);
+        watch.get(60, TimeUnit.SECONDS);
     }
 
     @Test

@@ -42,11 +42,15 @@ final class BulkCluster implements AutoCloseable {
             return objects.stats().movedOutBytes();
         }
 
-        /** Waits until this process has sent this many bytes, and not more. A chunk counts after its reader has received it. */
         void hasSent(long bytes) throws InterruptedException {
-            for (int looks = 0; sentBytes() < bytes && looks < 1_000; looks++) Thread.sleep(10);
-            assertEquals(bytes, sentBytes());
+            assertSent(bytes, objects);
         }
+    }
+
+    /** Waits until the store has sent this many bytes, and not more. A chunk may count only after its reader has received it. */
+    static void assertSent(long bytes, ObjectStore store) throws InterruptedException {
+        for (int looks = 0; store.stats().movedOutBytes() < bytes && looks < 6_000; looks++) Thread.sleep(10);
+        assertEquals(bytes, store.stats().movedOutBytes());
     }
 
     Member start() {

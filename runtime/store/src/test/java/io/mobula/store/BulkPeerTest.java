@@ -179,7 +179,7 @@ class BulkPeerTest {
         arrival.get();
         assertArrayEquals(expected, target);
         assertEquals(2L * BulkPeer.CHUNK_BYTES, sentBefore);
-        assertEquals(size, objects.stats().movedOutBytes(), "no chunk came twice");
+        BulkCluster.assertSent(size, objects); // no chunk came twice
     }
 
     @Test

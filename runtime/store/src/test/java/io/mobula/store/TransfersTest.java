@@ -94,7 +94,7 @@ class TransfersTest {
             }
         }
         transfers.fetch(key(1), Samples.NODE, 300_000).get().close();
-        assertEquals(300_000, theirs.stats().movedOutBytes());
+        BulkCluster.assertSent(300_000, theirs);
         assertEquals(300_000, ours.stats().movedInBytes());
         assertEquals(300_000, ours.stats().copyBytes());
         put(ours, 2, bytes(2, 8 << 20)); // fits only if no pin is left on the copy

@@ -33,7 +33,6 @@ class SessionsTest {
 
     @Test
     void deliversEachFrameOnceInOrderWhileTheConnectionIsCutEveryFewMilliseconds() throws Exception {
-        int frames = 100_000;
         AtomicLong next = new AtomicLong();
         AtomicInteger inHandler = new AtomicInteger();
         Queue<String> wrong = new ConcurrentLinkedQueue<>();
@@ -60,17 +59,18 @@ class SessionsTest {
                 }
             });
             Session session = plane.toNode();
-            for (int i = 0; i < frames; i++) {
-                session.send(number(i));
-                long sent = i;
-                if (i % 500 == 0) assertTrue(session.await(() -> next.get() >= sent - 5000, deadline()));
+            int count = 0;
+            for (; count < 100_000 || cuts.get() < 5; count++) {
+                session.send(number(count));
+                long sent = count;
+                if (count % 500 == 0) assertTrue(session.await(() -> next.get() >= sent - 5000, deadline()));
             }
+            int frames = count;
             assertTrue(session.await(() -> next.get() >= frames, deadline()), () -> "received " + next.get());
             stop.set(true);
             chaos.join();
             assertEquals(List.of(), List.copyOf(wrong));
             assertEquals(frames, next.get());
-            assertTrue(cuts.get() >= 5, "connections were cut: " + cuts.get());
         }
     }
 
