@@ -12,6 +12,7 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.Priority;
 import io.mobula.api.Ready;
 import io.mobula.api.Retry;
+import io.mobula.api.TaskBuilder;
 import io.mobula.api.TaskContext;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
@@ -242,7 +243,10 @@ class TasksProcessIT {
     @Test
     void aTaskThatPassesItsDeadlineIsInterrupted() throws Exception {
         String file = dir.resolve("slow").toString();
-        ObjectRef<String> slow = mobula.task().timeout(Duration.ofSeconds(2)).submit(() -> block(file));
+        // The body must start within the timeout, so its node fetches the job's code beforehand.
+        TaskBuilder prepared = mobula.task().onNode("node-2");
+        assertEquals(1, prepared.submit(() -> 1).get(LIMIT));
+        ObjectRef<String> slow = prepared.timeout(Duration.ofSeconds(5)).submit(() -> block(file));
         var failure = assertThrows(TaskTimedOutException.class, () -> slow.get(LIMIT));
         assertEquals(ErrorCode.TASK_TIMED_OUT, failure.code());
         Path noticed = Path.of(file + ".interrupted");
@@ -254,32 +258,22 @@ class TasksProcessIT {
                 <= 30);
     }
 
+    /** If the earlier tasks came first, they would keep all slots until the urgent ones have ended. */
     @Test
     void urgentTasksOvertakeThoseThatWait() throws Exception {
         String gate = dir.resolve("gate").toString();
-        String order = Files.createFile(dir.resolve("order")).toString();
-        var blockers = new ArrayList<ObjectRef<Boolean>>();
-        for (int i = 0; i < SLOTS; i++) blockers.add(mobula.submit(() -> waitForFile(gate)));
-        var low = new ArrayList<ObjectRef<?>>();
+        String urgentEnded = dir.resolve("urgent-ended").toString();
+        var earlier = new ArrayList<ObjectRef<Boolean>>();
+        for (int i = 0; i < SLOTS; i++) earlier.add(mobula.submit(() -> waitForFile(gate)));
         for (int i = 0; i < 40; i++)
-            low.add(mobula.task().priority(Priority.LOW).submit(() -> note(order, "low")));
-        var high = new ArrayList<ObjectRef<?>>();
+            earlier.add(mobula.task().priority(Priority.LOW).submit(() -> waitForFile(urgentEnded)));
+        var urgent = new ArrayList<ObjectRef<Integer>>();
         for (int i = 0; i < 4; i++)
-            high.add(mobula.task().priority(Priority.HIGH).submit(() -> note(order, "high")));
+            urgent.add(mobula.task().priority(Priority.HIGH).submit(() -> 1));
         Files.createFile(Path.of(gate));
-        for (ObjectRef<?> ref : high) ref.get(LIMIT);
-        for (ObjectRef<?> ref : low) ref.get(LIMIT);
-        for (ObjectRef<Boolean> ref : blockers) ref.get(LIMIT);
-        List<String> ran = Files.readAllLines(Path.of(order));
-        int last = ran.lastIndexOf("high");
-        assertEquals(44, ran.size());
-        assertTrue(last < 34, "tasks already sent to nodes may run first, the rest may not: " + ran);
-    }
-
-    private static int note(String file, String word) throws Exception {
-        Files.writeString(Path.of(file), word + "\n", java.nio.file.StandardOpenOption.APPEND);
-        Thread.sleep(5);
-        return 0;
+        for (ObjectRef<Integer> ref : urgent) assertEquals(1, ref.get(LIMIT));
+        Files.createFile(Path.of(urgentEnded));
+        for (ObjectRef<Boolean> ref : earlier) assertTrue(ref.get(LIMIT));
     }
 
     @Test

@@ -136,8 +136,10 @@ interface CancellationContract extends ContractBase {
 
     @Test
     default void aDeadlineCancelsTheChildren() throws Exception {
+        // The whole family must start within the timeout, so its executor starts beforehand.
+        assertEquals(1, mobula().submit(() -> 1).get());
         Gate gate = gate();
-        ObjectRef<Void> parent = family(gate, mobula().task().cpus(0.1).timeout(Duration.ofSeconds(2)));
+        ObjectRef<Void> parent = family(gate, mobula().task().cpus(0.1).timeout(Duration.ofSeconds(6)));
         failure(TaskTimedOutException.class, ErrorCode.TASK_TIMED_OUT, parent);
         for (String who : new String[] {"parent", "child", "grandchild"}) gate.until(who + " interrupted");
     }

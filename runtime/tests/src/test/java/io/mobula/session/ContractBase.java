@@ -62,11 +62,13 @@ interface ContractBase {
         return failure;
     }
 
+    /** Pauses at least as long as a check takes, because a check that collects garbage stops all other threads. */
     static void until(String what, BooleanSupplier condition) {
         long end = System.nanoTime() + 60_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) throw new AssertionError("never: " + what);
-            LockSupport.parkNanos(500_000);
+        for (long began = System.nanoTime(); !condition.getAsBoolean(); began = System.nanoTime()) {
+            long checked = System.nanoTime();
+            if (checked > end) throw new AssertionError("never: " + what);
+            LockSupport.parkNanos(Math.max(500_000, checked - began));
         }
     }
 }

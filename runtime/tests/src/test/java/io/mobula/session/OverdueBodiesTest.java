@@ -41,7 +41,7 @@ class OverdueBodiesTest {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
             CompletableFuture<OverdueBody> told = listen(mobula);
             ObjectRef<Integer> stuck =
-                    mobula.task().cpus(ALL).timeout(Duration.ofSeconds(2)).submit(() -> LockWait.on(LOCK, LOCKED));
+                    mobula.task().cpus(ALL).timeout(Duration.ofSeconds(5)).submit(() -> LockWait.on(LOCK, LOCKED));
             assertTrue(LOCKED.await(LIMIT.toSeconds(), TimeUnit.SECONDS));
             ObjectRef<Integer> next = mobula.task().cpus(ALL).submit(() -> 2);
             assertEquals(2, next.get(LIMIT));
