@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -189,6 +190,7 @@ class CommandRolesClusterIT {
     }
 
     @Test
+    @Timeout(600)
     void anAdminOfOneProjectIsRefusedOnlyTheCommandsForTheWholeCluster() throws Exception {
         teams.run(TwoTeams.TOKEN, "project create one").ok();
         String token = teams.token("of-one", "one=admin");

@@ -40,7 +40,7 @@ class FullProjectProcessIT {
                 folder,
                 "durable.capacity=" + CAPACITY_BYTES,
                 "durable.min-free=0",
-                "store.wait=3 s",
+                "store.wait=8 s",
                 "jobs.task-output-total=1 MiB");
         output = folder.resolve("one/output");
         sales = Mobula.connect(teams.as(teams.token("ci", "sales=runner")));
@@ -108,7 +108,7 @@ class FullProjectProcessIT {
         ObjectRef<byte[]> weights = TeamWork.zerosOnNode(sales, 10 * MIB);
         var first = TeamWork.startModel(sales, "first", weights);
         var second = TeamWork.startModel(sales, "second", weights);
-        assertEquals(10, (storedBytes() - before) / MIB);
+        assertEquals(10, (storedBytes() - before) / (double) MIB, 0.5); // the journal changes a little meanwhile
 
         ObjectRef<byte[]> others = TeamWork.zerosOnNode(sales, 11 * MIB);
         assertRefused("for deployments and detached actors", () -> TeamWork.startModel(sales, "third", others));
@@ -197,16 +197,24 @@ class FullProjectProcessIT {
         assertTrue(hasOutput(quiet));
     }
 
-    /** Returns the id of a job that has printed the command's output and ended. */
+    /**
+     * Returns the id of a job that has printed the command's output, once its executor has ended. The node deletes old
+     * output at that end, and would count the output of a later job that still runs.
+     */
     private String print(String project, String command) {
+        String id;
+        ProcessHandle executor;
         try (Mobula job = Mobula.connect(teams.as(TwoTeams.TOKEN)
                 .withProject(project)
                 .withTaskOutput(ConnectOptions.TaskOutput.LEFT_ON_NODES))) {
+            executor = ProcessHandle.of(Long.parseLong(TeamWork.shell(job, "echo $PPID")))
+                    .orElseThrow();
             TeamWork.shell(job, command);
-            String id = RunStorage.of(job).job().orElseThrow();
+            id = RunStorage.of(job).job().orElseThrow();
             assertTrue(hasOutput(id), id);
-            return id;
         }
+        executor.onExit().join();
+        return id;
     }
 
     private boolean hasOutput(String job) {
