@@ -2,6 +2,7 @@ package io.mobula.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Mobula;
@@ -47,6 +48,9 @@ class TwoProjectsProcessIT {
     @Test
     @Timeout(900)
     void workKeepsItsProjectUntilTheProjectIsRemoved(@TempDir Path own) throws Exception {
+        assertNotNull(
+                System.getProperty("tests.product"),
+                "The trigger fires only on a node with the control API. Name the product's jars with -Dtests.product=CLASS_PATH");
         Path dir = Files.createTempDirectory("mobula-projects");
         Path file = Files.writeString(own.resolve("nightly.yaml"), NIGHTLY);
         try (var first = TestCluster.start(dir, TestCluster.CLASS_PATH, 1, PATIENT)) {
