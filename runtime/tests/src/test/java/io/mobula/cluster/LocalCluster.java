@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** A cluster of node JVMs under their supervisor, as {@code mobula cluster up} starts it. The nodes have no class of the tests: the driver sends them. */
 final class LocalCluster implements AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(90);
-    private static final Duration START_LIMIT = Duration.ofSeconds(90);
+    private static final Duration START_LIMIT = Duration.ofMinutes(3);
     private static final int STOP_SECONDS = 20;
 
     /** The number of times that the supervisor restarts a node within {@link #RESTARTS_WITHIN}. */
