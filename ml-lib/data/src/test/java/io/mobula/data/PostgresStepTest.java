@@ -109,6 +109,25 @@ class PostgresStepTest extends SqlStepTest {
     }
 
     @Test
+    void dollarsOfFunctionsAndSlicesAreNoParameters() throws IOException {
+        assertEquals("[{\"a\":\"{3}\",\"has\":true}]", rows("""
+                run: |
+                  CREATE FUNCTION inc(INT) RETURNS INT RETURN $1 + 1;
+                  SELECT (ARRAY[inc(:n::INT), 9])[1:n] a, '["a"]'::JSONB ?? 'a' has FROM (SELECT 1 n) one
+                with: {n: 2}
+                """));
+    }
+
+    @Test
+    void aSettingForOneTransactionNeedsOne() throws IOException {
+        var _ = result("run: CREATE TABLE t (n INT); INSERT INTO t VALUES (1)");
+        assertFails("run: SET LOCAL search_path = other; DELETE FROM t\ntransaction: false", "ignores the setting");
+        assertEquals(
+                "[{\"n\":1}]",
+                rows("run: BEGIN; SET LOCAL lock_timeout = 0; COMMIT; SELECT n FROM t\ntransaction: false"));
+    }
+
+    @Test
     void aLimitForReadingDoesNotCutTheWorkOfAQuery() throws IOException {
         var _ = result("run: CREATE SEQUENCE calls");
         assertFails(

@@ -102,6 +102,28 @@ class SqlStepTest extends SqlStepFixture {
     }
 
     @Test
+    void aStatementAfterOneOfTheBatchRepeatsWithIt() throws IOException {
+        var _ = result("""
+                run:
+                  - CREATE TABLE p (id INT); CREATE TABLE c (p INT)
+                  - INSERT INTO p VALUES (:id); INSERT INTO c SELECT max(id) FROM p
+                batch: [{id: 10}, {id: 20}]
+                """);
+        assertEquals("[{\"p\":10},{\"p\":20}]", rows("run: SELECT p FROM c ORDER BY p"));
+    }
+
+    @Test
+    void aParameterThatWouldGetAWrongValueChangesNothing() throws IOException {
+        var _ = result("run: CREATE TABLE t (id INT, s TEXT); INSERT INTO t VALUES (1, 'a')");
+        String start = "transaction: false\nrun: UPDATE t SET s = 'b'; ";
+        assertFails(start + "UPDATE t SET s = $1 WHERE id = :id\nwith: {id: 1}", "takes $1 in statement 1");
+        assertThrows(RuntimeException.class, () -> result("run: UPDATE t SET s = ? WHERE id <> :id\nwith: {id: 2}"));
+        assertThrows(RuntimeException.class, () -> result("run: UPDATE t SET id = :id, s = ?\nwith: {id: 1}"));
+        assertFails(start + "DELETE FROM t WHERE s NOT IN ((:keep))\nwith: {keep: [a, b]}", "Write IN (:keep)");
+        assertEquals("[{\"s\":\"a\"}]", rows("run: SELECT s FROM t WHERE id = :id AND id = $1\nwith: {id: 1}"));
+    }
+
+    @Test
     void ownTransactionsMustFitTheSetting() throws IOException {
         assertFails("run: [SELECT 1, commit, SELECT 2]", "a statement ends the transaction");
         assertFails("run: BEGIN; SELECT 1; END;", "a statement ends the transaction");

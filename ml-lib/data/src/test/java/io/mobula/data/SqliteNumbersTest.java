@@ -64,6 +64,19 @@ class SqliteNumbersTest extends SqliteFixture {
     }
 
     @Test
+    void aDecimalThatATextColumnWouldSpellDifferentlyChangesNothing() throws Exception {
+        prepare("CREATE TABLE t (s TEXT)", "CREATE TABLE u (s REAL)", "INSERT INTO u VALUES (1.5), (2)");
+        prepare("INSERT INTO t VALUES ('1.50'), ('2.5'), ('10')");
+        for (String condition : List.of("s <> :v", ":v IS NOT t.\"s\"", "[s] NOT IN (0, :v)"))
+            assertFails("run: DELETE FROM t WHERE " + condition + "\nwith: {v: 1.50}", "turns into '1.5'");
+        assertEquals("1.50 2.5 10", content("SELECT s FROM t"));
+
+        var _ = result("run: DELETE FROM t WHERE s = :a; DELETE FROM t WHERE s <> :b; DELETE FROM u WHERE s <> :c"
+                + "\nwith: {a: 2.5, b: '1.50', c: 1.50}");
+        assertEquals("1.50 1.5", content("SELECT s FROM t UNION ALL SELECT s FROM u"));
+    }
+
+    @Test
     void aTableWritesNumbersAsNumbersOrNothing() throws Exception {
         prepare("CREATE TABLE t (untyped, price DECIMAL(30,10), share DOUBLE)");
 

@@ -51,17 +51,36 @@ class SqliteScriptTest extends SqliteFixture {
     }
 
     @Test
-    void onlyStatementsWithParametersOfTheBatchRepeat() throws Exception {
-        prepare("CREATE TABLE t (id, v)", "INSERT INTO t VALUES (9, 'old')");
-        var _ = result("""
-                run: |
-                  DELETE FROM t;
-                  DELETE FROM t WHERE id = :id;
-                  INSERT INTO t VALUES (:id, :v);
-                  UPDATE t SET v = v || '!'
-                batch: [{id: 1, v: a}, {id: 2, v: b}, {id: 1, v: c}]
-                """);
-        assertEquals("1c! 2b!", content("SELECT id || v FROM t ORDER BY id"));
+    void aTextWithParametersOfTheBatchRepeatsAsAWhole() throws Exception {
+        prepare("CREATE TABLE p (id INTEGER PRIMARY KEY)", "CREATE TABLE t (p)", "INSERT INTO t VALUES (9)");
+        String script = "INSERT INTO p VALUES (:id); INSERT INTO t VALUES (last_insert_rowid())";
+        String batch = "\nbatch: [{id: 10}, {id: 20}]";
+
+        assertFails("run: DELETE FROM t; " + script + batch, "give it an item of its own");
+        assertEquals("9", content("SELECT p FROM t"));
+
+        var _ = result("run: [DELETE FROM t, '" + script + "']" + batch);
+        assertEquals("10 20", content("SELECT p FROM t"));
+    }
+
+    @Test
+    void aChangeOfTheSchemaDoesNotRepeatAnEarlierCount() throws Exception {
+        prepare("CREATE TABLE t (n)", "INSERT INTO t VALUES (1), (2), (3)");
+        assertEquals(
+                0L, result("run: DELETE FROM t WHERE n = 1; CREATE TABLE u (n)").get("count"));
+        assertEquals(
+                2L,
+                result("run: /* copy */ WITH a AS (SELECT n FROM t) INSERT INTO u SELECT n FROM a")
+                        .get("count"));
+        assertEquals("2 3", content("SELECT n FROM u"));
+    }
+
+    @Test
+    void aByteOrderMarkDoesNotHideATrigger() throws Exception {
+        prepare("CREATE TABLE t (n)", "CREATE TABLE log (n)");
+        String trigger = "\\uFEFFCREATE TRIGGER %s AFTER INSERT ON t BEGIN INSERT INTO log VALUES (new.n); END;";
+        var _ = result("run: \"" + trigger.formatted("a") + trigger.formatted("b") + "INSERT INTO t VALUES (7)\"");
+        assertEquals("7 7", content("SELECT n FROM log"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.mobula.workflow.file.kind;
 import io.mobula.workflow.spi.SqliteNumbers;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 
 /** The databases that the step {@code sql} treats in a way of their own. */
 enum SqlDialect {
@@ -13,6 +14,13 @@ enum SqlDialect {
     SQL_SERVER,
     ORACLE,
     OTHER;
+
+    /** For the check of a file, which has no connection. */
+    static Optional<SqlDialect> ofUrl(String url) {
+        if (url.startsWith("jdbc:sqlite:")) return Optional.of(SQLITE);
+        if (url.startsWith("jdbc:duckdb:")) return Optional.of(DUCKDB);
+        return url.startsWith("jdbc:postgresql:") ? Optional.of(POSTGRES) : Optional.empty();
+    }
 
     /** Asks the driver, because a URL may be that of a wrapper. */
     static SqlDialect of(Connection connection) throws SQLException {

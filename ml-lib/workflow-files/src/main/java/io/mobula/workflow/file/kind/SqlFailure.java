@@ -13,6 +13,8 @@ final class SqlFailure extends SQLException implements RetryAdvice {
     /** The classes of SQLSTATE for a missing feature, wrong data, a constraint, the transaction's state, a login, and wrong SQL. */
     private static final Pattern LASTING = Pattern.compile("(0A|22|23|25|28|42)...");
 
+    private static final String NOTHING_RAN = "Nothing was run, because ";
+
     private final boolean retryMayHelp;
 
     private SqlFailure(String message, @Nullable String state, boolean retryMayHelp) {
@@ -22,6 +24,16 @@ final class SqlFailure extends SQLException implements RetryAdvice {
 
     static SqlFailure lasting(String message) {
         return new SqlFailure(message, null, false);
+    }
+
+    /** @param reason completes "because" */
+    static SqlFailure refusal(String reason) {
+        return lasting(NOTHING_RAN + reason);
+    }
+
+    /** The message of a {@link #refusal}, for the check of a file. */
+    String reason() {
+        return String.valueOf(getMessage()).replace(NOTHING_RAN, "");
     }
 
     /** @param action completes "Could not" */

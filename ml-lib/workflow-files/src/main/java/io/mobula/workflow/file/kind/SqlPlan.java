@@ -3,57 +3,108 @@ package io.mobula.workflow.file.kind;
 import io.mobula.workflow.file.kind.SqlScript.Part;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Decides which texts the driver gets, and which of them run for each item of {@code batch}, before anything runs. */
-final class SqlPlan {
+/**
+ * Decides which texts the driver gets, and which of them run for each item of {@code batch}, before anything runs.
+ *
+ * @param setup runs first, before the step begins its transaction
+ */
+record SqlPlan(List<Part> setup, List<Group> groups) {
+    /** Outside a transaction, PostgreSQL answers these with a warning and goes on. */
+    private static final Pattern FOR_ONE_TRANSACTION = Pattern.compile("(?i)set\\s++(?:local|transaction)\\b");
+
     /**
      * Statements that follow each other.
      *
      * @param repeats whether all of them run for the first item of the batch, then all for the second, and so on
      */
-    record Group(List<Part> parts, boolean repeats) {}
-
-    private SqlPlan() {}
-
-    static List<Group> of(SqlSession.Work work, SqlDialect dialect) throws SqlFailure {
-        var groups = new ArrayList<Group>();
-        for (int index = 0; index < work.statements().size(); index++) {
-            SqlText item = work.statements().get(index);
-            List<Part> parts = SqlScript.divide(item, index + 1, dialect);
-            // Workflows for PostgreSQL may rely on a text that repeats as a whole.
-            if (dialect == SqlDialect.POSTGRES || parts.isEmpty()) groups.add(new Group(parts, needsBatch(item, work)));
-            else groups.addAll(group(parts, work));
+    record Group(List<Part> parts, boolean repeats) {
+        /** The values from the batch for each round. */
+        List<Map<?, ?>> items(SqlSession.Work work) {
+            return repeats ? work.batch() : List.of(Map.of());
         }
-        if (dialect == SqlDialect.SQLITE || dialect == SqlDialect.POSTGRES) checkTransactions(groups, work);
-        return groups;
     }
 
-    private static List<Group> group(List<Part> parts, SqlSession.Work work) {
+    /** @param common the names in {@code with} */
+    static SqlPlan of(List<SqlText> texts, Set<String> common, boolean isTransaction, SqlDialect dialect)
+            throws SqlFailure {
+        var items = new ArrayList<List<Part>>();
+        for (SqlText text : texts) items.add(SqlScript.divide(text, items.size() + 1, dialect));
+        List<Part> all = items.stream().flatMap(List::stream).toList();
+        for (Part part : all) SqlPlaceholders.check(part, dialect);
+        List<Part> setup = all.subList(0, dialect == SqlDialect.SQLITE ? SqliteStatements.setupLength(all) : 0);
         var groups = new ArrayList<Group>();
-        for (Part part : parts) {
-            boolean repeats = needsBatch(part.text(), work);
-            if (groups.isEmpty() || groups.getLast().repeats != repeats)
-                groups.add(new Group(new ArrayList<>(), repeats));
-            groups.getLast().parts.add(part);
+        int setupLeft = setup.size();
+        for (List<Part> parts : items) {
+            int skipped = Math.min(setupLeft, parts.size());
+            setupLeft -= skipped;
+            if (skipped == 0 || skipped < parts.size())
+                groups.addAll(group(parts.subList(skipped, parts.size()), common, dialect));
         }
-        return groups;
+        if (dialect == SqlDialect.SQLITE || dialect == SqlDialect.POSTGRES) checkTransactions(all, isTransaction);
+        if (dialect == SqlDialect.SQLITE) SqliteStatements.check(twoRounds(groups), isTransaction);
+        if (dialect == SqlDialect.POSTGRES && !isTransaction) checkLocalSettings(all);
+        return new SqlPlan(setup, groups);
     }
 
-    private static boolean needsBatch(SqlText text, SqlSession.Work work) {
-        return !work.parameters().keySet().containsAll(text.names());
+    /** Refuses values that do not fit their statements. */
+    void checkValues(SqlSession.Work work) throws SqlFailure {
+        for (Group group : groups)
+            for (Part part : group.parts)
+                try {
+                    for (Map<?, ?> item : group.items(work)) {
+                        var _ = part.text().bind(work.parameters(), item);
+                    }
+                } catch (SqlFailure wrong) {
+                    throw SqlFailure.refusal("in " + part.place() + " " + wrong.getMessage());
+                }
     }
 
-    /** The check of the file does not know the database, so it takes the {@code END} of a body for a commit. */
-    private static void checkTransactions(List<Group> groups, SqlSession.Work work) throws SqlFailure {
-        List<String> statements = groups.stream()
+    /** A text that needs the batch repeats as a whole, as it must where the server divides it. */
+    private static List<Group> group(List<Part> parts, Set<String> common, SqlDialect dialect) throws SqlFailure {
+        int first = 0;
+        while (first < parts.size()
+                && common.containsAll(parts.get(first).text().names())) first++;
+        if (first == parts.size()) return List.of(new Group(parts, false));
+        // Workflows for DuckDB may rely on its driver, which runs all but the last statement once, as it prepares a
+        // text.
+        if (first > 0 && dialect == SqlDialect.DUCKDB && first == parts.size() - 1)
+            return List.of(new Group(parts.subList(0, first), false), new Group(List.of(parts.getLast()), true));
+        if (first > 0 && (dialect == SqlDialect.DUCKDB || dialect == SqlDialect.SQLITE))
+            throw SqlFailure.refusal(parts.getFirst().place()
+                    + " has no parameter from \"batch\", but begins a text that runs for each object."
+                    + " To run it once, give it an item of its own in \"run\"");
+        return List.of(new Group(parts, true));
+    }
+
+    /** The statements in their order for a batch of two, in which the start of a text also follows its end. */
+    private static List<Part> twoRounds(List<Group> groups) {
+        return groups.stream()
+                .flatMap(group -> group.repeats ? Stream.of(group, group) : Stream.of(group))
                 .flatMap(group -> group.parts.stream())
-                .map(part -> part.text().code().strip())
-                .map(code -> code.equalsIgnoreCase("end") ? "commit" : code)
                 .toList();
+    }
+
+    private static void checkTransactions(List<Part> parts, boolean isTransaction) throws SqlFailure {
         try {
-            SqlTransactions.check(statements, work.isTransaction());
+            SqlTransactions.check(parts.stream().map(SqlTransactions::code).toList(), isTransaction);
         } catch (IllegalArgumentException wrong) {
-            throw SqlFailure.lasting("Nothing was run, because " + wrong.getMessage());
+            throw SqlFailure.refusal(String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    private static void checkLocalSettings(List<Part> parts) throws SqlFailure {
+        boolean isOpen = false;
+        for (Part part : parts) {
+            String code = SqlTransactions.code(part);
+            if (!isOpen && FOR_ONE_TRANSACTION.matcher(code).lookingAt())
+                throw SqlFailure.refusal("PostgreSQL ignores the setting in " + part.place()
+                        + " outside a transaction. Put it between BEGIN and COMMIT, or remove \"transaction: false\"");
+            isOpen = !SqlTransactions.ends(code) && (isOpen || SqlTransactions.opens(code));
         }
     }
 }

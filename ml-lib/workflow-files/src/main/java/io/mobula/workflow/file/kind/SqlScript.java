@@ -49,9 +49,8 @@ final class SqlScript {
             case ORACLE, OTHER -> splitIfPlain(item, dialect, place);
         };
         if (!parts.stream().flatMap(part -> part.text.names().stream()).toList().equals(item.names()))
-            throw SqlFailure.lasting(
-                    "Nothing was run, because this database reads the quotations or comments of " + place
-                            + " in a way that changes its parameters. Put names in double quotes, and no comment into another");
+            throw SqlFailure.refusal("this database reads the quotations or comments of " + place
+                    + " in a way that changes its parameters. Put names in double quotes, and no comment into another");
         return parts;
     }
 
@@ -66,7 +65,7 @@ final class SqlScript {
             return split(item.text(), SqlSyntax.COMMON, POSTGRES_BODY, place);
         // Oracle runs one whole block, and refuses a text with more.
         if (dialect == SqlDialect.ORACLE || (!isUnclear && isOneBlock(item.code()))) return whole;
-        throw SqlFailure.lasting("Nothing was run, because " + place + " may consist of several statements, and their"
+        throw SqlFailure.refusal(place + " may consist of several statements, and their"
                 + " ends are not clear for this database. Give \"run\" a list with one statement for each item");
     }
 

@@ -83,9 +83,11 @@ final class SqlSession {
             throw SqlFailure.of("connect to the database", failure);
         }
         try {
-            var link = new Link(connection, prepare(connection));
-            SqlResult result = SqlResult.NOTHING;
-            for (SqlPlan.Group group : SqlPlan.of(work, link.dialect)) result = runGroup(link, group);
+            var link = new Link(connection, dialect(connection));
+            SqlPlan plan = plan(link);
+            SqlResult result = runGroup(link, new SqlPlan.Group(plan.setup(), false));
+            prepare(connection);
+            for (SqlPlan.Group group : plan.groups()) result = runGroup(link, group);
             if (work.isTransaction) commit(connection);
             return result.toValue();
         } finally {
@@ -93,25 +95,51 @@ final class SqlSession {
         }
     }
 
-    private SqlDialect prepare(Connection connection) throws SqlFailure {
+    private static SqlDialect dialect(Connection connection) throws SqlFailure {
         try {
-            connection.setAutoCommit(!work.isTransaction);
-            database.setZone(connection);
             return SqlDialect.of(connection);
         } catch (SQLException failure) {
             throw SqlFailure.of("prepare the connection", failure);
         }
     }
 
+    private SqlPlan plan(Link link) throws SqlFailure {
+        SqlPlan plan = SqlPlan.of(work.statements, work.parameters.keySet(), work.isTransaction, link.dialect);
+        plan.checkValues(work);
+        try {
+            if (link.dialect == SqlDialect.SQLITE) SqliteTextColumns.check(link.connection, plan, work);
+        } catch (SQLException failure) {
+            throw failure instanceof SqlFailure refusal ? refusal : SqlFailure.of("check the parameters", failure);
+        }
+        return plan;
+    }
+
+    private void prepare(Connection connection) throws SqlFailure {
+        try {
+            connection.setAutoCommit(!work.isTransaction);
+            database.setZone(connection);
+        } catch (SQLException failure) {
+            throw SqlFailure.of("prepare the connection", failure);
+        }
+    }
+
     private SqlResult runGroup(Link link, SqlPlan.Group group) throws SqlFailure {
+        if (group.parts().isEmpty()) return SqlResult.NOTHING;
+        SqlResult result = runParts(link, group);
+        boolean isOldCount = link.dialect == SqlDialect.SQLITE
+                && !result.isQuery()
+                && !SqliteStatements.hasCount(group.parts().getLast());
+        return isOldCount ? SqlResult.NOTHING : result;
+    }
+
+    private SqlResult runParts(Link link, SqlPlan.Group group) throws SqlFailure {
         List<Part> parts = group.parts();
-        if (parts.isEmpty()) return SqlResult.NOTHING;
         if (group.repeats() && parts.size() == 1)
             return attempt(
                     parts.getFirst(), () -> runBatch(link, parts.getFirst().text()));
         var results = new ArrayList<SqlResult>();
         var lastReader = new SqlRows(work.maxRows);
-        for (Map<?, ?> item : group.repeats() ? work.batch : List.of(Map.of())) {
+        for (Map<?, ?> item : group.items(work)) {
             for (Part part : parts.subList(0, parts.size() - 1)) {
                 var _ = attempt(part, () -> runOnce(link, part.text(), item, new SqlRows(work.maxRows)));
             }

@@ -16,6 +16,8 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -61,12 +63,13 @@ public final class SqlStep implements StepKind {
     @Override
     public void check(StepValues values) {
         SqlDatabase.check(values.group("database"));
-        List<String> texts = values.texts("run");
-        if (texts.isEmpty() || texts.stream().anyMatch(String::isBlank))
+        List<SqlText> statements = statements(values);
+        if (statements.isEmpty()
+                || statements.stream().anyMatch(text -> text.text().isBlank()))
             throw new IllegalArgumentException("\"run\" needs statements that are not empty");
-        List<SqlText> statements = texts.stream().map(SqlText::parse).toList();
         SqlTransactions.check(
                 statements.stream().flatMap(text -> text.statements().stream()).toList(), isTransaction(values));
+        checkPlan(statements, values);
         var open = new TreeSet<String>();
         statements.forEach(text -> open.addAll(text.names()));
         for (String name : parameterNames(values))
@@ -87,12 +90,30 @@ public final class SqlStep implements StepKind {
         for (String name : parameterNames(values))
             parameters.put(name, values.group("with").value(name));
         var work = new SqlSession.Work(
-                values.texts("run").stream().map(SqlText::parse).toList(),
-                parameters,
-                batch(values),
-                isTransaction(values),
-                maxRows(values));
+                statements(values), parameters, batch(values), isTransaction(values), maxRows(values));
         return new SqlSession(SqlDatabase.of(values.group("database")), work).run();
+    }
+
+    /** With a URL from a secret, only the run can do this. */
+    private static void checkPlan(List<SqlText> statements, StepValues values) {
+        StepValues database = values.group("database");
+        Optional<SqlDialect> dialect = database.has("url") ? SqlDialect.ofUrl(database.text("url")) : Optional.empty();
+        if (dialect.isEmpty()) return;
+        // Without a batch, a parameter that "with" lacks is another mistake.
+        List<String> common = values.has("batch")
+                ? parameterNames(values)
+                : statements.stream().flatMap(text -> text.names().stream()).toList();
+        try {
+            var _ = SqlPlan.of(statements, Set.copyOf(common), isTransaction(values), dialect.get());
+        } catch (SqlFailure refusal) {
+            throw new IllegalArgumentException(refusal.reason(), refusal);
+        }
+    }
+
+    private static List<SqlText> statements(StepValues values) {
+        return values.texts("run").stream()
+                .map(text -> SqlText.parse(text.replaceFirst("^\uFEFF", "")))
+                .toList();
     }
 
     private static boolean isTransaction(StepValues values) {

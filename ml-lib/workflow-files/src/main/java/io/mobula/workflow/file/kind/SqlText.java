@@ -1,12 +1,12 @@
 package io.mobula.workflow.file.kind;
 
-import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,21 +19,51 @@ import org.jspecify.annotations.Nullable;
  */
 record SqlText(String text, String code, List<Parameter> parameters) {
     private static final String NAME = "[\\p{L}_][\\p{L}\\p{N}_]*+";
-    private static final Pattern TOKEN =
-            Pattern.compile("(?<in>\\b(?i:in\\s*+\\((?!\\s*+(?:select|with|values)\\b)))|[()]"
-                    + "|(?<![:\\p{L}\\p{N}_\\]')]):(?<name>" + NAME + ")");
+    private static final Pattern TOKEN = Pattern.compile("[()]|(?<![:\\p{L}\\p{N}_\\]')]):(?<name>" + NAME + ")");
+    private static final Pattern SUBQUERY = Pattern.compile("(?i)\\s*+(?:select|with|values)\\b");
+
+    /** After these words and signs, a parenthesis or a value within {@code IN} still is one of its items. */
+    private static final Set<String> ITEM_STARTS =
+            Set.of("(", ",", "values", "select", "distinct", "row", "cast", "lower", "upper", "trim");
+
     /** The rest of an item of IN, after its parameter. With a cast to JSON, a list is one value. */
     private static final Pattern ITEM_END =
             Pattern.compile("(?<cast>\\s*+::(?!\\s*+(?i:json))[\\w.' ]++(?:\\([\\d, ]++\\))?)?\\s*+[,)]");
+
+    /** Further ends of an item, at which a list cannot be spread. */
+    private static final Pattern OTHER_ITEM_END = Pattern.compile(
+            "(?i)\\s*+(?:(?:collate|union|intersect|except)\\b|as\\s++(?!json)[\\w ]++(?:\\([\\d, ]++\\))?\\s*+\\))");
+
+    /** Where a parameter or a parenthesis stands. */
+    enum Place {
+        /** Directly in the list of {@code IN (…)}. */
+        ITEM,
+        /** An item of {@code IN} in another form, as in {@code IN ((…))} or {@code IN (VALUES (…))}. */
+        WRAPPED_ITEM,
+        OTHER
+    }
 
     /**
      * One use of a parameter.
      *
      * @param start the index of its colon
-     * @param takesList whether it is an item of {@code IN (…)}
-     * @param cast follows each value of such a list, as in {@code ::text}; may be empty
+     * @param cast follows each value of a list, as in {@code ::text}; may be empty
      */
-    record Parameter(String name, int start, boolean takesList, String cast) {}
+    record Parameter(String name, int start, Place place, String cast) {
+        int end() {
+            return start + 1 + name.length();
+        }
+
+        boolean takesList() {
+            return place == Place.ITEM;
+        }
+
+        /** One value for each question mark. */
+        List<?> values(Map<?, ?> common, Map<?, ?> item) {
+            Object value = (common.containsKey(name) ? common : item).get(name);
+            return takesList() && value instanceof List<?> list ? list : Collections.singletonList(value);
+        }
+    }
 
     /** The text for JDBC, and a value for each of its question marks. */
     record Bound(String sql, List<@Nullable Object> values) {}
@@ -45,27 +75,65 @@ record SqlText(String text, String code, List<Parameter> parameters) {
     static SqlText parse(String text, SqlSyntax syntax) {
         String code = syntax.code(text);
         var parameters = new ArrayList<Parameter>();
-        var isOfIn = new ArrayDeque<Boolean>(); // for each open parenthesis
+        var open = new ArrayDeque<Place>(); // for each open parenthesis
         for (Matcher token = TOKEN.matcher(code); token.find(); ) {
-            if (token.group("name") != null)
-                parameters.add(parameter(text, code, token, Objects.equals(isOfIn.peek(), true)));
-            else if (token.group().endsWith("(")) isOfIn.push(token.group("in") != null);
-            else if (!isOfIn.isEmpty()) isOfIn.pop();
+            Place around = open.isEmpty() ? Place.OTHER : open.getFirst();
+            if (token.group("name") != null) parameters.add(parameter(text, code, token, around));
+            else if (token.group().equals("(")) open.push(parenthesis(code, token.start(), around));
+            else if (!open.isEmpty()) open.pop();
         }
         return new SqlText(text, code, parameters);
     }
 
-    private static Parameter parameter(String text, String code, Matcher token, boolean isWithinIn) {
-        int before = token.start() - 1;
-        while (before >= 0 && Character.isWhitespace(code.charAt(before))) before--;
+    private static Place parenthesis(String code, int index, Place around) {
+        String before = tokenBefore(code, index);
+        if (before.equals("in"))
+            return SUBQUERY.matcher(code).region(index + 1, code.length()).lookingAt()
+                    ? Place.WRAPPED_ITEM
+                    : Place.ITEM;
+        return around != Place.OTHER && ITEM_STARTS.contains(before) ? Place.WRAPPED_ITEM : Place.OTHER;
+    }
+
+    private static Parameter parameter(String text, String code, Matcher token, Place around) {
+        String name = token.group("name");
+        String before = tokenBefore(code, token.start());
         Matcher end = ITEM_END.matcher(code).region(token.end(), code.length());
-        boolean takesList = isWithinIn && "(,".indexOf(code.charAt(before)) >= 0 && end.lookingAt();
-        String cast = takesList && end.group("cast") != null
-                ? text.substring(
-                        token.end(),
-                        token.end() + end.group("cast").stripTrailing().length())
-                : "";
-        return new Parameter(token.group("name"), token.start(), takesList, cast);
+        boolean endsItem = end.lookingAt();
+        if (around == Place.ITEM && endsItem && (before.equals("(") || before.equals(","))) {
+            int castLength = end.group("cast") == null
+                    ? 0
+                    : end.group("cast").stripTrailing().length();
+            return new Parameter(
+                    name, token.start(), Place.ITEM, text.substring(token.end(), token.end() + castLength));
+        }
+        boolean isWrapped = around != Place.OTHER
+                && ITEM_STARTS.contains(before)
+                && (endsItem
+                        || OTHER_ITEM_END
+                                .matcher(code)
+                                .region(token.end(), code.length())
+                                .lookingAt());
+        boolean lacksParentheses = before.equals("in") && !code.startsWith("::", token.end());
+        return new Parameter(name, token.start(), isWrapped || lacksParentheses ? Place.WRAPPED_ITEM : Place.OTHER, "");
+    }
+
+    /** The word, in lower case, or the sign before this index. */
+    private static String tokenBefore(String code, int index) {
+        int end = index;
+        while (end > 0 && Character.isWhitespace(code.charAt(end - 1))) end--;
+        int start = end;
+        while (start > 0 && (Character.isLetterOrDigit(code.charAt(start - 1)) || code.charAt(start - 1) == '_'))
+            start--;
+        return code.substring(start == end ? Math.max(0, end - 1) : start, end).toLowerCase(Locale.ROOT);
+    }
+
+    /** The text with blanks for its comments and quotation marks, so that a name reads the same in each form. */
+    String unquoted() {
+        var words = new StringBuilder(code);
+        for (int index = 0; index < code.length(); index++)
+            if (code.charAt(index) == '\'')
+                words.setCharAt(index, "'\"`[]".indexOf(text.charAt(index)) < 0 ? text.charAt(index) : ' ');
+        return words.toString();
     }
 
     /** The same statements, without the comments after the semicolon of the last one. */
@@ -96,7 +164,7 @@ record SqlText(String text, String code, List<Parameter> parameters) {
     }
 
     /** @param item has the parameters that {@code common} lacks */
-    Bound bind(Map<?, ?> common, Map<?, ?> item) throws SQLException {
+    Bound bind(Map<?, ?> common, Map<?, ?> item) throws SqlFailure {
         var sql = new StringBuilder();
         var values = new ArrayList<@Nullable Object>();
         int next = 0;
@@ -107,15 +175,16 @@ record SqlText(String text, String code, List<Parameter> parameters) {
                         item.containsKey(name)
                                 ? "both \"with\" and an item of \"batch\" have :" + name + ". Rename one"
                                 : "an item of \"batch\" has no field " + name + ". Give it one, which may be null");
-            Object value = (common.containsKey(name) ? common : item).get(name);
-            List<?> each =
-                    parameter.takesList && value instanceof List<?> list ? list : Collections.singletonList(value);
+            List<?> each = parameter.values(common, item);
+            if (parameter.place == Place.WRAPPED_ITEM && each.getFirst() instanceof List)
+                throw SqlFailure.lasting("the list :" + name + " would be one JSON text for IN. Write IN (:" + name
+                        + ") to compare with its items, or cast it to JSON");
             if (each.isEmpty())
                 throw SqlFailure.lasting("the list for IN (:" + name
                         + ") is empty, which SQL does not allow. Skip the step with \"when\"");
             values.addAll(each);
             sql.append(text, next, parameter.start).append("?").repeat(parameter.cast + ", ?", each.size() - 1);
-            next = parameter.start + 1 + name.length();
+            next = parameter.end();
         }
         return new Bound(sql.append(text, next, text.length()).toString(), values);
     }

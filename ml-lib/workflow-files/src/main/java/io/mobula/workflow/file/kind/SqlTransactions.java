@@ -15,6 +15,20 @@ final class SqlTransactions {
 
     private SqlTransactions() {}
 
+    static boolean opens(String code) {
+        return OPENS.matcher(code).matches();
+    }
+
+    static boolean ends(String code) {
+        return ENDS.matcher(code).matches();
+    }
+
+    /** Once a script is divided for its database, a lone {@code END} cannot be the end of a body. */
+    static String code(SqlScript.Part part) {
+        String code = part.text().code().strip();
+        return code.equalsIgnoreCase("end") ? "commit" : code;
+    }
+
     /**
      * @param statements the code of each statement, without comments and without its semicolon
      * @throws IllegalArgumentException if the step would commit only a part of its changes, or lose them
@@ -22,11 +36,11 @@ final class SqlTransactions {
     static void check(List<String> statements, boolean isTransaction) {
         boolean isOpen = false;
         for (String statement : statements) {
-            boolean ends = ENDS.matcher(statement).matches() || (isOpen && statement.equalsIgnoreCase("end"));
+            boolean ends = ends(statement) || (isOpen && statement.equalsIgnoreCase("end"));
             if (ends && isTransaction)
                 throw new IllegalArgumentException(
                         "a statement ends the transaction, which the step does itself after the last one. Remove BEGIN, COMMIT and ROLLBACK, or set \"transaction: false\"");
-            isOpen = !ends && (isOpen || OPENS.matcher(statement).matches());
+            isOpen = !ends && (isOpen || opens(statement));
         }
         if (isOpen && !isTransaction)
             throw new IllegalArgumentException(

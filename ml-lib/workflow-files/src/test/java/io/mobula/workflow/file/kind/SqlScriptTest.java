@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,16 +78,18 @@ class SqlScriptTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '→', textBlock = """
-            DUCKDB → once[DELETE FROM a] each[CALL b(:n), CALL c(:n, :day)] once[CALL d(:day)]
-            POSTGRES → each[DELETE FROM a, CALL b(:n), CALL c(:n, :day), CALL d(:day)]
-            MYSQL → each[DELETE FROM a; CALL b(:n); CALL c(:n, :day); CALL d(:day)]
+            DUCKDB → CALL b(:n); CALL c; CALL d(:day) → each[CALL b(:n), CALL c, CALL d(:day)]
+            SQLITE → CALL b(:n); CALL c; CALL d(:day) → each[CALL b(:n), CALL c, CALL d(:day)]
+            DUCKDB → DELETE FROM a; CALL b(:n) → once[DELETE FROM a] each[CALL b(:n)]
+            POSTGRES → DELETE FROM a; CALL b(:n) → each[DELETE FROM a, CALL b(:n)]
+            OTHER → DELETE FROM a; CALL b(:n) → each[DELETE FROM a, CALL b(:n)]
+            MYSQL → SET @a = 1; CALL b(:n, @a) → each[SET @a = 1; CALL b(:n, @a)]
+            SQL_SERVER → DECLARE @a INT; EXEC b :n, @a → each[DECLARE @a INT; EXEC b :n, @a]
             """)
-    void theDatabaseDecidesWhichStatementsRepeatForABatch(SqlDialect dialect, String plan) throws SqlFailure {
-        SqlText script = SqlText.parse("DELETE FROM a; CALL b(:n); CALL c(:n, :day); CALL d(:day)");
-        var work = new SqlSession.Work(List.of(script), Map.of("day", 1L), List.of(Map.of("n", 2L)), true, 10);
+    void aTextRepeatsAsAWholeForABatch(SqlDialect dialect, String script, String plan) throws SqlFailure {
         assertEquals(
                 plan,
-                SqlPlan.of(work, dialect).stream()
+                SqlPlan.of(List.of(SqlText.parse(script)), Set.of("day"), true, dialect).groups().stream()
                         .map(group -> (group.repeats() ? "each" : "once")
                                 + group.parts().stream()
                                         .map(part -> part.text().text().strip())
@@ -101,6 +104,9 @@ class SqlScriptTest {
             a IN (:ids::jsonb) → a IN (?::jsonb) → [[1, 2]]
             a IN (1 + :ids) → a IN (1 + ?) → [[1, 2]]
             a IN (SELECT f(:ids)) → a IN (SELECT f(?)) → [[1, 2]]
+            a IN (SELECT a FROM t WHERE b = (:ids)) → a IN (SELECT a FROM t WHERE b = (?)) → [[1, 2]]
+            a IN (VALUES (:ids::jsonb), (CAST(:ids AS JSON))) → a IN (VALUES (?::jsonb), (CAST(? AS JSON))) → [[1, 2], [1, 2]]
+            (a, b) IN ((:n, :n)) → (a, b) IN ((?, ?)) → [7, 7]
             a[1:n] = ':n') AND :n → a[1:n] = ':n') AND ? → [7]
             """)
     void onlyAnItemOfInSpreadsAList(String text, String sql, String values) throws SQLException {
